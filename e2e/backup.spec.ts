@@ -118,6 +118,7 @@ test('a backup is taken while the cluster runs, proven, told apart from a damage
   await row(page, 'manual').getByRole('button', { name: 'Delete…' }).click();
   const confirm = page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true });
   await expect(confirm).toBeDisabled();
+  await expect(confirm).toHaveAccessibleDescription('Type market-data first.');
   await page.getByRole('dialog').getByRole('textbox').fill('market-data');
   await confirm.click();
   await page.waitForURL('**/runs/*');

@@ -167,7 +167,7 @@ function Acknowledged({
   }
   if (!onAcknowledge) return <span className="text-muted">{t({ en: 'not yet', zh: '未确认' })}</span>;
   return (
-    <Button small disabled={busy} onClick={() => onAcknowledge(id)}>
+    <Button small blocked={busy && t({ en: 'Saving…', zh: '正在保存…' })} onClick={() => onAcknowledge(id)}>
       {t({ en: 'Acknowledge', zh: '确认' })}
     </Button>
   );

@@ -54,7 +54,11 @@ export function RulesPanel({ rules, mayEdit, save, reset }: Props) {
                         {t({ en: 'Edit', zh: '编辑' })}
                       </Button>
                       {rule.isStandard ? null : (
-                        <Button small disabled={taking.busy} onClick={() => taking.run({ kind: rule.kind })}>
+                        <Button
+                          small
+                          blocked={taking.busy && t({ en: 'Saving…', zh: '正在保存…' })}
+                          onClick={() => taking.run({ kind: rule.kind })}
+                        >
                           {t({ en: 'Back to default', zh: '恢复默认' })}
                         </Button>
                       )}

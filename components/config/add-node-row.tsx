@@ -86,7 +86,17 @@ export function AddNodeRow({ text, aliases, names, onText }: Props) {
       {field(t({ en: 'Value in the new line', zh: '新配置行的取值' }), 'w-64', value, setValue, {
         placeholder: defaultText(known) || t({ en: 'Value', zh: '取值' }),
       })}
-      <Button type="submit" small disabled={!usable}>
+      <Button
+        type="submit"
+        small
+        blocked={
+          !usable &&
+          t({
+            en: 'Enter a parameter that is not set yet and a valid value.',
+            zh: '请输入尚未设置的参数及有效的值。',
+          })
+        }
+      >
         <Plus aria-hidden className="size-3.5" />
         {t({ en: 'Add', zh: '添加' })}
       </Button>

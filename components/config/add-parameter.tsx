@@ -62,7 +62,17 @@ export function AddParameter({ file, taken, onAdd }: Props) {
         autoComplete="off"
         spellCheck={false}
       />
-      <Button type="submit" small disabled={!usable}>
+      <Button
+        type="submit"
+        small
+        blocked={
+          !usable &&
+          t({
+            en: 'Enter a parameter that is not set yet and a valid value.',
+            zh: '请输入尚未设置的参数及有效的值。',
+          })
+        }
+      >
         <Plus aria-hidden className="size-3.5" />
         {t({ en: 'Add', zh: '添加' })}
       </Button>

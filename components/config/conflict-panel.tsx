@@ -60,7 +60,9 @@ export function ConflictPanel({ conflict }: { conflict: Conflict }) {
       <div className="flex flex-wrap gap-2">
         <Button
           kind="primary"
-          disabled={merged === undefined}
+          blocked={
+            merged === undefined && t({ en: 'Resolve every conflict first.', zh: '请先解决所有冲突。' })
+          }
           onClick={() => merged !== undefined && take(merged)}
         >
           {t({ en: 'Use the merged version', zh: '采用合并结果' })}

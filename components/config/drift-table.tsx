@@ -84,7 +84,12 @@ function Row({
           </span>
         ) : null}
         {onIgnore ? (
-          <Button small kind="quiet" disabled={busy} onClick={() => onIgnore(item)}>
+          <Button
+            small
+            kind="quiet"
+            blocked={busy && t({ en: 'Saving…', zh: '正在保存…' })}
+            onClick={() => onIgnore(item)}
+          >
             {ignored ? t({ en: 'Show again', zh: '恢复显示' }) : t({ en: 'Ignore', zh: '忽略' })}
             <span className="sr-only"> {name}</span>
           </Button>

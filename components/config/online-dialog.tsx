@@ -104,13 +104,23 @@ function OnlineDialog({ parameter, value, stored, aliases, onKeep, onClose }: Pr
         </Notice>
         {setting.error ? <ErrorNotice error={setting.error} /> : null}
         <div className="flex flex-wrap justify-end gap-2">
-          <Button type="submit" kind={isStored ? 'primary' : 'plain'} busy={setting.busy} disabled={!usable}>
+          <Button
+            type="submit"
+            kind={isStored ? 'primary' : 'plain'}
+            busy={setting.busy}
+            blocked={
+              !usable && t({ en: 'Select nodes and enter a valid value.', zh: '请选择节点并输入有效的值。' })
+            }
+          >
             {isStored ? t({ en: 'Set now', zh: '立即设置' }) : t({ en: 'Set now only', zh: '仅立即设置' })}
           </Button>
           {isStored ? null : (
             <Button
               kind="primary"
-              disabled={!usable}
+              blocked={
+                !usable &&
+                t({ en: 'Select nodes and enter a valid value.', zh: '请选择节点并输入有效的值。' })
+              }
               onClick={() => {
                 onKeep(typed.trim());
                 update((before) => ({ ...before, online: true }));

@@ -42,7 +42,7 @@ export function ReviewButton<I, T>({ action, input, done, title, hint, quiet, ch
         title={hint}
         kind={quiet ? 'quiet' : 'plain'}
         busy={busy}
-        disabled={!view}
+        blocked={!view && t({ en: 'The configuration has not loaded yet.', zh: '配置尚未加载。' })}
         onClick={() => (changes > 0 ? setAsking(true) : run(input))}
       >
         {children}

@@ -61,7 +61,10 @@ function Revisions({ revisions }: { revisions: RevisionSummary[] }) {
       actions={
         <Button
           small
-          disabled={from === undefined || to === undefined}
+          blocked={
+            (from === undefined || to === undefined) &&
+            t({ en: 'Select two revisions.', zh: '请选择两个修订。' })
+          }
           onClick={() => router.push(`/clusters/${clusterId}/config/revisions/compare?from=${from}&to=${to}`)}
         >
           {t({ en: 'Compare selected', zh: '比较所选两个修订' })}

@@ -95,7 +95,7 @@ function EditAgain({ revision }: { revision: RevisionView }) {
   return (
     <Button
       small
-      disabled={!view}
+      blocked={!view && t({ en: 'The configuration has not loaded yet.', zh: '配置尚未加载。' })}
       onClick={() => {
         editMany(Object.fromEntries(wanted.map((d) => [d.key, d.text])));
         openReview();

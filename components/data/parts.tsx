@@ -51,10 +51,18 @@ export function Pager(props: {
   return (
     <p className="flex items-center gap-3 px-4 py-2 text-[13px] text-muted">
       {t({ en: `${from}–${to} of ${total}`, zh: `第 ${from}–${to} 项，共 ${total} 项` })}
-      <Button small disabled={offset === 0} onClick={() => onGo(Math.max(0, offset - size))}>
+      <Button
+        small
+        blocked={offset === 0 && t({ en: 'This is the first page.', zh: '已是第一页。' })}
+        onClick={() => onGo(Math.max(0, offset - size))}
+      >
         {t({ en: 'Previous', zh: '上一页' })}
       </Button>
-      <Button small disabled={to >= total} onClick={() => onGo(to)}>
+      <Button
+        small
+        blocked={to >= total && t({ en: 'This is the last page.', zh: '已是最后一页。' })}
+        onClick={() => onGo(to)}
+      >
         {t({ en: 'Next', zh: '下一页' })}
       </Button>
     </p>

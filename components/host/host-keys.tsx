@@ -94,7 +94,7 @@ export function HostKeys({ ids, hosts, actions, done }: Props) {
         <Button
           kind="primary"
           busy={accept.busy}
-          disabled={keys.length === 0}
+          blocked={keys.length === 0 && t({ en: 'No host key to accept.', zh: '没有可接受的主机密钥。' })}
           onClick={() =>
             accept.run({ keys: keys.map(({ hostId, fingerprint }) => ({ hostId, fingerprint })) })
           }

@@ -92,7 +92,10 @@ export function HostsTable({ hosts, mayOperate, busy, onKey, onCheck, onRemove }
                   <Button
                     small
                     kind="quiet"
-                    disabled={host.clusters.length > 0}
+                    blocked={
+                      host.clusters.length > 0 &&
+                      t({ en: 'A cluster uses this host.', zh: '该主机正被集群使用。' })
+                    }
                     onClick={() => onRemove(host)}
                   >
                     {t({ en: 'Remove', zh: '移除' })}

@@ -269,7 +269,7 @@ function Edge({ side, more, loading, onOlder, onNewer, entries }: Props & { side
         small
         kind="quiet"
         busy={loading === side}
-        disabled={loading !== undefined}
+        blocked={loading !== undefined && t({ en: 'Loading…', zh: '正在加载…' })}
         onClick={side === 'older' ? onOlder : onNewer}
       >
         {side === 'older'

@@ -68,7 +68,11 @@ export function LogToolbar({ clusterId, nodes, query, busy, onChange, onRefresh 
           </Mode>
         </fieldset>
         <div className="ml-auto flex items-center gap-2">
-          <Button onClick={onRefresh} busy={busy} disabled={query.nodes.length === 0}>
+          <Button
+            onClick={onRefresh}
+            busy={busy}
+            blocked={query.nodes.length === 0 && t({ en: 'Select nodes first.', zh: '请先选择节点。' })}
+          >
             {busy ? null : <RefreshCw aria-hidden className="size-4" />}
             {t({ en: 'Refresh', zh: '刷新' })}
           </Button>
@@ -204,7 +208,7 @@ function TimeJump({ query, onChange }: Part) {
           onChange={(event) => setAt(event.target.value)}
         />
       </div>
-      <Button type="submit" disabled={!at}>
+      <Button type="submit" blocked={!at && t({ en: 'Enter a time first.', zh: '请先输入时间。' })}>
         {t({ en: 'Go to time', zh: '跳转' })}
       </Button>
       {query.at ? (

@@ -52,11 +52,15 @@ function Heading({ column, about, sort, onSort }: HeadingProps) {
   const t = useT();
   const here = sort?.column === column.id ? sort : undefined;
   const Arrow = here?.descending ? ArrowDown : ArrowUp;
-  const sortable = column.id !== 'serverLog';
+  if (column.id === 'serverLog')
+    return (
+      <span className="block truncate px-2 py-1.5 text-left" title={about && t(about)}>
+        {t(column.head)}
+      </span>
+    );
   return (
     <button
       type="button"
-      disabled={!sortable}
       title={about && t(about)}
       onClick={() => onSort(column.id)}
       className={`flex w-full items-center gap-1 px-2 py-1.5 ${column.show ? 'justify-end' : ''}`}

@@ -30,7 +30,12 @@ export function SelectionActions({ clusterId, selected, hidden, onClear }: Props
         {hidden > 0 ? t({ en: ` (${hidden} not shown)`, zh: `（其中 ${hidden} 个未显示）` }) : ''}
       </span>
       <NodeActions clusterId={clusterId} selected={selected} />
-      <Button small kind="quiet" disabled={selected.length === 0} onClick={onClear}>
+      <Button
+        small
+        kind="quiet"
+        blocked={selected.length === 0 && t({ en: 'Nothing is selected.', zh: '尚未选择节点。' })}
+        onClick={onClear}
+      >
         {t({ en: 'Clear selection', zh: '取消选择' })}
       </Button>
     </section>

@@ -3,7 +3,6 @@
 import { Layers, Play, RotateCw, Square } from 'lucide-react';
 import { useState } from 'react';
 import { Button } from '@/components/ui/button';
-import { cx } from '@/components/ui/cx';
 import { lazily } from '@/components/ui/lazily';
 import { useT } from '@/lib/i18n/client';
 import type { Operation } from '@/lib/rollout/operate-facts';
@@ -45,12 +44,8 @@ export function NodeActions({ clusterId, selected }: Props) {
             key={operation}
             small
             kind={operation === 'stop' ? 'danger' : 'plain'}
-            aria-disabled={reason ? true : undefined}
-            title={reason ? t(reason) : undefined}
-            className={cx(reason && 'cursor-not-allowed opacity-50')}
-            onClick={() => {
-              if (!reason) setChosen({ operation, aliases: selected.map(({ alias }) => alias) });
-            }}
+            blocked={reason && t(reason)}
+            onClick={() => setChosen({ operation, aliases: selected.map(({ alias }) => alias) })}
           >
             <Icon aria-hidden className="size-3.5" />
             {t(operationWords[operation])}…

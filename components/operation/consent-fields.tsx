@@ -1,9 +1,10 @@
 'use client';
 
 import { TypedWordField } from '@/components/ui/typed-word-field';
-import { keyOf } from '@/lib/finding';
+import { forbids, keyOf } from '@/lib/finding';
 import { useT } from '@/lib/i18n/client';
 import type { Review } from '@/lib/operations/operation';
+import type { Text } from '@/lib/text';
 
 /** What somebody has ticked and typed so far. */
 export interface Said {
@@ -20,11 +21,14 @@ type Asked = Pick<Review<unknown>, 'findings' | 'word'>;
 const questionsOf = ({ findings }: Asked) => findings.filter(({ accept }) => accept === 'answer');
 const asksToRead = ({ findings }: Asked) => findings.some(({ accept }) => accept === 'read');
 
-/** Says whether all was accepted that a review asks for. */
-export const isAccepted = (review: Asked, { read, answered, word }: Said) =>
-  (read || !asksToRead(review)) &&
-  questionsOf(review).every((each) => answered.includes(keyOf(each))) &&
-  (!review.word || review.word === word);
+/** Says what is left to do before what was reviewed may begin; nothing when it may. */
+export function whyNotYet(review: Asked, { read, answered, word }: Said): Text | undefined {
+  if (review.findings.some(forbids)) return { en: 'Fix the errors above first.', zh: '请先修正上述错误。' };
+  if ((!read && asksToRead(review)) || questionsOf(review).some((each) => !answered.includes(keyOf(each))))
+    return { en: 'Tick the boxes above first.', zh: '请先勾选上述确认项。' };
+  if (!review.word || review.word === word) return undefined;
+  return { en: `Type ${review.word} first.`, zh: `请先输入 ${review.word}。` };
+}
 
 interface Props {
   review: Asked;

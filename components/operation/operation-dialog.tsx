@@ -13,7 +13,7 @@ import { useT } from '@/lib/i18n/client';
 import type { InputOf, Kind, ShownOf } from '@/lib/operations/kinds';
 import type { Review } from '@/lib/operations/operation';
 import type { Text } from '@/lib/text';
-import { ConsentFields, isAccepted, nothingSaid } from './consent-fields';
+import { ConsentFields, nothingSaid, whyNotYet } from './consent-fields';
 import { DryRun } from './dry-run';
 import { type Asked, useBegin, useOperations } from './operations-provider';
 import { PlanOutline } from './plan-outline';
@@ -39,6 +39,13 @@ interface Props<K extends Kind> {
   /** What else is to be done once the run has begun. */
   onBegun?: () => void;
   onClose: () => void;
+}
+
+function whyUnseen(input: unknown, error: unknown): Text {
+  if (!input) return { en: 'Complete the form first.', zh: '请先填写表单。' };
+  return error
+    ? { en: 'The checks could not run.', zh: '未能完成检查。' }
+    : { en: 'Waiting for the checks.', zh: '正在等待检查结果。' };
 }
 
 /** Asks what an operation would do, shows findings and plan, takes the consent and begins the run. Mount it to open it. */
@@ -72,14 +79,14 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
   const forbidden = !seen || seen.findings.some(forbids);
   const accepted = seen?.findings.filter(({ accept }) => accept).map(keyOf) ?? [];
   const notes = seen?.findings.filter(({ accept }) => accept !== 'answer') ?? [];
-  const ready = !forbidden && isAccepted(seen, said);
+  const why = seen ? whyNotYet(seen, said) : whyUnseen(input, looking.error);
   return (
     <Frame open wide onClose={onClose} title={title}>
       <form
         className="flex flex-col gap-3"
         onSubmit={(event) => {
           event.preventDefault();
-          if (input && ready) beginning.begin(kind, { ...input, ...aside }, { accepted, word: said.word });
+          if (input && !why) beginning.begin(kind, { ...input, ...aside }, { accepted, word: said.word });
         }}
       >
         {form}
@@ -97,7 +104,12 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
           </>
         ) : null}
         <DialogFooter onClose={onClose} error={beginning.error}>
-          <Button type="submit" kind={danger ? 'danger' : 'primary'} busy={beginning.busy} disabled={!ready}>
+          <Button
+            type="submit"
+            kind={danger ? 'danger' : 'primary'}
+            busy={beginning.busy}
+            blocked={why && t(why)}
+          >
             {t(typeof verb === 'function' ? verb(shown) : verb)}
           </Button>
         </DialogFooter>

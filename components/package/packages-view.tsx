@@ -140,7 +140,15 @@ function PackageTable({
             <Td>{p.clusters.join(', ') || '–'}</Td>
             {mayOperate ? (
               <Td>
-                <Button small kind="quiet" disabled={p.clusters.length > 0} onClick={() => onRemove(p)}>
+                <Button
+                  small
+                  kind="quiet"
+                  blocked={
+                    p.clusters.length > 0 &&
+                    t({ en: 'A cluster uses this package.', zh: '该安装包正被集群使用。' })
+                  }
+                  onClick={() => onRemove(p)}
+                >
                   {t({ en: 'Remove', zh: '删除' })}
                 </Button>
               </Td>

@@ -92,13 +92,18 @@ function Result({ clusterId, ran, rows, chart, onChart, initial }: Props & { ini
           <>
             <Button
               small
-              disabled={table.offset === 0}
+              blocked={table.offset === 0 && t({ en: 'This is the first page.', zh: '已是第一页。' })}
               busy={busy}
               onClick={() => go(Math.max(0, table.offset - rows))}
             >
               {t({ en: 'Previous', zh: '上一页' })}
             </Button>
-            <Button small disabled={to >= table.total} busy={busy} onClick={() => go(to)}>
+            <Button
+              small
+              blocked={to >= table.total && t({ en: 'This is the last page.', zh: '已是最后一页。' })}
+              busy={busy}
+              onClick={() => go(to)}
+            >
               {t({ en: 'Next', zh: '下一页' })}
             </Button>
           </>

@@ -147,7 +147,14 @@ function CredentialTable({ rows, mayEdit, onEdit, onPlaces, onRemove }: TablePro
                   <Button small onClick={() => onPlaces(row)}>
                     {t({ en: 'Addresses', zh: '适用地址' })}
                   </Button>
-                  <Button small kind="danger" disabled={row.hosts > 0} onClick={() => onRemove(row)}>
+                  <Button
+                    small
+                    kind="danger"
+                    blocked={
+                      row.hosts > 0 && t({ en: 'Hosts use this credential.', zh: '该凭据正被主机使用。' })
+                    }
+                    onClick={() => onRemove(row)}
+                  >
                     {t({ en: 'Remove', zh: '删除' })}
                   </Button>
                 </div>

@@ -109,7 +109,14 @@ export default function AddHostDialog({ view, wish, onClose, onAdd }: Props) {
           <FindingList findings={findings} />
         </div>
         <DialogFooter onClose={onClose}>
-          <Button type="submit" kind="primary" disabled={!choice.address || nodes.length === 0 || blocking}>
+          <Button
+            type="submit"
+            kind="primary"
+            blocked={
+              (!choice.address || nodes.length === 0 || blocking) &&
+              t({ en: 'Choose a host and nodes, and fix any errors.', zh: '请选择主机和节点，并修正错误。' })
+            }
+          >
             {t({ en: 'Add to pending changes', zh: '加入变更' })}
           </Button>
         </DialogFooter>

@@ -132,7 +132,14 @@ export default function AddNodesDialog({ view, wish, onClose, onAdd }: Props) {
           <FindingList findings={findings} />
         </div>
         <DialogFooter onClose={onClose}>
-          <Button type="submit" kind="primary" disabled={nodes.length === 0 || forbidsPart(findings)}>
+          <Button
+            type="submit"
+            kind="primary"
+            blocked={
+              (nodes.length === 0 || forbidsPart(findings)) &&
+              t({ en: 'Add a node and fix any errors.', zh: '请添加节点并修正错误。' })
+            }
+          >
             {t({ en: 'Add to pending changes', zh: '加入变更' })}
           </Button>
         </DialogFooter>

@@ -99,7 +99,10 @@ export default function MoveDialog({ view, wish, selected, onClose, onMove }: Pr
         <DialogFooter onClose={onClose}>
           <Button
             kind="primary"
-            disabled={changed.length === 0 || forbidsPart(findings)}
+            blocked={
+              (changed.length === 0 || forbidsPart(findings)) &&
+              t({ en: 'Choose a new place and fix any errors.', zh: '请选择新位置并修正错误。' })
+            }
             onClick={() => onMove(wished)}
           >
             {t({ en: 'Add to pending changes', zh: '加入变更' })}

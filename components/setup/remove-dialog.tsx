@@ -52,7 +52,11 @@ export default function RemoveDialog({ view, wish, selected, online, onClose, on
         </ul>
         <FindingList findings={findings} />
         <DialogFooter onClose={onClose}>
-          <Button kind="danger" disabled={blocking} onClick={() => onRemove(aliases)}>
+          <Button
+            kind="danger"
+            blocked={blocking && t({ en: 'Fix the errors above first.', zh: '请先修正上述错误。' })}
+            onClick={() => onRemove(aliases)}
+          >
             {t({ en: 'Add to pending changes', zh: '加入变更' })}
           </Button>
         </DialogFooter>

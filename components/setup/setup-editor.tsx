@@ -91,20 +91,14 @@ export function SetupEditor({ view, role, back }: Props) {
                   {t({ en: 'Enable high availability…', zh: '启用高可用…' })}
                 </Button>
               )}
-              <Button
-                small
-                disabled={selected.length === 0}
-                title={selected.length === 0 ? t(chooseFirst) : undefined}
-                onClick={() => setOpen('move')}
-              >
+              <Button small blocked={selected.length === 0 && t(chooseFirst)} onClick={() => setOpen('move')}>
                 <MoveRight aria-hidden className="size-3.5" />
                 {t({ en: 'Move…', zh: '迁移…' })}
               </Button>
               <Button
                 small
                 kind="danger"
-                disabled={selected.length === 0}
-                title={selected.length === 0 ? t(chooseFirst) : undefined}
+                blocked={selected.length === 0 && t(chooseFirst)}
                 onClick={() => setOpen('remove')}
               >
                 <Trash2 aria-hidden className="size-3.5" />

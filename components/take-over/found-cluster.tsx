@@ -4,7 +4,7 @@ import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { useId, useState } from 'react';
 import { useAction } from '@/components/form/use-action';
-import { ConsentFields, isAccepted, nothingSaid } from '@/components/operation/consent-fields';
+import { ConsentFields, nothingSaid, whyNotYet } from '@/components/operation/consent-fields';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -71,6 +71,7 @@ function TakeOverForm({ cluster, hostIds, actions, findings }: Props & Pick<Foun
   const [input, setInput] = useState({ name: cluster.name ?? '', user: 'admin', password: '' });
   const [review, setReview] = useState<TakeOverReview>();
   const [said, setSaid] = useState(nothingSaid);
+  const left = review && whyNotYet(review, said);
   const reviewing = useAction(actions.review, { done: setReview });
   const taking = useAction(actions.take, {
     done: (runId) => router.push(`/runs/${runId}`),
@@ -145,7 +146,9 @@ function TakeOverForm({ cluster, hostIds, actions, findings }: Props & Pick<Foun
             type="submit"
             kind="primary"
             busy={reviewing.busy || taking.busy}
-            disabled={forbidden || (review !== undefined && !isAccepted(review, said))}
+            blocked={
+              forbidden ? t({ en: 'Fix the errors above first.', zh: '请先修正上述错误。' }) : left && t(left)
+            }
             aria-describedby={forbidden ? why : undefined}
           >
             {review ? t({ en: 'Take over', zh: '接管' }) : t({ en: 'Sign in and review', zh: '登录并检查' })}

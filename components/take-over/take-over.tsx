@@ -45,7 +45,14 @@ export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOve
         <Form className="flex max-w-3xl flex-col gap-3" onSubmit={() => looking.run({ hostIds: chosen })}>
           <HostChoice hosts={hosts} chosen={chosen} onChange={setChosen} />
           <div className="flex gap-2">
-            <Button type="submit" kind="primary" busy={looking.busy} disabled={chosen.length === 0}>
+            <Button
+              type="submit"
+              kind="primary"
+              busy={looking.busy}
+              blocked={
+                chosen.length === 0 && t({ en: 'Select at least one host.', zh: '请至少选择一台主机。' })
+              }
+            >
               <Search aria-hidden className="size-4" />
               {found
                 ? t({ en: 'Look again', zh: '重新查看' })

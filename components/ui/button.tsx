@@ -21,28 +21,40 @@ export function buttonClass(kind: ButtonKind = 'plain', small = false): string {
   );
 }
 
-type Props = ButtonHTMLAttributes<HTMLButtonElement> & { kind?: ButtonKind; small?: boolean; busy?: boolean };
+interface Props extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'disabled'> {
+  kind?: ButtonKind;
+  small?: boolean;
+  busy?: boolean;
+  /** Why it cannot be pressed now: there is no way to disable it without a reason. Shown on hover, and written out in the footer of a dialog. */
+  blocked?: string | false | undefined;
+}
 
-export function Button({
-  kind = 'plain',
-  small,
-  busy,
-  className,
-  children,
-  disabled,
-  type = 'button',
-  ...rest
-}: Props) {
+export function Button(props: Props) {
+  const {
+    kind = 'plain',
+    small,
+    busy,
+    blocked,
+    title,
+    className,
+    children,
+    type = 'button',
+    ...rest
+  } = props;
   return (
-    <button
-      type={type}
-      className={cx(buttonClass(kind, small), className)}
-      disabled={disabled || busy}
-      aria-busy={busy || undefined}
-      {...rest}
-    >
-      {busy ? <Spinner /> : null}
-      {children}
-    </button>
+    <>
+      <button
+        type={type}
+        className={cx(buttonClass(kind, small), className)}
+        disabled={Boolean(blocked) || busy}
+        title={blocked || title}
+        aria-busy={busy || undefined}
+        {...rest}
+      >
+        {busy ? <Spinner /> : null}
+        {children}
+      </button>
+      {blocked ? <span aria-hidden data-why={blocked} /> : null}
+    </>
   );
 }

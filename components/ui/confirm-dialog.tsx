@@ -1,6 +1,7 @@
 'use client';
 
 import { type ReactNode, useState } from 'react';
+import { useT } from '@/lib/i18n/client';
 import { Button } from './button';
 import { Dialog } from './dialog';
 import { DialogFooter } from './dialog-footer';
@@ -21,6 +22,7 @@ interface Props {
 }
 
 export function ConfirmDialog({ open, onClose, onConfirm, title, children, action, busy, typed }: Props) {
+  const t = useT();
   const [word, setWord] = useState('');
   return (
     <Dialog open={open} onClose={onClose} title={title}>
@@ -28,7 +30,16 @@ export function ConfirmDialog({ open, onClose, onConfirm, title, children, actio
         <div>{children}</div>
         {typed ? <TypedWordField word={typed} value={word} onChange={setWord} /> : null}
         <DialogFooter onClose={onClose}>
-          <Button type="submit" kind="danger" busy={busy} disabled={typed !== undefined && word !== typed}>
+          <Button
+            type="submit"
+            kind="danger"
+            busy={busy}
+            blocked={
+              typed !== undefined &&
+              word !== typed &&
+              t({ en: `Type ${typed} first.`, zh: `请先输入 ${typed}。` })
+            }
+          >
             {action}
           </Button>
         </DialogFooter>

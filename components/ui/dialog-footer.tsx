@@ -19,7 +19,7 @@ export function DialogFooter({ onClose, error, children }: Props) {
   return (
     <>
       {error ? <ErrorNotice error={error} /> : null}
-      <div className="flex justify-end gap-2">
+      <div data-footer className="flex justify-end gap-2">
         <Button onClick={onClose}>{t({ en: 'Cancel', zh: '取消' })}</Button>
         {children}
       </div>

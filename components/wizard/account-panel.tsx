@@ -76,7 +76,11 @@ export function AccountPanel({ cluster, save, confirm }: Props) {
           onChange={(e) => setPassword(e.target.value)}
           autoComplete="new-password"
         />
-        <Button type="submit" busy={saving.busy} disabled={password === ''}>
+        <Button
+          type="submit"
+          busy={saving.busy}
+          blocked={password === '' && t({ en: 'Enter the password first.', zh: '请先输入密码。' })}
+        >
           {t({ en: 'Save account', zh: '保存账户' })}
         </Button>
         {saving.error ? <ErrorNotice error={saving.error} /> : null}

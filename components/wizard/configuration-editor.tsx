@@ -24,6 +24,7 @@ import type { Save } from './save';
 import { SettingsEditor } from './settings-editor';
 import { TopologyEditor } from './topology-editor';
 import { OvertakenNotice } from './unsaved';
+import { alreadyDeployed, whyNotSave } from './why-not-save';
 import { useDraftPart } from './wizard-edits';
 
 interface Props {
@@ -69,13 +70,14 @@ export function ConfigurationEditor({ cluster, initialCheck, save }: Props) {
     staleTime: 60_000,
   });
   const shown = data ?? initialCheck;
+  const why = whyNotSave(cluster, { ...draft, isUnsaved }, shown.problems.length > 0);
   return (
     <div className="grid gap-4 xl:grid-cols-[minmax(0,1fr)_21rem]">
       <div className="flex min-w-0 flex-col gap-4">
         {draft.isOvertaken ? <OvertakenNotice keep={draft.keep} discard={draft.discard} /> : null}
         <Panel title={t({ en: 'Topology', zh: '拓扑' })}>
           <TopologyPicture spec={spec} />
-          <fieldset disabled={cluster.deployed}>
+          <fieldset disabled={cluster.deployed} title={cluster.deployed ? t(alreadyDeployed) : undefined}>
             <TopologyEditor spec={spec} claims={shown.claims} onChange={change} />
           </fieldset>
         </Panel>
@@ -92,7 +94,7 @@ export function ConfigurationEditor({ cluster, initialCheck, save }: Props) {
             <Button
               kind="primary"
               busy={saving.busy}
-              disabled={!isUnsaved || draft.isOvertaken || shown.problems.length > 0 || cluster.deployed}
+              blocked={why && t(why)}
               onClick={() => saving.run({ id: cluster.id, revision: draft.revision, spec })}
             >
               {isUnsaved ? t({ en: 'Save configuration', zh: '保存配置' }) : t({ en: 'Saved', zh: '已保存' })}

@@ -20,6 +20,7 @@ import { nodesOn } from '@/lib/topology/nodes';
 import { type ForPackages, PackagePanel } from './package-panel';
 import type { Save } from './save';
 import { OvertakenNotice } from './unsaved';
+import { whyNotSave } from './why-not-save';
 import { useDraftPart } from './wizard-edits';
 
 interface Props extends ForPackages {
@@ -87,6 +88,7 @@ export function DownloadForm({ cluster, packages, hosts, save, ...forPackages }:
     saving.run({ id: cluster.id, revision: draft.revision, ...others, ...(packageId && { packageId }) });
   };
   const badDir = !dirPattern.test(installDir);
+  const why = whyNotSave(cluster, draft, badDir || hostIds.length === 0 || (inContainers && !packageId));
   return (
     <>
       {draft.isOvertaken ? <OvertakenNotice keep={draft.keep} discard={draft.discard} /> : null}
@@ -144,14 +146,7 @@ export function DownloadForm({ cluster, packages, hosts, save, ...forPackages }:
               type="submit"
               kind={draft.isUnsaved ? 'primary' : 'plain'}
               busy={saving.busy}
-              disabled={
-                badDir ||
-                hostIds.length === 0 ||
-                (inContainers && !packageId) ||
-                !draft.isUnsaved ||
-                draft.isOvertaken ||
-                cluster.deployed
-              }
+              blocked={why && t(why)}
             >
               {draft.isUnsaved ? t({ en: 'Save', zh: '保存' }) : t({ en: 'Saved', zh: '已保存' })}
             </Button>

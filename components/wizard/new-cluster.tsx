@@ -68,7 +68,14 @@ export function NewCluster({ create, ...forHosts }: Props) {
           ) : null}
           {error ? <ErrorNotice error={error} /> : null}
           <div className="flex gap-2">
-            <Button type="submit" kind="primary" busy={busy} disabled={chosen.length === 0}>
+            <Button
+              type="submit"
+              kind="primary"
+              busy={busy}
+              blocked={
+                chosen.length === 0 && t({ en: 'Select at least one host.', zh: '请至少选择一台主机。' })
+              }
+            >
               {t({ en: 'Create draft and go on', zh: '创建草稿并继续' })}
             </Button>
             {add}

@@ -10,6 +10,7 @@ import { Panel } from '@/components/ui/panel';
 import { formatBytes } from '@/lib/format/units';
 import { useT } from '@/lib/i18n/client';
 import type { PackageRow } from '@/lib/packages/schemas';
+import { alreadyDeployed } from './why-not-save';
 
 export interface ForPackages extends ForImages {
   base: string;
@@ -109,7 +110,12 @@ export function PackagePanel({ isFixed, packages, inContainers, onRunIn, chosen,
       title={t({ en: 'Package', zh: '安装包' })}
       actions={
         offered.length > 0 ? (
-          <Button small kind="quiet" disabled={isFixed} onClick={() => setAnother(!wantsAnother)}>
+          <Button
+            small
+            kind="quiet"
+            blocked={isFixed && t(alreadyDeployed)}
+            onClick={() => setAnother(!wantsAnother)}
+          >
             {wantsAnother ? t({ en: 'Close', zh: '收起' }) : t({ en: 'Add another…', zh: '添加其他…' })}
           </Button>
         ) : undefined

@@ -63,6 +63,8 @@ const words: Record<Until | 'image', { doNow: Text; about: Text; next: WizardSlu
   },
 };
 
+const underWay = { en: 'A run is under way on this cluster.', zh: '该集群正在执行运行任务。' };
+
 interface Props {
   clusterId: string;
   until: Until;
@@ -89,7 +91,10 @@ export function RunStep(props: Props) {
   const t = useT();
   const [asking, setAsking] = useState<Until>();
   const { doNow, about, next } = words[image ? 'image' : until];
-  const isFree = useWizardEdits().unsaved.length === 0 && activeRun === undefined;
+  const isUnsaved = useWizardEdits().unsaved.length > 0;
+  const blocked = activeRun
+    ? t(underWay)
+    : isUnsaved && t({ en: 'Save your changes first.', zh: '请先保存修改。' });
   const missing = neededFor(until).filter((slug) => !settled.includes(slug));
   const isLast = until === 'start';
   const mayDeploy = neededFor('start').every((slug) => settled.includes(slug));
@@ -118,14 +123,18 @@ export function RunStep(props: Props) {
       {hasWork ? (
         <Button
           kind={isLast && !done ? 'primary' : 'plain'}
-          disabled={!isFree || missing.length > 0}
+          blocked={
+            blocked ||
+            (missing.length > 0 &&
+              t({ en: 'Complete the steps up to here first.', zh: '请先完成本步及之前的步骤。' }))
+          }
           onClick={() => setAsking(until)}
         >
           {t(doNow)}
         </Button>
       ) : null}
       {!isLast && mayDeploy ? (
-        <Button disabled={!isFree} onClick={() => setAsking('start')}>
+        <Button blocked={blocked} onClick={() => setAsking('start')}>
           {t(words.start.doNow)}
         </Button>
       ) : null}
@@ -161,7 +170,7 @@ function ActiveRun({ id }: { id: string }) {
   const t = useT();
   return (
     <Notice
-      title={t({ en: 'A run is under way on this cluster.', zh: '该集群正在执行运行任务。' })}
+      title={t(underWay)}
       action={
         <Link className={buttonClass('primary', true)} href={`/runs/${id}`}>
           {t({ en: 'View run', zh: '查看' })}

@@ -57,7 +57,11 @@ export function ScriptConsole({ clusterId, step, nodes, scripts, started }: Prop
             script={script}
             ran={console.ran[script.id]}
             busy={console.running === script.id}
-            disabled={console.running !== undefined || alias === ''}
+            blocked={
+              alias === ''
+                ? t({ en: 'No node to run it on.', zh: '没有可用节点。' })
+                : console.running !== undefined && t({ en: 'A script is running.', zh: '脚本正在执行。' })
+            }
             onRun={async (source) => {
               const ok = await console.run(script, source, script.id === last ? step : undefined);
               if (ok && script.id === last) router.refresh();
@@ -75,11 +79,11 @@ interface PanelProps {
   script: TutorialScript;
   ran: Ran | undefined;
   busy: boolean;
-  disabled: boolean;
+  blocked: string | false;
   onRun: (source: string) => void;
 }
 
-function ScriptPanel({ clusterId, script, ran, busy, disabled, onRun }: PanelProps) {
+function ScriptPanel({ clusterId, script, ran, busy, blocked, onRun }: PanelProps) {
   const t = useT();
   const { edits, update } = useWizardEdits();
   const source = edits.scripts?.[script.id] ?? script.source;
@@ -95,7 +99,7 @@ function ScriptPanel({ clusterId, script, ran, busy, disabled, onRun }: PanelPro
               {t({ en: 'Reset', zh: '还原' })}
             </Button>
           )}
-          <Button small kind="primary" busy={busy} disabled={disabled} onClick={() => onRun(source)}>
+          <Button small kind="primary" busy={busy} blocked={blocked} onClick={() => onRun(source)}>
             <Play aria-hidden className="size-3.5" />
             {t({ en: 'Run', zh: '执行' })}
           </Button>
@@ -106,7 +110,7 @@ function ScriptPanel({ clusterId, script, ran, busy, disabled, onRun }: PanelPro
         label={t(script.title)}
         value={source}
         onChange={setSource}
-        {...(disabled ? {} : { onRun: () => onRun(source) })}
+        {...(blocked ? {} : { onRun: () => onRun(source) })}
       />
       {ran ? <ResultView clusterId={clusterId} ran={ran} rows={pageRows} /> : null}
     </Panel>

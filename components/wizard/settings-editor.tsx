@@ -218,7 +218,11 @@ function AddSetting({
           </option>
         ))}
       </datalist>
-      <Button type="submit" small disabled={!usable}>
+      <Button
+        type="submit"
+        small
+        blocked={!usable && t({ en: 'Enter a new parameter name.', zh: '请输入新的参数名。' })}
+      >
         <Plus aria-hidden className="size-3.5" />
         {t({ en: 'Add', zh: '添加' })}
       </Button>

@@ -1,0 +1,15 @@
+import type { Text } from '@/lib/text';
+
+export const alreadyDeployed: Text = { en: 'The cluster is already deployed.', zh: '集群已部署。' };
+
+/** Says why a step of the wizard cannot be saved; nothing when it can. */
+export function whyNotSave(
+  { deployed }: { deployed: boolean },
+  { isUnsaved, isOvertaken }: { isUnsaved: boolean; isOvertaken: boolean },
+  isFaulty: boolean,
+): Text | undefined {
+  if (deployed) return alreadyDeployed;
+  if (isOvertaken) return { en: 'Someone else changed this draft.', zh: '草稿已被他人修改。' };
+  if (isFaulty) return { en: 'A value is missing or invalid.', zh: '有缺失或无效的值。' };
+  return isUnsaved ? undefined : { en: 'No changes.', zh: '没有修改。' };
+}
