@@ -4,7 +4,7 @@ import { readyDraft } from './support/arrange.ts';
 import { Client } from './support/client.ts';
 import { findings } from './support/findings.ts';
 import { hosts, onHost, sandbox } from './support/hosts.ts';
-import { runEnds, signIn, startRun } from './support/pages.ts';
+import { beginShown, runEnds, signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
 /** A cluster in containers from the wizard to its second version and back, on a host with a real engine. */
@@ -23,8 +23,11 @@ test.beforeAll(() => {
 });
 test.afterAll(() => onHost(host, 'docker ps -aq | xargs -r docker rm -f'));
 
+/** What the deployment has set. */
+let password = '';
+
 async function ask(script: string): Promise<unknown> {
-  const client = await Client.connect(`${host}:8802`);
+  const client = await Client.connect(`${host}:8802`, password);
   try {
     return await client.script(script);
   } finally {
@@ -57,7 +60,8 @@ async function deployed(page: Page, id: string): Promise<void> {
   await expect(page.getByRole('button', { name: 'Saved' })).toBeVisible();
   await page.getByRole('button', { name: 'compose.yaml' }).click();
   await expect(page.getByText('network_mode: host').first()).toBeVisible();
-  await startRun(page, id);
+  await page.goto(`/clusters/new/${id}/start`);
+  password = await beginShown(page, 'Deploy and start');
   await runEnds(page);
 }
 

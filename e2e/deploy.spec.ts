@@ -200,13 +200,13 @@ async function seePlan(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
-/** Runs the plan and watches it: state and log lines come over the event stream, not by asking again. */
+/** Runs the plan and watches it: state and log lines come over the event stream, not by asking again. Gives the password that was shown. */
 async function watchRun(page: Page): Promise<string> {
   const streams: string[] = [];
   page.on('request', (request) => {
     if (request.resourceType() === 'eventsource') streams.push(request.url());
   });
-  await beginShown(page, 'Deploy and start');
+  const password = await beginShown(page, 'Deploy and start');
   const heading = page.getByRole('heading', { level: 1 });
   const log = page.getByRole('log', { name: 'Log of the run' });
   await expect(heading).toContainText('running');
@@ -220,7 +220,7 @@ async function watchRun(page: Page): Promise<string> {
   await expect(grid.getByRole('button', { name: /^(done|already done)/ })).toHaveCount(
     await grid.getByRole('button').count(),
   );
-  return page.url().split('/').at(-1) as string;
+  return password;
 }
 
 async function provenOnHosts(previewed: Map<string, string>): Promise<void> {
@@ -243,8 +243,8 @@ async function provenOnHosts(previewed: Map<string, string>): Promise<void> {
   }
 }
 
-async function provenByClient(): Promise<void> {
-  const perf = await once<PerfRow[]>('10.0.0.80:8800', 'getClusterPerf', [true]);
+async function provenByClient(password: string): Promise<void> {
+  const perf = await once<PerfRow[]>('10.0.0.80:8800', 'getClusterPerf', [true], password);
   expect(perf).toHaveLength(12);
   expect(perf.filter((row) => row.state === 1)).toHaveLength(12);
   expect(perf.filter((row) => row.isLeader === true).map((row) => row.mode)).toEqual([2]);
@@ -288,8 +288,8 @@ async function queryStep(page: Page): Promise<void> {
   await expect(page.getByRole('link', { name: 'controller1 · 10.0.0.80:8800' })).toBeVisible();
 }
 
-async function countedByClient(): Promise<void> {
-  const compute = await Client.connect('10.0.0.82:8803');
+async function countedByClient(password: string): Promise<void> {
+  const compute = await Client.connect('10.0.0.82:8803', password);
   try {
     expect(Number(await compute.script('exec count(*) from loadTable("dfs://testDB", "testTB")'))).toBe(rows);
   } finally {
@@ -331,9 +331,16 @@ test('from the first visit to 1.21 million rows on three hosts, and again withou
     await page.goto(licence);
     return files;
   });
-  await test.step('the run is watched live', () => watchRun(page));
+  const password = await test.step('the run is watched live', () => watchRun(page));
+  await test.step('the password that was shown has replaced the published one, and is not shown again', async () => {
+    await expect(signsIn('123456')).rejects.toThrow();
+    await signsIn(password);
+    const run = `/api/runs/${page.url().split('/').at(-1)}`;
+    for (const place of [run, `${run}/log`, `${run}/script`, '/audit', `/clusters/new/${id}/start`])
+      expect(await (await page.request.get(place)).text(), place).not.toContain(password);
+  });
   await test.step('processes, ports and files are on the hosts as shown', () => provenOnHosts(previewed));
-  await test.step('the official client sees twelve nodes and one leader', () => provenByClient());
+  await test.step('the official client sees twelve nodes and one leader', () => provenByClient(password));
   await test.step('the first query answers after twelve clicks', async () => {
     await firstQuery(page);
     expect(clicks.way.clicks).toBeLessThanOrEqual(12);
@@ -342,7 +349,7 @@ test('from the first visit to 1.21 million rows on three hosts, and again withou
   await test.step('step 5 database', () => databaseStep(page));
   await nextStep(page);
   await test.step('step 6 query', () => queryStep(page));
-  await test.step('the official client counts the rows on a compute node', () => countedByClient());
+  await test.step('the official client counts the rows on a compute node', () => countedByClient(password));
 
   await test.step('coming back shows every step done', async () => {
     await page.goto('/clusters');
@@ -353,21 +360,10 @@ test('from the first visit to 1.21 million rows on three hosts, and again withou
     await expect(steps.getByText('not done')).toHaveCount(0);
   });
 
-  await test.step('the published password is replaced on the cluster, and Deck goes on with the new one', async () => {
-    await page.goto(`/clusters/new/${id}/start`);
-    await page.getByRole('button', { name: 'Set a new password…' }).click();
-    const password = await page.getByRole('textbox', { name: 'New password' }).inputValue();
-    await page.getByRole('button', { name: 'Change password' }).click();
-    await expect(page.getByText('Password changed.')).toBeVisible();
-    await expect(page.getByRole('button', { name: 'Set a new password…' })).toHaveCount(0);
-    await expect(signsIn('123456')).rejects.toThrow();
-    await signsIn(password);
-  });
-
   await test.step('deploying again starts no process and writes no file', async () => {
     const before = await Promise.all(hosts.map(stateOf));
     await page.goto(`/clusters/new/${id}/start`);
-    await beginShown(page, 'Deploy and start');
+    expect(await beginShown(page, 'Deploy and start'), 'no other password').toBe('');
     await runEnds(page);
     const run = await runView(page, page.url().split('/').at(-1) as string);
     const steps = run.stages.flatMap(

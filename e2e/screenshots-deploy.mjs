@@ -1,4 +1,4 @@
-import { base, either } from './screenshots-studio.mjs';
+import { base, clusterPassword, either } from './screenshots-studio.mjs';
 
 const { SANDBOX_ROOT_PASSWORD, SANDBOX_PACKAGES, SANDBOX_LICENCES, SANDBOX_VERSION } = process.env;
 
@@ -61,6 +61,7 @@ async function runPlan({ page, both }) {
     await configure.locator('summary').first().click({ timeout: 60_000 });
     await configure.scrollIntoViewIfNeeded();
   });
+  await page.getByLabel('New password for admin').fill(clusterPassword);
   await page.getByRole('dialog').getByRole('button', { name: 'Deploy and start' }).click();
   await page.waitForURL('**/runs/*');
   await page.getByRole('heading', { name: /succeeded/ }).waitFor({ timeout: 240_000 });

@@ -1,6 +1,6 @@
 import { tsImport } from 'tsx/esm/api';
 import { wholeTable } from './screenshots-live.mjs';
-import { base, fault, hosts, onHost } from './screenshots-studio.mjs';
+import { base, clusterPassword, fault, hosts, onHost } from './screenshots-studio.mjs';
 
 const demo = '/opt/dolphindb/server/clusterDemo';
 const { processesOf } = await tsImport('./support/hosts.ts', import.meta.url);
@@ -44,7 +44,7 @@ const kinds = [
     picture: 'fault-node-killed',
     cause: () => signal('datanode2', 'KILL'),
     shown: shows('datanode2', /stopped|已停止/),
-    mend: (leader) => once(`${hostOf(leader)}:8800`, 'startDataNode', ['datanode2']),
+    mend: (leader) => once(`${hostOf(leader)}:8800`, 'startDataNode', ['datanode2'], clusterPassword),
   },
   {
     picture: 'fault-node-frozen',

@@ -13,6 +13,8 @@ if (!SANDBOX_SH)
 const target = path.join(root, 'docs/screenshots');
 const port = '3457';
 export const base = `http://127.0.0.1:${port}`;
+/** What the deployment gives the cluster's administrator. */
+export const clusterPassword = 'For-the-pictures';
 export const hosts = SANDBOX_HOSTS.split(' ');
 const viewport = { width: 1280, height: 800 };
 

@@ -1,5 +1,5 @@
 import { runningCluster, viewer } from './support/arrange.ts';
-import { Client } from './support/client.ts';
+import { Client, once } from './support/client.ts';
 import { hosts } from './support/hosts.ts';
 import { signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
@@ -53,4 +53,16 @@ test('an operator finds a long query, ends it and closes a session; jobs say wha
   await page.goto('/audit');
   await expect(page.getByRole('cell', { name: 'work.stop-query' })).toBeVisible();
   await expect(page.getByRole('cell', { name: 'work.close-session' })).toBeVisible();
+
+  await test.step('the published password is warned of until it is replaced, also where an earlier try got through unheard', async () => {
+    await page.goto(work);
+    await page.getByRole('button', { name: 'Set a new password…' }).click();
+    const password = await page.getByLabel('New password for admin').inputValue();
+    await once(`${hosts[0]}:8802`, 'changePwd', ['123456', password]);
+    await page.getByRole('button', { name: 'Change password' }).click();
+    await expect(page.getByText('Password changed.')).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Set a new password…' })).toHaveCount(0);
+    await page.reload();
+    await expect(daily).toBeVisible();
+  });
 });

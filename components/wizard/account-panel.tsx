@@ -49,8 +49,8 @@ export function AccountPanel({ cluster, save, confirm }: Props) {
       >
         <p className="w-full text-muted">
           {t({
-            en: 'Deck signs in to the nodes with this account. A new cluster has admin with the first password of the tutorial, which Deck has stored; enter another one here after you changed it on the cluster.',
-            zh: 'Deck 使用该账户登录集群节点。新集群的默认账户为 admin，教程中的初始密码已由 Deck 保存；如在集群中修改了密码，请在此处更新。',
+            en: 'Deck signs in to the nodes with this account. Deploying sets its password. If you change it outside Deck, enter the new one here.',
+            zh: 'Deck 使用该账户登录集群节点。其密码在部署时设置；如在 Deck 之外修改了密码，请在此处更新。',
           })}
         </p>
         {cluster.unconfirmed.length > 0 ? (

@@ -14,9 +14,7 @@ import { StepLinks, UnsavedNotice } from './unsaved';
 import { WayOn } from './way-on';
 import { useWizardEdits } from './wizard-edits';
 
-const DeployDialog = lazily(async () => ({
-  default: (await import('@/components/operation/operation-dialog')).OperationDialog<'deploy'>,
-}));
+const DeployDialog = lazily(() => import('./deploy-dialog'));
 
 type Until = InputOf<'deploy'>['until'];
 
@@ -146,19 +144,9 @@ export function RunStep(props: Props) {
       </Link>
       {asking ? (
         <DeployDialog
-          kind="deploy"
-          input={{ clusterId, until: asking }}
-          title={t(asking === until ? doNow : words.start.doNow)}
+          clusterId={clusterId}
+          until={asking}
           verb={asking === until ? doNow : words.start.doNow}
-          form={
-            <a
-              className={buttonClass('plain', true)}
-              href={`/api/clusters/${clusterId}/plan?until=${asking}`}
-              download
-            >
-              {t({ en: 'As shell script', zh: '导出为脚本' })}
-            </a>
-          }
           onClose={() => setAsking(undefined)}
         />
       ) : null}

@@ -1,5 +1,4 @@
 import Link from 'next/link';
-import type { Action } from '@/components/form/use-action';
 import { buttonClass } from '@/components/ui/button';
 import { CopyButton } from '@/components/ui/copy-button';
 import { Notice } from '@/components/ui/notice';
@@ -7,19 +6,12 @@ import { Panel } from '@/components/ui/panel';
 import type { ClusterView } from '@/lib/clusters/schemas';
 import { hostsThroughSsh } from '@/lib/hosts/node-ports';
 import { getT } from '@/lib/i18n/locale';
-import type { RenewAccountInput } from '@/lib/installations/renew-account';
 import { counted } from '@/lib/text';
 import { nodesOf } from '@/lib/topology/nodes';
-import { NewPassword } from './new-password';
 import { connectionSnippets } from './snippets';
 
-interface Props {
-  cluster: ClusterView;
-  renew: Action<RenewAccountInput, void>;
-}
-
 /** The end of the wizard: where the cluster is and how programs connect to it. */
-export async function Summary({ cluster, renew }: Props) {
+export async function Summary({ cluster }: { cluster: ClusterView }) {
   const t = await getT();
   const throughSsh = await hostsThroughSsh();
   return (
@@ -37,9 +29,6 @@ export async function Summary({ cluster, renew }: Props) {
             zh: `${cluster.hosts} 台主机，共 ${cluster.spec.nodes.length} 个节点。`,
           })}
         </Notice>
-        {cluster.hasPublishedPassword ? (
-          <NewPassword clusterId={cluster.id} user={cluster.consoleUser} renew={renew} />
-        ) : null}
         <div>
           <h3 className="mb-1 font-medium">{t({ en: 'DolphinDB web console', zh: '官方 Web 管理界面' })}</h3>
           <ul className="flex flex-wrap gap-2">

@@ -35,11 +35,16 @@ export async function startRun(
   return page.url().split('/').at(-1) as string;
 }
 
-/** Presses a button that shows what an operation would do, begins it from there, and waits for its run's page. */
-export async function beginShown(page: Page, name: RegExp | string): Promise<void> {
+/** Presses a button that shows what an operation would do, begins it from there, and waits for its run's page; gives the password that it showed, if any. */
+export async function beginShown(page: Page, name: RegExp | string): Promise<string> {
   await page.getByRole('button', { name }).click();
-  await page.getByRole('dialog').getByRole('button', { name }).click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.getByRole('button', { name })).toBeEnabled();
+  const [field] = await dialog.getByLabel('New password for').all();
+  const password = (await field?.inputValue()) ?? '';
+  await dialog.getByRole('button', { name }).click();
   await page.waitForURL('**/runs/*');
+  return password;
 }
 
 /** Waits until the run whose page is open ends; fails when it ends otherwise than expected. */

@@ -72,7 +72,22 @@ export async function consoleAccount(
 
 /** Gives the columns for a password that somebody typed for these places. */
 export function typedPassword(clusterId: string, password: string, consoleAddresses: string) {
-  return { consolePasswordSealed: seal(password, context(clusterId)), consoleAddresses };
+  return {
+    consolePasswordSealed: seal(password, context(clusterId)),
+    nextPasswordSealed: null,
+    consoleAddresses,
+  };
+}
+
+/** Gives the column for the password that a deployment is to set. */
+export function wishedPassword(clusterId: string, password: string) {
+  return { nextPasswordSealed: seal(password, context(clusterId)) };
+}
+
+/** Gives the password that a deployment is to set; nothing once it is set, or another one was typed. */
+export async function nextPassword(clusterId: string): Promise<string | undefined> {
+  const { nextPasswordSealed: sealed } = await db().cluster.findUniqueOrThrow({ where: { id: clusterId } });
+  return sealed ? unseal(sealed, context(clusterId)) : undefined;
 }
 
 /** Gives where the password may go after the nodes have changed: where it might before, and to what an administrator has added just now. */

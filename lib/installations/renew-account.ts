@@ -1,19 +1,21 @@
 import 'server-only';
 import { z } from 'zod';
 import { type Actor, about, writeAudit } from '@/lib/audit/write';
-import { consoleAccount, typedPassword } from '@/lib/clusters/console-account';
+import { consoleAccount, nextPassword, typedPassword } from '@/lib/clusters/console-account';
 import { controllersOf } from '@/lib/clusters/layout';
+import { PASSWORD } from '@/lib/clusters/password';
 import { placedCluster } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
-import { withPlaces } from '@/lib/hosts/address-range';
+import { isDdbError } from '@/lib/dolphindb/errors';
+import { EVERYWHERE, withPlaces } from '@/lib/hosts/address-range';
+import { requesterOf } from '@/lib/runs/store';
 import { onProvenLeader } from './leader';
 
 const options = { timeoutMs: 10_000, electionMs: 10_000 };
 
 export const RenewAccountInput = z.object({
   clusterId: z.string().max(100),
-  /** As the vendor's own console takes them (dolphindb-server-api.md 9). */
-  password: z.string().regex(/^[!-~]{6,20}$/),
+  password: z.string().regex(PASSWORD),
 });
 export type RenewAccountInput = z.infer<typeof RenewAccountInput>;
 
@@ -33,7 +35,11 @@ export async function renewAccount(input: RenewAccountInput, actor: Actor): Prom
       (session) => session.call('changePwd', [from, to]),
       options,
     );
-  await change(old.password, password);
+  await change(old.password, password).catch((error: unknown) => {
+    if (!isDdbError(error, 'DDB-AUTH')) throw error;
+    // An earlier try may have changed it and never heard so.
+    return onProvenLeader(controllers, { user: old.user, password }, async () => undefined, options);
+  });
   try {
     await db().$transaction(async (tx) => {
       const places = withPlaces(
@@ -52,4 +58,16 @@ export async function renewAccount(input: RenewAccountInput, actor: Actor): Prom
     await change(password, old.password);
     throw error;
   }
+}
+
+/** Says whether Deck still signs in to a cluster with the published password. */
+export async function isPublished(id: string): Promise<boolean> {
+  return (await db().cluster.count({ where: { id, consoleAddresses: EVERYWHERE } })) > 0;
+}
+
+/** Sets the password that was chosen for a deployment, in the name of who began it; throws as `renewAccount`. */
+export async function renewForRun(id: string): Promise<void> {
+  const { clusterId, ...run } = await db().run.findUniqueOrThrow({ where: { id }, omit: { plan: true } });
+  const password = await nextPassword(clusterId);
+  if (password) await renewAccount({ clusterId, password }, requesterOf(run));
 }

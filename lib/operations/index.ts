@@ -29,6 +29,7 @@ import { checkHost } from './deploy/check-host';
 import { comparePackages } from './deploy/compare-packages';
 import { downloadPackage } from './deploy/download-package';
 import { placeLicence } from './deploy/place-licence';
+import { setPassword } from './deploy/set-password';
 import { unpackPackage } from './deploy/unpack-package';
 import { uploadPackage } from './deploy/upload-package';
 import { verifyCluster } from './deploy/verify-cluster';
@@ -86,6 +87,7 @@ export const allActions: readonly Action<unknown>[] = [
   known(awaitAgents),
   known(startNodesAction),
   known(proveNodes),
+  known(setPassword),
   known(verifyCluster),
   known(stopNodesAction),
   known(stopAgent),

@@ -7,9 +7,10 @@ import { unseal } from '@/lib/secrets/seal';
 export async function clusterSecrets(clusterId: string): Promise<string[]> {
   const cluster = await db().cluster.findUnique({
     where: { id: clusterId },
-    select: { consolePasswordSealed: true, spec: true },
+    select: { consolePasswordSealed: true, nextPasswordSealed: true, spec: true },
   });
-  const sealed = cluster?.consolePasswordSealed;
-  const password = sealed ? [unseal(sealed, `cluster:${clusterId}:consolePassword`)] : [];
-  return [...password, ...secretsIn(cluster?.spec)];
+  const passwords = [cluster?.consolePasswordSealed, cluster?.nextPasswordSealed].flatMap((sealed) =>
+    sealed ? [unseal(sealed, `cluster:${clusterId}:consolePassword`)] : [],
+  );
+  return [...passwords, ...secretsIn(cluster?.spec)];
 }

@@ -1,11 +1,13 @@
 import 'server-only';
 import { z } from 'zod';
-import { consoleAccount } from '@/lib/clusters/console-account';
+import { consoleAccount, wishedPassword } from '@/lib/clusters/console-account';
 import { lintDraft } from '@/lib/clusters/lint-draft';
+import { PASSWORD } from '@/lib/clusters/password';
 import type { PlacedCluster } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
 import { findingOf } from '@/lib/errors';
 import { type Finding, forbids } from '@/lib/finding';
+import { EVERYWHERE } from '@/lib/hosts/address-range';
 import { plannedPackage } from '@/lib/packages/planned';
 import { newestApplied } from '@/lib/revisions/store';
 import type { Operation } from '../operation';
@@ -16,6 +18,8 @@ const Input = z.object({
   clusterId: z.string().max(100),
   /** Step of the wizard up to which the plan goes. */
   until: z.enum(['download', 'licence', 'configuration', 'start']),
+  /** Takes the place of the published one, where this makes a cluster of a draft that still has it. */
+  password: z.string().regex(PASSWORD).optional(),
 });
 type Input = z.infer<typeof Input>;
 
@@ -23,6 +27,8 @@ interface Facts extends Pick<DeployInput, 'documents'> {
   package?: DeployInput['package'] | undefined;
   licence?: DeployInput['licence'] | null;
   findings: Finding[];
+  /** The account that gets the password. */
+  renewed?: string | undefined;
 }
 
 const missing = (en: string, zh: string): Finding => ({
@@ -43,19 +49,21 @@ async function findingsOf({ id, spec }: PlacedCluster, until: Input['until']): P
 }
 
 /** Deploys a draft, whole or up to a step of the wizard; what is done already is skipped. */
-export const deploy: Operation<Input, Facts> = {
+export const deploy: Operation<Input, Facts, Pick<Facts, 'renewed'>> = {
   kind: 'deploy',
   contained: true,
   input: Input,
   title: ({ cluster: { name } }) => ({ en: `Deploy ${name}`, zh: `部署 ${name}` }),
-  async look(cluster, { until }) {
-    const select = { package: true, licence: { select: { id: true, sha256: true } } };
+  async look(cluster, { until, password }) {
+    const include = { package: true, licence: { select: { id: true, sha256: true } } };
     const [chosen, revision, findings] = await Promise.all([
-      db().cluster.findUniqueOrThrow({ where: { id: cluster.id }, select }),
+      db().cluster.findUniqueOrThrow({ where: { id: cluster.id }, include }),
       newestApplied(cluster.id),
       findingsOf(cluster, until),
     ]);
+    const isNew = until === 'start' && !chosen.deployedAt && chosen.consoleAddresses === EVERYWHERE;
     return {
+      renewed: isNew && password ? chosen.consoleUser : undefined,
       package: chosen.package ? plannedPackage(chosen.package) : undefined,
       licence: chosen.licence,
       documents: revision?.documents,
@@ -83,7 +91,14 @@ export const deploy: Operation<Input, Facts> = {
     };
     const last = wizardSteps.findIndex(({ slug }) => slug === until);
     const wanted = wizardSteps.slice(0, last + 1).flatMap(({ stages }) => stages);
-    return deployStages(all, cluster.installations).filter(({ key }) => wanted.includes(key));
+    return deployStages(all, cluster.installations, facts.renewed !== undefined).filter(({ key }) =>
+      wanted.includes(key),
+    );
+  },
+  show: ({ facts: { renewed } }) => ({ renewed }),
+  async record(tx, { cluster: { id }, input: { password }, facts }) {
+    if (facts.renewed && password)
+      await tx.cluster.update({ where: { id }, data: wishedPassword(id, password) });
   },
   complete: ({ input: { until } }) => until === 'start',
 };

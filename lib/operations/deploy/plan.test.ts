@@ -273,3 +273,11 @@ describe('is refused', () => {
     );
   });
 });
+
+test('the password of a new cluster is set before the proof, is in no plan, and is not the published one', () => {
+  const asked = { clusterId: 'c1', until: 'start' as const, password: 'Not-in-a-plan' };
+  const { plan } = decide(deploy, caseOf(input(), asked, { ...input(), findings: [], renewed: 'admin' }));
+  expect(plan.stages.slice(-2).map(({ key }) => key)).toEqual(['set-password', 'verify']);
+  expect(JSON.stringify(plan)).not.toContain(asked.password);
+  expect(deploy.input.safeParse({ ...asked, password: '123456' }).success).toBe(false);
+});

@@ -3,7 +3,7 @@ import { AppError } from '@/lib/errors';
 import type { PackageArgs } from '@/lib/installations/args';
 import { startStages } from '@/lib/rollout/start-stages';
 import type { PlanStage } from '@/lib/runs/plan';
-import { stage, stageOf } from '@/lib/runs/steps';
+import { clusterStage, MINUTE, stage, stageOf } from '@/lib/runs/steps';
 import { WORTH_BYTES } from '@/lib/ssh/straight';
 import { engineStep, imageStep, projectStep } from './container-steps';
 import type { DeployInput } from './deploy-input';
@@ -160,11 +160,18 @@ export function installStages(input: DeployInput, installations: PlacedInstallat
  * Gives the stages that deploy a cluster, in the order of dolphindb-operations.md 4: hosts checked, package, licence, files, controllers, agents, then data and
  * compute nodes through the leader. Throws PLAN-NO-URL.
  */
-export function deployStages(input: DeployInput, installations: PlacedInstallation[]): PlanStage[] {
+export function deployStages(
+  input: DeployInput,
+  installations: PlacedInstallation[],
+  setsPassword = false,
+): PlanStage[] {
   const context = deployContext(input, installations);
   return [
     ...installStages(input, installations),
     ...startStages(context),
+    ...(setsPassword
+      ? [clusterStage('set-password', { en: 'Set the password', zh: '设置密码' }, {}, MINUTE)]
+      : []),
     stage('verify', { en: 'Verify', zh: '验证' }, [verifyStep(context)], 1),
   ];
 }

@@ -21,7 +21,16 @@ export const wizardSteps: WizardStep[] = [
   {
     slug: 'start',
     title: { en: 'Start', zh: '启动集群' },
-    stages: ['controllers', 'leader', 'agents', 'agents-online', 'nodes', 'nodes-ready', 'verify'],
+    stages: [
+      'controllers',
+      'leader',
+      'agents',
+      'agents-online',
+      'nodes',
+      'nodes-ready',
+      'set-password',
+      'verify',
+    ],
   },
   { slug: 'database', title: { en: 'Create a database', zh: '创建数据库' }, stages: [] },
   { slug: 'query', title: { en: 'Query', zh: '查询和计算' }, stages: [] },

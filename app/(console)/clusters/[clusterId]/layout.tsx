@@ -6,12 +6,13 @@ import { LiveNotices } from '@/components/cluster/live-notices';
 import { FirstPicture } from '@/components/live/live-provider';
 import { ClusterActions } from '@/components/operate/cluster-actions';
 import { PageHeader } from '@/components/ui/panel';
+import { NewPassword } from '@/components/wizard/new-password';
 import { pageUser } from '@/lib/auth/session';
 import { firstPicture, servesHttps } from '@/lib/overview/first-picture';
 import { hasRole } from '@/lib/roles';
 import { clusterAttention } from '@/lib/status/attention';
 import { statusOf } from '@/lib/status/status';
-import { deleteClusterAction } from '../actions';
+import { deleteClusterAction, renewAccountAction } from '../actions';
 import { clusterOr404 } from './cluster';
 
 interface Props {
@@ -49,6 +50,9 @@ export default async function ClusterLayout({ children, params }: Props) {
           }
         />
         <LiveNotices clusterId={clusterId} />
+        {mayOperate && cluster.hasPublishedPassword ? (
+          <NewPassword clusterId={clusterId} user={cluster.consoleUser} renew={renewAccountAction} />
+        ) : null}
         <ClusterTabs clusterId={clusterId} mayOperate={mayOperate} />
         {children}
       </div>

@@ -4,15 +4,13 @@ import { notFound } from 'next/navigation';
 import { RunPage } from '@/components/run/run-page';
 import { buttonClass } from '@/components/ui/button';
 import { Notice } from '@/components/ui/notice';
-import { NewPassword } from '@/components/wizard/new-password';
 import { pageUser } from '@/lib/auth/session';
 import { isAppError } from '@/lib/errors';
 import { getT } from '@/lib/i18n/locale';
 import { type WizardStep, wizardStepAfter } from '@/lib/operations/deploy/wizard-steps';
 import { shownCluster } from '@/lib/operations/shown';
-import { hasRole, type RoleName } from '@/lib/roles';
+import { hasRole } from '@/lib/roles';
 import { getRunView } from '@/lib/runs/queries';
-import { renewAccountAction } from '../../clusters/actions';
 import { cancelRunAction, resumeRunAction, wishRunAction } from '../actions';
 
 export const metadata: Metadata = { title: 'Run · 运行' };
@@ -42,15 +40,7 @@ async function UpgradeLink({ clusterId }: { clusterId: string }) {
 }
 
 /** The way on from the wizard's runs: to the next step, and from the last one to the first query. */
-async function AfterDeploy({
-  clusterId,
-  step,
-  role,
-}: {
-  clusterId: string;
-  step: WizardStep;
-  role: RoleName;
-}) {
+async function AfterDeploy({ clusterId, step }: { clusterId: string; step: WizardStep }) {
   const [t, cluster] = await Promise.all([getT(), shownCluster(clusterId)]);
   const isRunning = step.slug === 'database';
   const toStep = (
@@ -64,23 +54,18 @@ async function AfterDeploy({
   );
   if (!isRunning) return <Notice kind="ok" title={t({ en: 'Done.', zh: '已完成。' })} action={toStep} />;
   return (
-    <>
-      <Notice
-        kind="ok"
-        title={t({ en: `${cluster.name} is running.`, zh: `${cluster.name} 已启动。` })}
-        action={
-          <span className="flex gap-2">
-            {toStep}
-            <Link className={buttonClass('primary', true)} href={`/clusters/${clusterId}/query`}>
-              {t({ en: 'Open the query workspace', zh: '打开查询工作区' })}
-            </Link>
-          </span>
-        }
-      />
-      {cluster.hasPublishedPassword && hasRole(role, 'operator') ? (
-        <NewPassword clusterId={clusterId} user={cluster.consoleUser} renew={renewAccountAction} />
-      ) : null}
-    </>
+    <Notice
+      kind="ok"
+      title={t({ en: `${cluster.name} is running.`, zh: `${cluster.name} 已启动。` })}
+      action={
+        <span className="flex gap-2">
+          {toStep}
+          <Link className={buttonClass('primary', true)} href={`/clusters/${clusterId}/query`}>
+            {t({ en: 'Open the query workspace', zh: '打开查询工作区' })}
+          </Link>
+        </span>
+      }
+    />
   );
 }
 
@@ -89,7 +74,7 @@ export default async function RunRoute({ params }: { params: Promise<{ runId: st
   const { runId } = await params;
   const run = await viewOr404(runId);
   const step = run.kind === 'deploy' ? wizardStepAfter(run.stages.map((s) => s.key)) : undefined;
-  const next = step ? <AfterDeploy clusterId={run.clusterId} step={step} role={user.role} /> : undefined;
+  const next = step ? <AfterDeploy clusterId={run.clusterId} step={step} /> : undefined;
   const about = run.kind.startsWith('upgrade') ? <UpgradeLink clusterId={run.clusterId} /> : undefined;
   return (
     <RunPage

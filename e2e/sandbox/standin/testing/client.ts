@@ -15,12 +15,13 @@ export class Client {
   readonly prints: string[] = [];
   private constructor(readonly ddb: DDB) {}
 
-  static async connect(site: string, login = true): Promise<Client> {
+  /** `login`: as admin with the published password, with this one, or not at all. */
+  static async connect(site: string, login: boolean | string = true): Promise<Client> {
     const ddb = new DDB(`ws://${site}`, { autologin: false });
     ddb.print_message = false;
     const client = new Client(ddb);
     await client.within(ddb.connect(), ANSWER_MS);
-    if (login) await client.call('login', ['admin', '123456']);
+    if (login) await client.call('login', ['admin', login === true ? '123456' : login]);
     return client;
   }
 
@@ -57,7 +58,12 @@ export class Client {
 }
 
 /** Connects, asks one thing, closes. */
-export async function once<A>(site: string, name: string, args: unknown[] = [], login = true): Promise<A> {
+export async function once<A>(
+  site: string,
+  name: string,
+  args: unknown[] = [],
+  login: boolean | string = true,
+): Promise<A> {
   const client = await Client.connect(site, login);
   try {
     return await client.ask<A>(name, args);

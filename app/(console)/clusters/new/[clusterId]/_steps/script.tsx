@@ -10,7 +10,6 @@ import { getT } from '@/lib/i18n/locale';
 import { createDatabaseScripts, queryScripts } from '@/lib/operations/deploy/tutorial-scripts';
 import type { Text } from '@/lib/text';
 import { nodesOf } from '@/lib/topology/nodes';
-import { renewAccountAction } from '../../../actions';
 import type { StepData } from './data';
 
 async function NotStarted({ clusterId }: { clusterId: string }) {
@@ -100,7 +99,7 @@ export function QueryStep(data: StepData) {
       on="computenode"
       scripts={queryScripts}
     >
-      {data.done.includes('query') ? <Summary cluster={data.cluster} renew={renewAccountAction} /> : null}
+      {data.done.includes('query') ? <Summary cluster={data.cluster} /> : null}
     </ScriptStep>
   );
 }

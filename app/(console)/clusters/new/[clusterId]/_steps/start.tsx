@@ -1,5 +1,4 @@
 import { AccountPanel } from '@/components/wizard/account-panel';
-import { NewPassword } from '@/components/wizard/new-password';
 import { PreCheckPanel } from '@/components/wizard/pre-check-panel';
 import { RunStep } from '@/components/wizard/run-step';
 import { StartSummary } from '@/components/wizard/start-summary';
@@ -8,13 +7,7 @@ import { pageUser } from '@/lib/auth/session';
 import { getT } from '@/lib/i18n/locale';
 import { nodeStates } from '@/lib/installations/node-states';
 import { hasRole } from '@/lib/roles';
-import {
-  confirmAccountAction,
-  fixAction,
-  preCheckAction,
-  renewAccountAction,
-  updateDraftAction,
-} from '../../../actions';
+import { confirmAccountAction, fixAction, preCheckAction, updateDraftAction } from '../../../actions';
 import type { StepData } from './data';
 
 export async function StartStep({ cluster, done, settled, findings }: StepData) {
@@ -35,9 +28,6 @@ export async function StartStep({ cluster, done, settled, findings }: StepData) 
       </Why>
       {isDone ? null : <PreCheckPanel clusterId={cluster.id} check={preCheckAction} fix={fixAction} />}
       <StartSummary cluster={cluster} errors={errors} states={states} />
-      {isDone && cluster.hasPublishedPassword ? (
-        <NewPassword clusterId={cluster.id} user={cluster.consoleUser} renew={renewAccountAction} />
-      ) : null}
       <AccountPanel
         key={cluster.revision}
         cluster={cluster}

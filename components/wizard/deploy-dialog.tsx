@@ -1,0 +1,42 @@
+'use client';
+
+import { useState } from 'react';
+import { OperationDialog } from '@/components/operation/operation-dialog';
+import { buttonClass } from '@/components/ui/button';
+import { madePassword } from '@/lib/clusters/password';
+import { useT } from '@/lib/i18n/client';
+import type { InputOf } from '@/lib/operations/kinds';
+import type { Text } from '@/lib/text';
+import { PasswordField } from './password-field';
+
+type Props = Pick<InputOf<'deploy'>, 'clusterId' | 'until'> & { verb: Text; onClose: () => void };
+
+/** The plan of a deployment, and the password that a new cluster gets. Mount it to open it. */
+export default function DeployDialog({ clusterId, until, verb, onClose }: Props) {
+  const t = useT();
+  const [made] = useState(madePassword);
+  const [password, setPassword] = useState(made);
+  return (
+    <OperationDialog
+      kind="deploy"
+      input={{ clusterId, until, password: made }}
+      aside={{ password }}
+      title={t(verb)}
+      verb={verb}
+      form={
+        <a
+          className={buttonClass('plain', true)}
+          href={`/api/clusters/${clusterId}/plan?until=${until}`}
+          download
+        >
+          {t({ en: 'As shell script', zh: '导出为脚本' })}
+        </a>
+      }
+      onClose={onClose}
+    >
+      {({ renewed }) =>
+        renewed ? <PasswordField user={renewed} value={password} onChange={setPassword} /> : null
+      }
+    </OperationDialog>
+  );
+}
