@@ -9,7 +9,7 @@ import { ConsoleLink } from '@/components/node/node-links';
 import { Badge } from '@/components/ui/badge';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/i18n/client';
-import { leadership, nodesState, quorumState } from '@/lib/overview/picture';
+import { isPlanned, leadership, nodesState, quorumState } from '@/lib/overview/picture';
 import type { ClusterAttention } from '@/lib/status/attention';
 import type { ClusterStatus } from '@/lib/status/types';
 import { counted } from '@/lib/text';
@@ -174,7 +174,7 @@ function NodesBadge({
   attention: ClusterAttention;
 }) {
   const t = useT();
-  const alerts = useLiveGlance(clusterId)?.openAlerts ?? 0;
+  const { openAlerts: alerts = 0, activeRun } = useLiveGlance(clusterId) ?? {};
   const { running, state } = nodesState(status);
   const total = status.nodes.length;
   if (total === 0) return null;
@@ -182,7 +182,7 @@ function NodesBadge({
   const tone = { missing: 'failed', moving: 'starting', complete: well ? 'running' : 'plain' } as const;
   return (
     <Link href={`/clusters/${clusterId}`} prefetch={false} className="self-center">
-      <Badge tone={tone[state]}>
+      <Badge tone={tone[isPlanned(status.nodes, activeRun) ? 'moving' : state]}>
         {state === 'complete'
           ? t({ en: `all ${total} nodes running`, zh: `${total} 个节点全部运行中` })
           : t({ en: `${running} of ${total} nodes running`, zh: `${total} 个节点中 ${running} 个运行中` })}
@@ -197,6 +197,8 @@ export function ClusterHeader({ clusterId, name, installDir, https, attention: f
   const status = useLiveCluster(clusterId);
   const run = useLiveGlance(clusterId)?.activeRun;
   const attention = useAttention(clusterId, first);
+  // That nobody leads is no news then.
+  const isResting = status && isPlanned(status.nodes, run) && leadership(status) !== 'led';
   const restart = status?.nodes.filter(({ restartFor }) => restartFor !== undefined).length ?? 0;
   return (
     <header className="flex flex-col gap-2">
@@ -210,8 +212,8 @@ export function ClusterHeader({ clusterId, name, installDir, https, attention: f
         <div className="flex shrink-0 flex-wrap items-center justify-end gap-2">{actions}</div>
       </div>
       <dl className="flex flex-wrap gap-x-5 gap-y-1">
-        {status ? <LeaderFact clusterId={clusterId} status={status} https={https} /> : null}
-        {status?.quorum ? (
+        {status && !isResting ? <LeaderFact clusterId={clusterId} status={status} https={https} /> : null}
+        {status?.quorum && !isResting ? (
           <Fact name={t({ en: 'Quorum', zh: '多数派' })}>
             <QuorumBadge quorum={status.quorum} />
           </Fact>

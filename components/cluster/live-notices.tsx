@@ -1,12 +1,12 @@
 'use client';
 
 import { useEffect, useRef, useState } from 'react';
-import { useLiveCluster } from '@/components/live/use-live';
+import { useLiveCluster, useLiveGlance } from '@/components/live/use-live';
 import { CloseButton } from '@/components/ui/close-button';
 import { Notice } from '@/components/ui/notice';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/i18n/client';
-import { type LeaderChange, leaderChange, leadership } from '@/lib/overview/picture';
+import { isPlanned, type LeaderChange, leaderChange, leadership } from '@/lib/overview/picture';
 import type { ClusterStatus } from '@/lib/status/types';
 
 function useLeaderChange(status: ClusterStatus | undefined): [LeaderChange | undefined, () => void] {
@@ -62,6 +62,7 @@ export function LiveNotices({ clusterId }: { clusterId: string }) {
   const t = useT();
   const { moment } = useWhen();
   const status = useLiveCluster(clusterId);
+  const run = useLiveGlance(clusterId)?.activeRun;
   const [change, dismiss] = useLeaderChange(status);
   if (!status) return null;
   const when = change && moment(change.at, Date.now());
@@ -75,7 +76,16 @@ export function LiveNotices({ clusterId }: { clusterId: string }) {
           })}
         </Notice>
       ) : null}
-      <LeadershipNotice status={status} />
+      {run && isPlanned(status.nodes, run) ? (
+        <Notice title={t({ en: 'Planned maintenance', zh: '计划内维护' })}>
+          {t({
+            en: `Nodes are down for “${run.title.en}”, started by ${run.by}.`,
+            zh: `${run.by} 正在执行“${run.title.zh}”，相关节点按计划停止。`,
+          })}
+        </Notice>
+      ) : (
+        <LeadershipNotice status={status} />
+      )}
       {status.problems.length > 0 ? (
         <Notice kind="warning" title={t({ en: 'Deck does not see everything', zh: 'Deck 未能获取全部信息' })}>
           <ul>

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td, Th } from '@/components/ui/table';
+import { Time } from '@/components/ui/time';
 import { formatBytes } from '@/lib/format/units';
 import type { HostFacts } from '@/lib/hosts/probe/facts-schema';
 import { getT } from '@/lib/i18n/locale';
@@ -14,12 +15,21 @@ function Fact({ name, children }: { name: string; children: ReactNode }) {
   );
 }
 
-/** What was gathered from a host. */
-export async function FactsPanel({ facts }: { facts: HostFacts }) {
+/** What was gathered from a host, and when. */
+export async function FactsPanel({ facts, at }: { facts: HostFacts; at: string | undefined }) {
   const t = await getT();
   const none = t({ en: 'none', zh: '无' });
   return (
-    <Panel title={t({ en: 'Facts', zh: '主机信息' })}>
+    <Panel
+      title={t({ en: 'Facts', zh: '主机信息' })}
+      actions={
+        at && (
+          <span className="text-[13px] text-muted">
+            {t({ en: 'Collected', zh: '采集于' })} <Time at={at} />
+          </span>
+        )
+      }
+    >
       <dl className="grid grid-cols-2 gap-4 p-4 lg:grid-cols-4">
         <Fact name={t({ en: 'System', zh: '系统' })}>{`${facts.os.name}`}</Fact>
         <Fact name={t({ en: 'Kernel', zh: '内核' })}>{`${facts.kernel} ${facts.arch}`}</Fact>

@@ -1,9 +1,12 @@
 'use client';
 
 import { RotateCw } from 'lucide-react';
+import { useParams } from 'next/navigation';
+import { useLiveGlance } from '@/components/live/use-live';
 import { Badge } from '@/components/ui/badge';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/i18n/client';
+import { isHeld } from '@/lib/overview/picture';
 import type { NodeStatus } from '@/lib/status/types';
 import { healthWords } from './words';
 
@@ -11,6 +14,7 @@ import { healthWords } from './words';
 export function NodeState({ node }: { node: NodeStatus }) {
   const t = useT();
   const when = useWhen();
+  const run = useLiveGlance(useParams<{ clusterId: string }>().clusterId)?.activeRun;
   const { text, tone } = healthWords[node.health];
   const since = when.moment(node.since, 0);
   const title = [
@@ -28,7 +32,7 @@ export function NodeState({ node }: { node: NodeStatus }) {
         });
   return (
     <span className="inline-flex items-center gap-1" title={title}>
-      <Badge tone={tone}>{t(text)}</Badge>
+      <Badge tone={isHeld(node, run) ? 'stopped' : tone}>{t(text)}</Badge>
       {restart ? (
         <span title={restart} className="text-attention">
           <RotateCw aria-hidden className="size-3.5" />

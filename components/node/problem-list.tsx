@@ -3,12 +3,14 @@
 import { AlertTriangle, Play, XCircle } from 'lucide-react';
 import Link from 'next/link';
 import { type ReactNode, useState } from 'react';
+import { useLiveGlance } from '@/components/live/use-live';
 import { OperateDialog } from '@/components/operate/operate-dialog';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Spinner } from '@/components/ui/spinner';
 import { useWhen } from '@/components/ui/time';
 import type { AlertRow } from '@/lib/alerts/view';
 import { useT } from '@/lib/i18n/client';
+import { isPlanned } from '@/lib/overview/picture';
 import { type Problem, problemsOf } from '@/lib/overview/problems';
 import type { NodeStatus } from '@/lib/status/types';
 import type { Text } from '@/lib/text';
@@ -186,7 +188,8 @@ function Raised({ alert }: { alert: AlertRow }) {
 export default function ProblemList({ clusterId, nodes, problems, hostIds, mayOperate }: Props) {
   const t = useT();
   const { outages, alerts, failed } = problems;
-  const away = problemsOf(nodes, outages);
+  const run = useLiveGlance(clusterId)?.activeRun;
+  const away = isPlanned(nodes, run) ? [] : problemsOf(nodes, outages);
   const raised = alerts.filter(
     ({ rule, acknowledgedAt }) => !toldElsewhere.includes(rule) && !acknowledgedAt,
   );

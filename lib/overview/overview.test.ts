@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeStatus } from '@/lib/status/types';
 import { figureOf, nodeColumns, offeredColumns } from './columns';
-import { byHost, isStale, leaderChange, leadership, quorumState } from './picture';
+import { byHost, isPlanned, isStale, leaderChange, leadership, quorumState } from './picture';
 import { filterNodes, keepOrder, nextSort, shownNodes, sortNodes } from './rows';
 
 const node = (alias: string, more: Partial<NodeStatus> = {}): NodeStatus => ({
@@ -165,4 +165,12 @@ describe('picture', () => {
       ['h2', 1],
     ]);
   });
+});
+
+it('downtime is planned only while a run answers for every node that is away', () => {
+  const [run, stopped] = [{ away: ['d1'] }, node('d1', { health: 'stopped' })];
+  expect(isPlanned([stopped, node('d2')], run)).toBe(true);
+  expect(isPlanned([stopped])).toBe(false);
+  expect(isPlanned([stopped, node('d2', { health: 'stopped' })], run)).toBe(false);
+  expect(isPlanned([node('d1', { health: 'unreachable' })], run)).toBe(false);
 });

@@ -64,6 +64,16 @@ export function nodesState({ nodes }: Pick<ClusterStatus, 'nodes'>): {
   return { running, state };
 }
 
+/** Says whether a node is away because the active run wants it so; no run means to lose a host. */
+export const isHeld = (node: NodeStatus, run?: { away: string[] }): boolean =>
+  isAway(node) && node.health !== 'unreachable' && run?.away.includes(node.alias) === true;
+
+/** Says whether nodes are away, and all of them because the active run wants it so. */
+export function isPlanned(nodes: NodeStatus[], run?: { away: string[] }): boolean {
+  const away = nodes.filter(isAway);
+  return away.length > 0 && away.every((node) => isHeld(node, run));
+}
+
 /** Nodes of one host, in the order given. */
 export interface HostGroup {
   host: string;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Plan, PlanStep } from '@/lib/runs/plan';
-import { lastSteps, plannedNodes } from './planned';
+import { heldAway, lastSteps, plannedNodes } from './planned';
 
 const step = (action: string, args: Record<string, unknown>): PlanStep => ({
   ...{ key: `${action}@${JSON.stringify(args)}`, title: { en: '', zh: '' }, action, args, timeoutMs: 1 },
@@ -57,4 +57,11 @@ test('the last step that was taken up says whether a run stopped a node or was t
   expect(after()).toBeUndefined();
   expect(after(halt)).toEqual({ key: halt.key, starts: false });
   expect(after(halt, start)).toEqual({ key: start.key, starts: true });
+});
+
+test('a run holds a node away from the beginning of its stop to the end of its start', () => {
+  const steps = [stop('d1'), step('start-nodes', { nodes: [{ alias: 'd1' }] }), stop('d2')];
+  const after = (...done: boolean[]) =>
+    heldAway(plan(...steps), new Map(done.map((is, at) => [steps[at]?.key ?? '', is])));
+  expect([after(), after(false), after(true, false), after(true, true)]).toEqual([[], ['d1'], ['d1'], []]);
 });

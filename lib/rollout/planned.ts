@@ -59,3 +59,9 @@ export function stoppingSteps(plan: Plan): { key: string; aliases: string[] }[] 
   const steps = plan.stages.flatMap((stage) => stage.steps);
   return steps.filter(stops).map((step) => ({ key: step.key, aliases: aliasesOf(step) }));
 }
+
+/** Gives the nodes that a run has taken away, or is starting, and has not brought back yet; `steps` says of each that was taken up whether it is done. */
+export function heldAway(plan: Plan, steps: Map<string, boolean>): string[] {
+  const last = [...lastSteps(plan, (key) => steps.has(key))];
+  return last.filter(([, { key, starts }]) => !starts || !steps.get(key)).map(([alias]) => alias);
+}

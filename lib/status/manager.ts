@@ -3,9 +3,10 @@ import { dequal } from 'dequal/lite';
 import { onOwnChange } from '@/lib/clusters/changes';
 import { db } from '@/lib/db/client';
 import { logger } from '@/lib/logger';
+import { heldAway } from '@/lib/rollout/planned';
 import { onRunEvent } from '@/lib/runs/events';
 import type { Plan } from '@/lib/runs/plan';
-import { activeStatuses } from '@/lib/runs/transitions';
+import { activeStatuses, isDone } from '@/lib/runs/transitions';
 import { loadStatusSettings, statusSettings } from '@/lib/settings/status';
 import { onShutdown } from '@/lib/shutdown';
 import { glanceOf, isNews } from './glance';
@@ -66,10 +67,20 @@ async function readClusters(): Promise<void> {
 async function readRuns(): Promise<void> {
   const runs = await db().run.findMany({
     where: { status: { in: activeStatuses } },
-    select: { id: true, clusterId: true, plan: true },
+    select: {
+      id: true,
+      clusterId: true,
+      plan: true,
+      requestedBy: true,
+      steps: { where: { attempt: { gt: 0 } }, select: { key: true, status: true } },
+    },
   });
   hub().activeRuns = new Map(
-    runs.map(({ id, clusterId, plan }) => [clusterId, { id, title: (plan as unknown as Plan).title }]),
+    runs.map(({ id, clusterId, requestedBy: by, steps, ...run }) => {
+      const plan = run.plan as unknown as Plan;
+      const away = heldAway(plan, new Map(steps.map(({ key, status }) => [key, isDone(status)])));
+      return [clusterId, { id, title: plan.title, by, away }];
+    }),
   );
   for (const id of hub().pollers.keys()) glance(id);
 }

@@ -81,5 +81,11 @@ export interface ClusterGlance {
   version?: string;
   licenceExpires?: string;
   openAlerts: number;
-  activeRun?: { id: string; title: Text };
+  activeRun?: {
+    id: string;
+    title: Text;
+    by: string;
+    /** Aliases of the nodes that it keeps out of service now. */
+    away: string[];
+  };
 }

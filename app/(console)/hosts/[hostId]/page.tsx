@@ -59,7 +59,7 @@ export default async function HostPage({ params }: { params: Promise<{ hostId: s
       <div className="flex flex-col gap-4">
         {host.lastError ? <ErrorNotice error={host.lastError} /> : null}
         <HostChecks host={host} mayOperate={mayOperate} check={checkHostsAction} fix={fixHostAction} />
-        {host.facts ? <FactsPanel facts={host.facts} /> : null}
+        {host.facts ? <FactsPanel facts={host.facts} at={host.factsAt} /> : null}
       </div>
     </>
   );
