@@ -70,6 +70,7 @@ const needs = new Map<string, RoleName>([
     'deleteGroupAction',
     'deletePatternAction',
     'deleteUserAction',
+    'disableAccountAction',
     'removeMetricsTokenAction',
     'resetAccountPasswordAction',
     'resetRuleAction',

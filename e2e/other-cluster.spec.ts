@@ -110,6 +110,7 @@ function questions({ documents, licenceId, packageId }: Known) {
       ['restoreDriftAction'],
       ['endWorkAction', { node: 'datanode1', kind: 'session', id: '1' }],
       ['createAccountAction', { name: 'eve', password: 'Pw-123456', isAdmin: false, groups: [] }],
+      ['disableAccountAction', { name: 'eve' }],
       ['resetAccountPasswordAction', { name: 'eve', password: 'Pw-123456' }],
       ['deleteAccountAction', { name: 'eve' }],
       ['createGroupAction', { name: 'quants', members: [] }],

@@ -4,7 +4,6 @@ import { useQuery } from '@tanstack/react-query';
 import { UserPlus } from 'lucide-react';
 import { useState } from 'react';
 import { readShown, shownError } from '@/components/config/requests';
-import { RemoveDialog } from '@/components/form/remove-dialog';
 import type { Action } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
@@ -22,7 +21,9 @@ import type {
   RightChange,
 } from '@/lib/accounts/types';
 import { useT } from '@/lib/i18n/client';
+import { AccessPanel } from './access-panel';
 import { AddAccount, ResetPassword } from './account-forms';
+import { EndAccount, type Ending } from './end-account';
 import { type GroupActions, GroupsPanel } from './groups-panel';
 import { ChangeRights, Rights } from './rights-of';
 
@@ -31,6 +32,7 @@ interface Props {
   mayChange: boolean;
   create: Action<NewAccount, void>;
   resetPassword: Action<NewPassword, void>;
+  disable: Action<AccountRef, void>;
   remove: Action<AccountRef, void>;
   changeRight: Action<RightChange, void>;
   groupActions: GroupActions;
@@ -41,18 +43,19 @@ function AccountLine(props: {
   mayChange: boolean;
   onRights: () => void;
   onReset: () => void;
-  onRemove: () => void;
+  onEnd: (ending: Ending) => void;
 }) {
-  const { account, mayChange, onRights, onReset, onRemove } = props;
+  const { account, mayChange, onRights, onReset, onEnd } = props;
   const t = useT();
-  const { name, isAdmin, groups, rights, own } = account;
+  const { name, isAdmin, groups, rights, own, disabled } = account;
   return (
     <tr>
       <Td>
-        {name} {isAdmin ? <Badge>{t({ en: 'administrator', zh: '管理员' })}</Badge> : null}
+        {name} {isAdmin ? <Badge>{t({ en: 'administrator', zh: '管理员' })}</Badge> : null}{' '}
+        {disabled ? <Badge tone="stopped">{t({ en: 'disabled', zh: '已停用' })}</Badge> : null}
       </Td>
       <Td>{groups.join(', ') || '—'}</Td>
-      <Td className="w-1/2">
+      <Td className="w-1/3">
         <Rights rights={rights} isAdmin={isAdmin} />
       </Td>
       <Td className="text-right">
@@ -76,8 +79,19 @@ function AccountLine(props: {
             </Button>
             <Button
               small
+              blocked={
+                disabled &&
+                t({ en: 'Already disabled. A new password enables it.', zh: '已停用，重设密码即可启用。' })
+              }
+              onClick={() => onEnd({ how: 'disable', name })}
+              aria-label={t({ en: `Disable ${name}`, zh: `停用 ${name}` })}
+            >
+              {t({ en: 'Disable…', zh: '停用…' })}
+            </Button>
+            <Button
+              small
               kind="danger"
-              onClick={onRemove}
+              onClick={() => onEnd({ how: 'remove', name })}
               aria-label={t({ en: `Delete ${name}`, zh: `删除 ${name}` })}
             >
               {t({ en: 'Delete…', zh: '删除…' })}
@@ -95,9 +109,9 @@ function AccountsTable(props: {
   onAdd: () => void;
   onRights: (name: string) => void;
   onReset: (name: string) => void;
-  onRemove: (name: string) => void;
+  onEnd: (ending: Ending) => void;
 }) {
-  const { accounts, mayChange, onAdd, onRights, onReset, onRemove } = props;
+  const { accounts, mayChange, onAdd, onRights, onReset, onEnd } = props;
   const t = useT();
   const heads = [
     t({ en: 'Account', zh: '账户' }),
@@ -135,7 +149,7 @@ function AccountsTable(props: {
                 mayChange={mayChange}
                 onRights={() => onRights(account.name)}
                 onReset={() => onReset(account.name)}
-                onRemove={() => onRemove(account.name)}
+                onEnd={onEnd}
               />
             ))}
           </tbody>
@@ -147,11 +161,11 @@ function AccountsTable(props: {
 
 /** Who may sign in to a cluster, and what each may do there. */
 export function AccountsView(props: Props) {
-  const { clusterId, mayChange, create, resetPassword, remove, changeRight, groupActions } = props;
+  const { clusterId, mayChange, create, resetPassword, changeRight, groupActions } = props;
   const t = useT();
   const [adding, setAdding] = useState(false);
   const [resetting, setResetting] = useState<string>();
-  const [removing, setRemoving] = useState<string>();
+  const [ending, setEnding] = useState<Ending>();
   const [entitling, setEntitling] = useState<string>();
   const { data, error, refetch } = useQuery({
     queryKey: ['accounts', clusterId],
@@ -166,6 +180,7 @@ export function AccountsView(props: Props) {
   const entitled = [...data.accounts, ...data.groups].find(({ name }) => name === entitling);
   const close = () => {
     setAdding(false);
+    setEnding(undefined);
     setResetting(undefined);
     void refetch();
   };
@@ -177,7 +192,7 @@ export function AccountsView(props: Props) {
         onAdd={() => setAdding(true)}
         onRights={setEntitling}
         onReset={setResetting}
-        onRemove={setRemoving}
+        onEnd={setEnding}
       />
       <GroupsPanel
         {...{ clusterId, mayChange, ...data }}
@@ -185,6 +200,7 @@ export function AccountsView(props: Props) {
         onRights={setEntitling}
         changed={() => void refetch()}
       />
+      {data.accounts.length > 0 ? <AccessPanel clusterId={clusterId} {...data} /> : null}
       <Dialog open={adding} onClose={() => setAdding(false)} title={t({ en: 'Add account', zh: '添加账户' })}>
         {adding ? (
           <AddAccount
@@ -213,22 +229,7 @@ export function AccountsView(props: Props) {
           <ResetPassword clusterId={clusterId} name={resetting} reset={resetPassword} done={close} />
         ) : null}
       </Dialog>
-      <RemoveDialog
-        row={removing === undefined ? undefined : { id: removing }}
-        remove={({ id }) => remove({ clusterId, name: id })}
-        title={{ en: `Delete ${removing}?`, zh: `删除 ${removing}？` }}
-        action={{ en: 'Delete', zh: '删除' }}
-        success={{ en: 'Account deleted.', zh: '账户已删除。' }}
-        onClose={() => setRemoving(undefined)}
-        onRemoved={() => void refetch()}
-      >
-        <p>
-          {t({
-            en: 'Programs that sign in with it are refused from then on. Its tables stay.',
-            zh: '此后使用该账户登录的程序将被拒绝，其创建的表会保留。',
-          })}
-        </p>
-      </RemoveDialog>
+      {ending ? <EndAccount {...{ clusterId, ...ending }} act={props[ending.how]} onClose={close} /> : null}
     </div>
   );
 }

@@ -15,13 +15,19 @@ import type { DataList } from '@/lib/data/types';
 import { useT } from '@/lib/i18n/client';
 import { counted, type Text } from '@/lib/text';
 
-function RightLine({ allowed, right, object }: { allowed: boolean; right: string; object: string }) {
+export function Verdict({ allowed }: { allowed: boolean }) {
   const t = useT();
   return (
+    <Badge tone={allowed ? 'running' : 'failed'}>
+      {allowed ? t({ en: 'allowed', zh: '允许' }) : t({ en: 'denied', zh: '禁止' })}
+    </Badge>
+  );
+}
+
+function RightLine({ allowed, right, object }: { allowed: boolean; right: string; object: string }) {
+  return (
     <span className="wrap-anywhere">
-      <Badge tone={allowed ? 'running' : 'failed'}>
-        {allowed ? t({ en: 'allowed', zh: '允许' }) : t({ en: 'denied', zh: '禁止' })}
-      </Badge>{' '}
+      <Verdict allowed={allowed} />{' '}
       <span className="font-mono text-[12px]">
         {right} {object}
       </span>
@@ -64,7 +70,7 @@ const scopes: { scope: 'table' | 'database' | 'cluster'; text: Text }[] = [
 ];
 
 /** What rights can be about, as far as the cluster tells. */
-function useObjects(clusterId: string) {
+export function useObjects(clusterId: string) {
   const { data } = useQuery({
     queryKey: ['data', clusterId],
     queryFn: () => readShown<DataList>(`/api/clusters/${clusterId}/data`),

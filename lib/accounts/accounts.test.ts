@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readRights, serverGroups } from '@/lib/dolphindb/accounts';
 import type { DdbSession } from '@/lib/dolphindb/session';
+import { deeds, tableAccess } from './table-access';
 
 test('rights are read from whatever columns a version has, and what is neither allowed nor denied is left out', () => {
   const row = {
@@ -36,4 +37,17 @@ test('groups come with their members and rights', async () => {
       rights: [{ right: 'DB_READ', allowed: true, objects: ['dfs://a'] }],
     },
   ]);
+});
+
+test('what an account may do with a table follows from its own rights and its groups, and a denial wins', () => {
+  const rights = readRights({ ACCESS_READ: 'allow', DB_WRITE_allowed: 'dfs://a' });
+  const eve = { name: 'eve', isAdmin: false, groups: ['staff'], rights };
+  const groups = [
+    { name: 'staff', members: ['eve'], rights: readRights({ TABLE_DELETE_denied: 'dfs://a/t' }) },
+    { name: 'guests', members: [], rights: readRights({ ACCESS_READ: 'deny' }) },
+  ];
+  const on = (table: string) => deeds.map((deed) => tableAccess(eve, groups, deed, table));
+  const own = { allowed: true, from: 'eve' };
+  expect(on('dfs://a/t')).toEqual([own, own, own, { allowed: false, from: 'staff' }]);
+  expect(on('dfs://ab/t')).toEqual([own, undefined, undefined, undefined]);
 });

@@ -2,8 +2,9 @@ import 'server-only';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/audit/write';
 import { consoleAccount } from '@/lib/clusters/console-account';
 import { controllersOf } from '@/lib/clusters/layout';
+import { madePassword } from '@/lib/clusters/password';
 import { placedCluster } from '@/lib/clusters/placed';
-import { db } from '@/lib/db/client';
+import { db, type Tx } from '@/lib/db/client';
 import {
   changeServerMembers,
   changeServerRight,
@@ -33,13 +34,23 @@ async function onLeader<T>(
   return onProvenLeader(controllers, account, (session) => work(session, account.user), options);
 }
 
+async function disabledOn(tx: Tx, id: string): Promise<string[]> {
+  const row = await tx.cluster.findUniqueOrThrow({ where: { id }, select: { disabledAccounts: true } });
+  return (row.disabledAccounts ?? []) as string[];
+}
+
 /** Gives the accounts and groups of a cluster, as its leader tells them; throws NOT-FOUND, as `consoleAccount`, and what the leader answers. */
 export function accountsOf(clusterId: string): Promise<ClusterAccounts> {
   return onLeader(clusterId, async (session, own) => {
     const options = { timeoutMs: ASK_MS };
     const accounts = await serverAccounts(session, options);
+    const disabled = await disabledOn(db(), clusterId);
     return {
-      accounts: accounts.map((account) => ({ ...account, own: account.name === own })),
+      accounts: accounts.map((account) => ({
+        ...account,
+        own: account.name === own,
+        disabled: disabled.includes(account.name),
+      })),
       groups: await serverGroups(session, options),
     };
   });
@@ -63,7 +74,12 @@ function requireOther(names: string[], own: string): void {
 /** Carries a change out on the leader; what came of it is in the audit either way. */
 async function change(
   action: AuditRecord['action'],
-  { clusterId, name, details }: AccountRef & { details?: Record<string, unknown> },
+  {
+    clusterId,
+    name,
+    details,
+    disabled,
+  }: AccountRef & { details?: Record<string, unknown>; disabled?: boolean },
   actor: Actor,
   work: (session: DdbSession, own: string) => Promise<void>,
 ): Promise<void> {
@@ -82,27 +98,50 @@ async function change(
     await writeAudit(db(), actor, { ...record, outcome: 'failed' });
     throw error;
   }
-  await writeAudit(db(), actor, record);
+  await db().$transaction(async (tx) => {
+    await writeAudit(tx, actor, record);
+    if (disabled === undefined) return;
+    const others = (await disabledOn(tx, clusterId)).filter((each) => each !== name);
+    await tx.cluster.update({
+      where: { id: clusterId },
+      data: { disabledAccounts: disabled ? [...others, name] : others },
+    });
+  });
 }
 
 /** Creates an account on a cluster; throws as `accountsOf`. */
 export function createAccount(input: NewAccount, actor: Actor): Promise<void> {
   const { groups, isAdmin } = input;
-  return change('account.create', { ...input, details: { isAdmin, groups } }, actor, (session) =>
-    createServerAccount(session, input),
+  return change(
+    'account.create',
+    { ...input, disabled: false, details: { isAdmin, groups } },
+    actor,
+    (session) => createServerAccount(session, input),
   );
 }
 
 /** Gives an account of a cluster another password; throws ACCOUNT-OWN for the one that Deck uses, and as `accountsOf`. */
 export function resetAccountPassword({ password, ...account }: NewPassword, actor: Actor): Promise<void> {
-  return change('account.password', account, actor, (session) =>
+  return change('account.password', { ...account, disabled: false }, actor, (session) =>
     resetServerPassword(session, account.name, password),
+  );
+}
+
+/**
+ * Keeps an account from signing in until it gets a new password, by giving it one that nobody knows: `lockUser` only works with `enhancedSecurityVerification`.
+ * Throws as `resetAccountPassword`.
+ */
+export function disableAccount(account: AccountRef, actor: Actor): Promise<void> {
+  return change('account.disable', { ...account, disabled: true }, actor, (session) =>
+    resetServerPassword(session, account.name, madePassword()),
   );
 }
 
 /** Deletes an account of a cluster; throws ACCOUNT-OWN for the one that Deck uses, and as `accountsOf`. */
 export function deleteAccount(account: AccountRef, actor: Actor): Promise<void> {
-  return change('account.delete', account, actor, (session) => deleteServerAccount(session, account.name));
+  return change('account.delete', { ...account, disabled: false }, actor, (session) =>
+    deleteServerAccount(session, account.name),
+  );
 }
 
 /** Creates a group on a cluster; throws ACCOUNT-OWN where the account that Deck uses is a member, and as `accountsOf`. */

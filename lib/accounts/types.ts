@@ -7,6 +7,8 @@ export type { AccountRight } from '@/lib/dolphindb/accounts';
 export interface ClusterAccount extends ServerAccount {
   /** Deck signs in with it. */
   own: boolean;
+  /** Through Deck; a password that was set elsewhere since is not noticed. */
+  disabled: boolean;
 }
 
 export interface ClusterAccounts {

@@ -5,6 +5,7 @@ import { changedWords, detailWords, ownWord, valueWords } from './details';
 const sentences = {
   'account.create': { en: 'Create account {account}', zh: '创建账户 {account}' },
   'account.delete': { en: 'Delete account {account}', zh: '删除账户 {account}' },
+  'account.disable': { en: 'Disable account {account}', zh: '停用账户 {account}' },
   'account.password': { en: 'Give account {account} a new password', zh: '重置账户 {account} 的密码' },
   'account.right': { en: 'Change what {account} may do', zh: '修改 {account} 的权限' },
   'alert-channel.create': { en: 'Add alert channel {name}', zh: '添加告警渠道 {name}' },

@@ -6,6 +6,7 @@ import {
   createGroup,
   deleteAccount,
   deleteGroup,
+  disableAccount,
   resetAccountPassword,
   setMembers,
 } from '@/lib/accounts/accounts';
@@ -17,6 +18,9 @@ export const createAccountAction = defineAction('administrator', NewAccount, (in
 );
 export const resetAccountPasswordAction = defineAction('administrator', NewPassword, (input, { actor }) =>
   resetAccountPassword(input, actor),
+);
+export const disableAccountAction = defineAction('administrator', AccountRef, (input, { actor }) =>
+  disableAccount(input, actor),
 );
 export const deleteAccountAction = defineAction('administrator', AccountRef, (input, { actor }) =>
   deleteAccount(input, actor),

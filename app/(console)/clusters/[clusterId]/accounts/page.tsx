@@ -10,6 +10,7 @@ import {
   createGroupAction,
   deleteAccountAction,
   deleteGroupAction,
+  disableAccountAction,
   resetAccountPasswordAction,
   setMembersAction,
 } from './actions';
@@ -26,6 +27,7 @@ export default async function AccountsPage({ params }: { params: Promise<{ clust
         mayChange={hasRole(user.role, 'administrator')}
         create={createAccountAction}
         resetPassword={resetAccountPasswordAction}
+        disable={disableAccountAction}
         remove={deleteAccountAction}
         changeRight={changeRightAction}
         groupActions={{ create: createGroupAction, setMembers: setMembersAction, remove: deleteGroupAction }}

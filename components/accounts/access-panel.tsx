@@ -1,0 +1,69 @@
+'use client';
+
+import { useId, useState } from 'react';
+import { TextField } from '@/components/ui/field';
+import { Panel } from '@/components/ui/panel';
+import { Table, TableHead, Td } from '@/components/ui/table';
+import { rights } from '@/lib/accounts/rights';
+import { deeds, tableAccess } from '@/lib/accounts/table-access';
+import type { ClusterAccounts } from '@/lib/accounts/types';
+import { useT } from '@/lib/i18n/client';
+import { useObjects, Verdict } from './rights-of';
+
+/** What each account may do with one table, and through which group. */
+export function AccessPanel({ clusterId, accounts, groups }: ClusterAccounts & { clusterId: string }) {
+  const t = useT();
+  const list = useId();
+  const tables = useObjects(clusterId).table;
+  const [table, setTable] = useState('');
+  const title = t({ en: 'Access by table', zh: '按数据表查看权限' });
+  return (
+    <Panel title={title}>
+      <TextField
+        className="max-w-2xl px-4 py-3"
+        label={t({ en: 'Table', zh: '数据表' })}
+        help={t({
+          en: 'From the rights of each account and its groups. The creator of a database may do more.',
+          zh: '依据各账户及其用户组的权限得出；数据库的创建者可能拥有更多权限。',
+        })}
+        mono
+        list={list}
+        placeholder="dfs://database/table"
+        value={table}
+        onChange={(e) => setTable(e.target.value.trim())}
+      />
+      <datalist id={list}>
+        {tables.map((path) => (
+          <option key={path} value={path} />
+        ))}
+      </datalist>
+      {table ? (
+        <Table label={title}>
+          <TableHead
+            heads={[{ en: 'Account', zh: '账户' }, ...deeds.map((deed) => rights[`TABLE_${deed}`].text)].map(
+              t,
+            )}
+          />
+          <tbody>
+            {accounts.map((account) => (
+              <tr key={account.name}>
+                <Td>{account.name}</Td>
+                {deeds.map((deed) => {
+                  const found = tableAccess(account, groups, deed, table);
+                  return (
+                    <Td key={deed} className="text-muted">
+                      {found ? <Verdict allowed={found.allowed} /> : t({ en: 'not granted', zh: '未授权' })}
+                      {found && found.from !== account.name
+                        ? t({ en: ` via ${found.from}`, zh: ` 来自 ${found.from}` })
+                        : null}
+                    </Td>
+                  );
+                })}
+              </tr>
+            ))}
+          </tbody>
+        </Table>
+      ) : null}
+    </Panel>
+  );
+}

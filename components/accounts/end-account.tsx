@@ -1,0 +1,48 @@
+'use client';
+
+import { RemoveDialog } from '@/components/form/remove-dialog';
+import type { Action } from '@/components/form/use-action';
+import type { AccountRef } from '@/lib/accounts/types';
+import { useT } from '@/lib/i18n/client';
+
+const words = {
+  remove: {
+    action: { en: 'Delete', zh: '删除' },
+    success: { en: 'Account deleted.', zh: '账户已删除。' },
+    about: {
+      en: 'Programs that sign in with it are refused from then on. Its tables stay.',
+      zh: '此后使用该账户登录的程序将被拒绝，其创建的表会保留。',
+    },
+  },
+  disable: {
+    action: { en: 'Disable', zh: '停用' },
+    success: { en: 'Account disabled.', zh: '账户已停用。' },
+    about: {
+      en: 'Its password stops working; set a new one to enable it again. Its rights, jobs and open sessions stay.',
+      zh: '其密码将失效，重设密码即可重新启用。权限、作业和已建立的会话不受影响。',
+    },
+  },
+};
+
+export interface Ending {
+  how: keyof typeof words;
+  name: string;
+}
+
+type Props = Ending & { clusterId: string; act: Action<AccountRef, void>; onClose: () => void };
+
+/** Asks before an account is disabled or deleted. Mount it to open it. */
+export function EndAccount({ clusterId, how, name, act, onClose }: Props) {
+  const t = useT();
+  const { action, success, about } = words[how];
+  return (
+    <RemoveDialog
+      row={{ id: name }}
+      remove={() => act({ clusterId, name })}
+      title={{ en: `${action.en} ${name}?`, zh: `${action.zh} ${name}？` }}
+      {...{ action, success, onClose }}
+    >
+      <p>{t(about)}</p>
+    </RemoveDialog>
+  );
+}
