@@ -15,6 +15,7 @@ test.use({ wish: runningCluster });
 
 const [first = '', second = '', third = ''] = hosts;
 const base = '/opt/dolphindb/.deck/backups';
+const copies = '/opt/dolphindb/copies';
 const rows = (page: Page): Locator => page.getByRole('region', { name: 'Backups' }).getByRole('row');
 const row = (page: Page, kind: string): Locator => rows(page).filter({ hasText: kind });
 
@@ -85,8 +86,15 @@ test('a backup is taken while the cluster runs, proven, told apart from a damage
 
   await page.goto(`/clusters/${clusterId}/backups`);
   await expect(page.getByText('No backups yet')).toBeVisible();
+  await page.getByLabel('Also copy to').selectOption({ index: 2 });
+  await page.getByLabel('Directory for copies').fill(copies);
+  await page.getByRole('button', { name: 'Save' }).click();
+  await expect(page.getByText('Saved.')).toBeVisible();
   await take(page, clusterId, 'before the audit', true);
   await runEnds(page);
+  const hashes = (host: string, dir: string) =>
+    onHost(host, `cd ${dir} && find . -type f | sort | xargs sha256sum`);
+  expect(await hashes(second, `${copies}/*/${first}/1/*`)).toBe(await hashes(first, `${base}/*`));
   await page.goto(`/clusters/${clusterId}/backups`);
   await expect(row(page, 'manual')).toContainText('Raft log');
   await expect(row(page, 'manual')).toContainText('before the audit');
@@ -124,6 +132,7 @@ test('a backup is taken while the cluster runs, proven, told apart from a damage
   await page.waitForURL('**/runs/*');
   await runEnds(page);
   expect(await onHost(first, `ls ${base}`)).toBe('');
+  expect(await onHost(second, `find ${copies} -type f`)).toBe('');
 
   await page.goto(`/clusters/${clusterId}/backups`);
   await expect(page.getByText('No backups yet')).toBeVisible();

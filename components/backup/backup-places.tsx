@@ -35,6 +35,12 @@ export function BackupPlaces({ places, wrong }: { places: BackupPlace[]; wrong: 
             <div className="text-muted">
               {place.nodes.join(', ')} · {t(holds(place.kinds.map(({ kind }) => kind)))}
             </div>
+            {place.copy ? (
+              <div className="wrap-anywhere text-muted">
+                {t({ en: 'Copy: ', zh: '副本：' })}
+                <span className="font-mono">{`${place.copy.address}:${place.copy.path}`}</span>
+              </div>
+            ) : null}
             {found(place).map((line) => (
               <div key={line} className="font-mono text-failed">
                 {line}

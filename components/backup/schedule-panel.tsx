@@ -7,12 +7,14 @@ import { TextField } from '@/components/ui/field';
 import { useWhen } from '@/components/ui/time';
 import { useT, useZone } from '@/lib/i18n/client';
 import type { BackupSettings } from '@/lib/operations/backup/schemas';
+import { CopyFields } from './copy-fields';
 
 interface Props {
   clusterId: string;
   value: BackupSettings;
   /** When the next one is taken, in ms since 1970. */
   next: number | undefined;
+  hosts: { id: string; name: string }[];
   mayEdit: boolean;
   save: Action<{ clusterId: string; settings: BackupSettings }, void>;
 }
@@ -31,7 +33,7 @@ function nextAt(clock: string): string {
 }
 
 /** When metadata is backed up by itself, how many of these backups stay, and where backups lie. */
-export function SchedulePanel({ clusterId, value, next, mayEdit, save }: Props) {
+export function SchedulePanel({ clusterId, value, next, hosts, mayEdit, save }: Props) {
   const t = useT();
   const [zone, when] = [useZone(), useWhen()];
   const due = next && when.time(new Date(next));
@@ -40,6 +42,7 @@ export function SchedulePanel({ clusterId, value, next, mayEdit, save }: Props) 
   const [clock, setClock] = useState<string>();
   const [keep, setKeep] = useState(String(value.keep));
   const [baseDir, setBaseDir] = useState(value.baseDir);
+  const [copyTo, setCopyTo] = useState(value.copyTo);
   const { run, busy, error } = useAction(save, { success: { en: 'Saved.', zh: '已保存。' } });
   return (
     <SettingsForm
@@ -55,6 +58,7 @@ export function SchedulePanel({ clusterId, value, next, mayEdit, save }: Props) 
           startAt: clock === undefined ? value.startAt : clock && nextAt(clock),
           keep: Number(keep),
           baseDir: baseDir.trim(),
+          ...(copyTo && { copyTo }),
         };
         run({ clusterId, settings });
       }}
@@ -113,6 +117,7 @@ export function SchedulePanel({ clusterId, value, next, mayEdit, save }: Props) 
           value={baseDir}
           onChange={(event) => setBaseDir(event.target.value)}
         />
+        <CopyFields {...{ hosts, copyTo, mayEdit }} onChange={setCopyTo} />
       </div>
     </SettingsForm>
   );

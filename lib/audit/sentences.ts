@@ -16,6 +16,7 @@ const sentences = {
   'alert-rule.update': { en: 'Change alert rule {name}', zh: '修改告警规则 {name}' },
   'alert.acknowledge': { en: 'Acknowledge alert {name}', zh: '确认告警 {name}' },
   'audit.export': { en: 'Export the audit trail', zh: '导出审计记录' },
+  'backup.copy': { en: 'Copy backup {backup} to {address}', zh: '将备份 {backup} 复制到 {address}' },
   'backup.delete': { en: 'Delete backup {backup}', zh: '删除备份 {backup}' },
   'backup.take': { en: 'Take backup {backup}', zh: '创建备份 {backup}' },
   'backup.verify': { en: 'Verify backup {backup} on {address}', zh: '校验 {address} 上的备份 {backup}' },

@@ -10,6 +10,7 @@ import { startAgent, startController } from '@/lib/rollout/start-process';
 import { stopNodesAction } from '@/lib/rollout/stop-nodes';
 import { stopAgent, stopController } from '@/lib/rollout/stop-process';
 import type { Action } from '@/lib/runs/action';
+import { copyBackup } from './backup/copy-backup';
 import { deleteBackup, forgetBackup } from './backup/delete-backup';
 import { recallBackups } from './backup/recall-backups';
 import { recordBackup } from './backup/record-backup';
@@ -143,6 +144,7 @@ export const allActions: readonly Action<unknown>[] = [
   known(recordLicence),
   known(takeBackup),
   known(recordBackup),
+  known(copyBackup),
   known(restoreBackup),
   known(verifyBackup),
   known(deleteBackup),

@@ -29,6 +29,9 @@ export const BackupPlaceArgs = z.object({
 });
 export type BackupPlaceArgs = z.infer<typeof BackupPlaceArgs>;
 
+export const CopyBackupArgs = z.object({ id: Where.shape.id, from: BackupPlaceArgs, to: BackupPlaceArgs });
+export type CopyBackupArgs = z.infer<typeof CopyBackupArgs>;
+
 export const RecordBackupArgs = z.object({
   id: z.string(),
   clusterId: z.string(),

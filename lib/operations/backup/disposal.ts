@@ -32,8 +32,9 @@ export async function neededBy(id: string): Promise<Finding[]> {
   ];
 }
 
-/** Gives a backup without its places on hosts that Deck no longer knows: nobody can delete anything there. */
-export async function onKnownHosts({ id, places }: ListedBackup): Promise<ListedBackup> {
+/** Gives a backup with its copies as places, and without those on hosts that Deck no longer knows: nobody can delete anything there. */
+export async function onKnownHosts({ id, places: own }: ListedBackup): Promise<ListedBackup> {
+  const places = [...own, ...own.flatMap(({ copy }) => copy ?? [])];
   const wanted = places.map(({ hostId }) => hostId);
   const hosts = await db().host.findMany({ where: { id: { in: wanted } }, select: { id: true } });
   const known = new Set(hosts.map((host) => host.id));

@@ -1,19 +1,22 @@
 import 'server-only';
+import { join } from 'node:path/posix';
 import { z } from 'zod';
 import { contextOf, type PlacedCluster } from '@/lib/clusters/placed';
 import { typeName } from '@/lib/clusters/typed-name';
+import { db } from '@/lib/db/client';
 import type { Finding } from '@/lib/finding';
 import { wholeRefusal } from '@/lib/rollout/refusals';
 import { startStages } from '@/lib/rollout/start-stages';
 import { stillStages, stopStages } from '@/lib/rollout/stop-stages';
 import type { Text } from '@/lib/text';
 import type { Case, Operation } from '../operation';
+import type { BackupPlaceArgs } from './args';
 import { leftBehind, neededBy, onKnownHosts, tooMany } from './disposal';
 import { backupPaths } from './paths';
-import { deleteStages, type ListedBackup, verifyStage } from './plan';
+import { copyStage, deleteStages, type ListedBackup, verifyStage } from './plan';
 import { TakeRequest } from './schemas';
 import { backupSettings } from './settings';
-import { type BackupOptions, backupStages } from './stages';
+import { type BackupOptions, backupPlaces, backupStages } from './stages';
 import { getBackup } from './store';
 import { installedVersion } from './version';
 
@@ -23,17 +26,40 @@ type One = z.infer<typeof One>;
 interface TakeFacts extends Pick<BackupOptions, 'version' | 'settings'> {
   /** Older backups, and what failed ones have left, that go once this one is listed. */
   prune: ListedBackup[];
+  /** Where the copy goes; null when that host has left the inventory. */
+  copyTo?: Omit<BackupPlaceArgs, 'path'> | null | undefined;
+}
+
+const noCopy: Finding = {
+  rule: 'BACKUP-NO-COPY',
+  severity: 'warning',
+  message: {
+    en: 'No copy is made: its host was removed from Deck.',
+    zh: '存放副本的主机已从 Deck 移除，本次不会复制。',
+  },
+  remedy: { en: 'Choose another one under “Schedule and place”.', zh: '请在“定时与位置”中另选主机。' },
+};
+
+async function copyPlace(clusterId: string, { hostId, dir }: { hostId: string; dir: string }) {
+  const host = await db().host.findUnique({ where: { id: hostId }, select: { address: true } });
+  // Never where the backups themselves lie, should both settings name one directory.
+  return host && { ...host, hostId, dir: join(dir, `${clusterId}-copies`) };
 }
 
 async function lookBefore({ id }: PlacedCluster, kind: 'manual' | 'scheduled'): Promise<TakeFacts> {
-  const [settings, { keep }, version] = await Promise.all([
+  const [settings, { keep, copyTo }, version] = await Promise.all([
     backupPaths(id),
     backupSettings(id),
     installedVersion(id),
   ]);
   // Looked at last, because hosts may have answered slowly and what was left by then may be listed by now.
   const left = await leftBehind(id);
-  return { settings, version, prune: [...left, ...(kind === 'scheduled' ? await tooMany(id, keep) : [])] };
+  return {
+    settings,
+    version,
+    copyTo: copyTo && (await copyPlace(id, copyTo)),
+    prune: [...left, ...(kind === 'scheduled' ? await tooMany(id, keep) : [])],
+  };
 }
 
 function takeStages(
@@ -41,7 +67,7 @@ function takeStages(
   kind: BackupOptions['kind'],
 ) {
   const { mode, programs, note } = input;
-  const { prune, ...known } = facts;
+  const { prune, copyTo, ...known } = facts;
   const context = contextOf(cluster);
   const stop = mode === 'stop';
   const consistency = mode === 'running' ? 'quiet' : 'stopped';
@@ -49,6 +75,7 @@ function takeStages(
     ...(stop ? [...stopStages(context), ...stillStages(context)] : []),
     ...backupStages(context, { ...known, id, kind, consistency, programs, note }),
     ...(stop ? startStages(context) : []),
+    ...(copyTo ? [copyStage(id, backupPlaces(context, { ...known, id }), copyTo)] : []),
     ...prune.flatMap((old) => deleteStages(cluster.id, old, `#${old.id.slice(-8)}`)),
   ];
 }
@@ -60,7 +87,10 @@ export const backup = (kind: 'manual' | 'scheduled'): Operation<TakeRequest, Tak
   input: TakeRequest,
   title: ({ cluster: { name } }) => ({ en: `Back up ${name}`, zh: `备份 ${name}` }),
   look: (cluster) => lookBefore(cluster, kind),
-  judge: ({ cluster, input }) => (input.mode === 'stop' ? [wholeRefusal(cluster.name)] : []),
+  judge: ({ cluster, input, facts }) => [
+    ...(input.mode === 'stop' ? [wholeRefusal(cluster.name)] : []),
+    ...(facts.copyTo === null ? [noCopy] : []),
+  ],
   plan: (it) => takeStages(it, kind),
 });
 

@@ -1,7 +1,13 @@
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStep, MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import type { Text } from '@/lib/text';
-import type { DeleteBackupArgs, ForgetBackupArgs, VerifyBackupArgs } from './args';
+import type {
+  BackupPlaceArgs,
+  CopyBackupArgs,
+  DeleteBackupArgs,
+  ForgetBackupArgs,
+  VerifyBackupArgs,
+} from './args';
 import type { BackupPlace } from './types';
 
 const COPY_MS = 30 * MINUTE;
@@ -10,7 +16,7 @@ const COPY_MS = 30 * MINUTE;
 export interface ListedBackup {
   id: string;
   places: (Pick<BackupPlace, 'hostId' | 'address' | 'dir' | 'path'> &
-    Partial<Pick<BackupPlace, 'manifestSha256'>>)[];
+    Partial<Pick<BackupPlace, 'manifestSha256' | 'copy'>>)[];
 }
 
 /** Several installations of a host are told apart by their number. */
@@ -55,4 +61,22 @@ export function verifyStage(
     return stepOn(at, 'verify-backup', where, args, COPY_MS);
   });
   return stage('verify-backup', title, steps);
+}
+
+/** Gives the stage that copies every part of a backup to one host, below `dir`. */
+export function copyStage(
+  id: string,
+  places: BackupPlaceArgs[],
+  host: Omit<BackupPlaceArgs, 'path'>,
+): PlanStage {
+  const steps = numbered(places).map(({ number, ...from }, at) => {
+    const args: CopyBackupArgs = {
+      id,
+      from,
+      to: { ...host, path: `${host.dir}/${from.address}/${number}/${id}` },
+    };
+    const title = { en: `Copy from ${from.address}`, zh: `从 ${from.address} 复制` };
+    return stepOn({ ...host, number: at + 1 }, 'copy-backup', title, args, COPY_MS);
+  });
+  return stage('copy-backup', { en: `Copy to ${host.address}`, zh: `复制到 ${host.address}` }, steps, 1);
 }

@@ -13,6 +13,8 @@ export const BackupSettings = z.object({
   keep: z.coerce.number().int().min(1).max(200).default(7),
   /** Directory on the hosts; empty = `.deck/backups` in the installation. */
   baseDir: z.string().max(200).regex(DIRECTORY).or(z.literal('')).default(''),
+  /** A host of the inventory and a directory there that get a copy of manual and scheduled backups. */
+  copyTo: z.object({ hostId: z.string().max(100), dir: z.string().max(200).regex(DIRECTORY) }).optional(),
 });
 export type BackupSettings = z.infer<typeof BackupSettings>;
 

@@ -3,6 +3,7 @@ import { db } from '@/lib/db/client';
 import type { Backup } from '@/lib/db/generated/client';
 import { AppError } from '@/lib/errors';
 import { auditWork, json } from '@/lib/runs/store';
+import type { CopyBackupArgs } from './args';
 import type { BackupStore } from './backup-store';
 import type { BackupView, Verification } from './types';
 
@@ -86,6 +87,17 @@ const noteVerification: BackupStore['noteVerification'] = async (id, runId, foun
     await auditWork(tx, runId, 'backup.verify', { backup: id, how, address, ok });
   });
 };
+
+/** Notes where a part of a listed backup has got its copy. */
+export async function noteCopy({ id, from, to }: CopyBackupArgs, runId: string): Promise<void> {
+  await db().$transaction(async (tx) => {
+    const places = backupOf(await tx.backup.findUniqueOrThrow({ where: { id } })).places.map((place) =>
+      place.hostId === from.hostId && place.path === from.path ? { ...place, copy: to } : place,
+    );
+    await tx.backup.update({ where: { id }, data: { places: json(places) } });
+    await auditWork(tx, runId, 'backup.copy', { backup: id, from: from.address, address: to.address });
+  });
+}
 
 const forget: BackupStore['forget'] = async (id, runId) => {
   await db().$transaction(async (tx) => {

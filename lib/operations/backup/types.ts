@@ -17,6 +17,8 @@ export interface BackupPlace {
   nodes: string[];
   /** Hex SHA-256 of the manifest, so that the manifest itself cannot be changed unseen. */
   manifestSha256: string;
+  /** Where its copy off the host lies. */
+  copy?: Pick<BackupPlace, 'hostId' | 'address' | 'dir' | 'path'>;
 }
 
 /** What the last verification found. */

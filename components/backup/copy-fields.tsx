@@ -1,0 +1,50 @@
+'use client';
+
+import { SelectField, TextField } from '@/components/ui/field';
+import { useT } from '@/lib/i18n/client';
+import type { BackupSettings } from '@/lib/operations/backup/schemas';
+
+interface Props {
+  hosts: { id: string; name: string }[];
+  copyTo: BackupSettings['copyTo'];
+  mayEdit: boolean;
+  onChange: (copyTo: BackupSettings['copyTo']) => void;
+}
+
+/** Where backups get a copy that outlives their hosts. */
+export function CopyFields({ hosts, copyTo, mayEdit, onChange }: Props) {
+  const t = useT();
+  const { hostId = '', dir = '/var/backups/dolphindb' } = copyTo ?? {};
+  return (
+    <>
+      <SelectField
+        className="col-span-3"
+        disabled={!mayEdit}
+        label={t({ en: 'Also copy to', zh: '同时复制到' })}
+        help={t({
+          en: 'For manual and scheduled backups. Use a host outside the cluster.',
+          zh: '适用于手动和定时备份，建议选择集群之外的主机。',
+        })}
+        value={hostId}
+        onChange={({ target }) => onChange(target.value ? { hostId: target.value, dir } : undefined)}
+      >
+        <option value="">{t({ en: 'No copy', zh: '不复制' })}</option>
+        {hosts.map(({ id, name }) => (
+          <option key={id} value={id}>
+            {name}
+          </option>
+        ))}
+      </SelectField>
+      {copyTo ? (
+        <TextField
+          mono
+          required
+          disabled={!mayEdit}
+          label={t({ en: 'Directory for copies', zh: '副本目录' })}
+          value={dir}
+          onChange={({ target }) => onChange({ hostId, dir: target.value.trim() })}
+        />
+      ) : null}
+    </>
+  );
+}

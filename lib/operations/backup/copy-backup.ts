@@ -1,0 +1,39 @@
+import { shell } from '@/lib/commands/quote';
+import type { Action } from '@/lib/runs/action';
+import { pipe } from '@/lib/ssh/pipe';
+import { CopyBackupArgs } from './args';
+
+/** Loaded when a step runs: the actions themselves open no database. */
+const store = () => import('./store');
+
+const pack = (path: string) => shell`tar -C ${path} -cf - .`;
+
+/** Only what was compared gets the name of a backup; what earlier tries have left goes first. */
+const unpack = (
+  path: string,
+) => shell`umask 077 && rm -rf "$(dirname ${path})"/*.part && mkdir -p ${path}.part && cd ${path}.part &&
+tar --no-same-owner -xpf - && [ -s manifest.json ] && [ -s restore.sh ] && sha256sum -c --quiet SHA256SUMS &&
+rm -rf ${path} && mv -T ${path}.part ${path}`;
+
+/** Copies one host's part of a listed backup to another host, through Deck, and compares every file there. */
+export const copyBackup: Action<CopyBackupArgs> = {
+  name: 'copy-backup',
+  args: CopyBackupArgs,
+  describe: ({ from, to }) => ({
+    commands: [`${shell`ssh ${from.address} ${pack(from.path)}`} | (${unpack(to.path)})`],
+  }),
+  async check({ clusterId }, { id, to }) {
+    const listed = await (await store()).listBackups(clusterId);
+    const places = listed.find((backup) => backup.id === id)?.places ?? [];
+    return places.some(({ copy }) => copy?.path === to.path) ? 'done' : 'needed';
+  },
+  async apply(ctx, args) {
+    const { from, to } = args;
+    await pipe(
+      { conn: await ctx.connect(from.hostId), command: pack(from.path) },
+      { conn: await ctx.connect(to.hostId), command: unpack(to.path) },
+      { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `copy to ${to.path}`, onBytes: () => {} },
+    );
+    await (await store()).noteCopy(args, ctx.runId);
+  },
+};
