@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { ServerError } from './errors.ts';
+import { cancellable } from './jobs.ts';
 
 /** A job that runs in the background, as getRecentJobs lists it; times in ms since 1970. */
 export interface BatchJob {
@@ -55,7 +55,7 @@ export class BatchJobs {
   }
 
   /** Runs `work` in the background; gives the job's id. */
-  submit(about: About, work: () => Promise<unknown>): string {
+  submit(about: About, work: (signal: AbortSignal) => Promise<unknown>): string {
     const now = Date.now();
     const job: BatchJob = {
       ...about,
@@ -65,10 +65,9 @@ export class BatchJobs {
       started: now,
     };
     this.recent.push(job);
-    const cancelled = new Promise((_, reject) => {
-      this.cancels.set(job.id, () => reject(new ServerError('The task was cancelled.')));
-    });
-    Promise.race([work(), cancelled])
+    const stop = new AbortController();
+    this.cancels.set(job.id, () => stop.abort());
+    cancellable(work, stop)
       .catch((error: Error) => {
         job.error = error.message;
       })

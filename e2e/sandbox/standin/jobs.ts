@@ -10,12 +10,27 @@ export interface Job {
   remotePort: number;
   description: string;
   received: number;
+  /** It has read a stored table. */
+  isQuery?: boolean;
   cancel(): void;
+}
+
+const KEPT = 1000;
+
+/** Runs `work` until it ends or is cancelled; then the outcome rejects at once, and the work hears of it. */
+export function cancellable<A>(work: (signal: AbortSignal) => Promise<A>, stop: AbortController): Promise<A> {
+  return new Promise((resolve, reject) => {
+    stop.signal.onabort = () => reject(new ServerError('The task was cancelled.'));
+    work(stop.signal).then(resolve, reject);
+  });
 }
 
 /** Requests that run now on this node. */
 export class Jobs {
   private readonly all = new Map<string, Job>();
+
+  /** The last queries, oldest first. */
+  readonly completed: (Job & { ended: number; error: string })[] = [];
 
   list = (): Job[] => [...this.all.values()];
 
@@ -24,18 +39,21 @@ export class Jobs {
   }
 
   /** Runs `work` as a job; a cancelled one rejects at once. */
-  async run<A>(about: Omit<Job, 'id' | 'received' | 'cancel'>, work: () => Promise<A>): Promise<A> {
-    const id = randomUUID();
-    let cancel = (): void => {};
-    const cancelled = new Promise<never>((_, reject) => {
-      cancel = () => reject(new ServerError('The task was cancelled.'));
-    });
-    cancelled.catch(() => {});
-    this.all.set(id, { ...about, id, received: Date.now(), cancel });
+  async run<A>(
+    about: Omit<Job, 'id' | 'received' | 'cancel'>,
+    work: (signal: AbortSignal) => Promise<A>,
+  ): Promise<A> {
+    const stop = new AbortController();
+    const job = { ...about, id: randomUUID(), received: Date.now(), cancel: () => stop.abort(), error: '' };
+    this.all.set(job.id, job);
     try {
-      return await Promise.race([work(), cancelled]);
+      return await cancellable(work, stop);
+    } catch (error) {
+      job.error = (error as Error).message;
+      throw error;
     } finally {
-      this.all.delete(id);
+      this.all.delete(job.id);
+      if (job.isQuery && this.completed.push({ ...job, ended: Date.now() }) > KEPT) this.completed.shift();
     }
   }
 }

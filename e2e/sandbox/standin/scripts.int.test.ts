@@ -95,6 +95,28 @@ describe("the tutorial's fifth and sixth step on a running cluster", () => {
     client.close();
   });
 
+  it('hands rows of a stream table to its subscribers, and tells of them until they leave', async () => {
+    const client = await Client.connect(dataNodeSite(2));
+    const topics = () => client.script('exec topic from getStreamingStat().subWorkers');
+    await client.script(`share streamTable(1..1 as x) as ticks
+      sink = table(0..0 as x)
+      subscribeTable(, "ticks", "keep", -1, append!{sink}, true)
+      ticks.append!(table(2..3 as x))`);
+    expect(Number(await client.script('exec sum(x) from sink'))).toBe(5);
+    expect(await topics()).toEqual(['datanode2/ticks/keep']);
+    await client.script('unsubscribeTable(, "ticks", "keep")');
+    expect(await topics()).toEqual([]);
+    client.close();
+  });
+
+  it('sends fixed arguments along to another node, and nothing over a closed connection', async () => {
+    const client = await Client.connect(dataNodeSite(2));
+    const [host, port] = dataNodeSite(1).split(':');
+    expect(await client.script(`c = xdb("${host}", ${port})\nremoteRun(c, add{1}, 2)`)).toBe(3);
+    await expect(client.script('close(c)\nremoteRun(c, version)')).rejects.toThrow('must be a connection');
+    client.close();
+  });
+
   it('cancels a running job of the session', async () => {
     const client = await Client.connect(dataNodeSite(3));
     const sleeping = client.script('sleep(30000)').then(

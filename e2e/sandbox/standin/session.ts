@@ -8,10 +8,9 @@ import { ScriptSession } from './script/index.ts';
 import { string, type Value, VOID } from './script/values.ts';
 import { errorAnswer, okAnswer, parseRequest, printMessage, type Request } from './wire.ts';
 
-/** Helpers that the JavaScript client defines by script; the node has them built in (dolphindb-wire-protocol.md section 3). */
-const CLIENT_HELPER = /^\s*def (invoke|jsrpc|pnode_run) \(/;
 /** What the client's `cancel()` runs on a second connection. */
-const CLIENT_CANCEL = /^jobs = exec rootJobId from getConsoleJobs\(\) where sessionId = (\d+)\s/;
+const CLIENT_CANCEL =
+  /^jobs = exec rootJobId from getConsoleJobs\(\) where sessionId = (\d+)\s+if \(size\(jobs\)\)\s+cancelConsoleJob\(jobs\)\s*$/;
 
 interface Remote {
   ip: string;
@@ -45,6 +44,9 @@ export class Session implements Caller {
         print: (text) => {
           if (this.prints) this.print(printMessage(text));
         },
+        queried: () => {
+          for (const job of node.jobs.list()) if (job.sid === this.sid) job.isQuery = true;
+        },
         call: (name, args) => (findFunction(name) ? this.callServer(name, args) : undefined),
       },
     );
@@ -74,13 +76,16 @@ export class Session implements Caller {
         });
         return okAnswer(this.sid);
       case 'script':
-        return okAnswer(this.sid, await this.job(request.text, () => this.run(request.text)));
+        return okAnswer(this.sid, await this.job(request.text, (signal) => this.run(request.text, signal)));
       case 'function':
-        return okAnswer(this.sid, await this.job(request.name, () => this.call(request.name, request.args)));
+        return okAnswer(
+          this.sid,
+          await this.job(request.name, (signal) => this.call(request.name, request.args, signal)),
+        );
     }
   }
 
-  private job<A>(description: string, work: () => Promise<A>): Promise<A> {
+  private job<A>(description: string, work: (signal: AbortSignal) => Promise<A>): Promise<A> {
     const { sid, user, remoteIp, remotePort } = this;
     return this.node.jobs.run(
       { sid, user, remoteIp, remotePort, description: description.slice(0, 200) },
@@ -101,22 +106,21 @@ export class Session implements Caller {
     throw new ServerError('Login is required for script execution with client authentication enabled.');
   }
 
-  async run(source: string): Promise<Value> {
+  async run(source: string, signal?: AbortSignal): Promise<Value> {
     this.requireLogin(undefined);
     const cancel = CLIENT_CANCEL.exec(source);
     if (cancel) {
       for (const job of this.node.jobs.list()) if (job.sid === cancel[1]) this.node.jobs.cancel(job.id);
       return VOID;
     }
-    if (CLIENT_HELPER.test(source)) return VOID;
-    return this.script.run(source.replace(/^line:\/\/\d+\n/, ''));
+    return this.script.run(source.replace(/^line:\/\/\d+\n/, ''), signal);
   }
 
   /** Calls by name: the node's functions, then the script engine's and the session's own. */
-  async call(name: string, args: Value[]): Promise<Value> {
+  async call(name: string, args: Value[], signal?: AbortSignal): Promise<Value> {
     this.requireLogin(name);
     if (findFunction(name)) return this.callServer(name, args);
-    const answer = await this.script.call(name, args);
+    const answer = await this.script.call(name, args, signal);
     if (answer === undefined) throw new ServerError(`Can't recognize function name ${name}`);
     return answer;
   }

@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { BatchJob } from '../batch-jobs.ts';
 import { ServerError } from '../errors.ts';
 import type { Job } from '../jobs.ts';
+import { withFixed } from '../script/partial.ts';
 import { T, table, type Value, type Vector, vectorOf } from '../script/values.ts';
 import {
   type Call,
@@ -66,6 +67,24 @@ export const jobFunctions: Record<string, ServerFunction> = {
       }),
     );
   },
+  getCompletedQueries(args, call) {
+    requireAdmin(call, 'getCompletedQueries');
+    const time = (ms: number) => BigInt(local(ms)) * 1_000_000n;
+    return table(
+      columns(call.node.jobs.completed.slice(-number(args[0], 10)).reverse(), {
+        userID: [T.STRING, (job) => job.user],
+        sessionID: [T.LONG, (job) => BigInt(job.sid)],
+        jobID: [T.STRING, (job) => job.id],
+        rootID: [T.STRING, (job) => job.id],
+        level: [T.INT, () => 0],
+        startTime: [T.NANOTIMESTAMP, (job) => time(job.received)],
+        endTime: [T.NANOTIMESTAMP, (job) => time(job.ended)],
+        jobDesc: [T.STRING, (job) => job.description],
+        errorMsg: [T.STRING, (job) => job.error],
+        remoteIP: [T.STRING, (job) => job.remoteIp],
+      }),
+    );
+  },
   cancelConsoleJob(args, call) {
     for (const id of texts(args[0], 'rootJobId')) {
       if (!visible(call).some((job) => job.id === id))
@@ -78,8 +97,8 @@ export const jobFunctions: Record<string, ServerFunction> = {
   },
   submitJob(args, call) {
     const job = args[2];
-    return call.node.batch.submit(aboutJob(args, call), () =>
-      call.caller.call(functionName(job), args.slice(3)),
+    return call.node.batch.submit(aboutJob(args, call), (signal) =>
+      call.caller.call(functionName(job), withFixed(job, args.slice(3)), signal),
     );
   },
   cancelJob(args, call) {
@@ -122,7 +141,8 @@ export const jobFunctions: Record<string, ServerFunction> = {
       until: number(args[5], 0),
       frequency: String(text(args[6]) ?? 'D'),
       days: numbers(args[7]),
-      submit: () => void call.node.batch.submit(about, () => call.caller.call(run, [])),
+      submit: () =>
+        void call.node.batch.submit(about, (signal) => call.caller.call(run, withFixed(args[2], []), signal)),
     });
   },
   deleteScheduledJob(args, call) {

@@ -23,7 +23,7 @@ export interface Caller {
   remotePort: number;
   connectedAt: number;
   /** Calls any function in this session, the script's own included. */
-  call(name: string, args: Value[]): Promise<Value>;
+  call(name: string, args: Value[], signal?: AbortSignal): Promise<Value>;
 }
 
 export interface Call {

@@ -1,6 +1,7 @@
 import type { PerfRow } from '../controller.ts';
 import { ServerError } from '../errors.ts';
 import { fromJson } from '../json-values.ts';
+import { withFixed } from '../script/partial.ts';
 import {
   type Column,
   scalar,
@@ -117,13 +118,14 @@ async function everywhere(
 const HANDLE_PREFIX = 'xdb:';
 
 export const remote: Record<string, ServerFunction> = {
-  rpc: (args, call) => callOn(call, needText(args, 0, 'nodeAlias'), functionName(args[1]), args.slice(2)),
+  rpc: (args, call) =>
+    callOn(call, needText(args, 0, 'nodeAlias'), functionName(args[1]), withFixed(args[1], args.slice(2))),
   pnodeRun: (args, call) =>
     everywhere(
       call,
       functionName(args[0]),
       args[1] && args[1].form !== 'void' ? texts(args[1], 'nodes') : undefined,
-      [],
+      withFixed(args[0], []),
       flag(args[2], true),
     ),
   /** The three helpers that the JavaScript client defines by script before it calls them. */
@@ -135,9 +137,19 @@ export const remote: Record<string, ServerFunction> = {
     return call.caller.call(functionName(args[0]), values.map(fromJson));
   },
   xdb: (args) => scalar(T.HANDLE, `${HANDLE_PREFIX}${needText(args, 0, 'siteAlias')}:${number(args[1], 0)}`),
+  close([handle]) {
+    if (handle?.form !== 'scalar' || handle.type !== T.HANDLE)
+      throw new ServerError('The argument X must be a connection.');
+    handle.value = '';
+  },
   remoteRun(args, call) {
     const [prefix, host = '', port = ''] = (text(args[0]) ?? '').split(':');
     if (`${prefix}:` !== HANDLE_PREFIX) throw new ServerError('The argument conn must be a connection.');
-    return remoteCall(call, { host, port: Number(port) }, functionName(args[1]), args.slice(2));
+    return remoteCall(
+      call,
+      { host, port: Number(port) },
+      functionName(args[1]),
+      withFixed(args[1], args.slice(2)),
+    );
   },
 };

@@ -1,7 +1,8 @@
-import { record, T, table, type Value, vectorOf } from '../script/values.ts';
+import { subscriptions } from '../script/functions/streams.ts';
+import { nulls, record, T, table, type Value, vectorOf } from '../script/values.ts';
 import type { ServerFunction } from './registry.ts';
 
-/** The status tables of streaming with their documented columns; the stand-in publishes and subscribes nothing, so all are empty. */
+/** The status tables of streaming with their documented columns; only `subWorkers` has rows, and of them only the topic. */
 const TABLES: Record<string, Record<string, number>> = {
   pubConns: { client: T.STRING, queueDepthLimit: T.INT, queueDepth: T.INT, tables: T.STRING },
   subConns: {
@@ -37,10 +38,24 @@ const TABLES: Record<string, Record<string, number>> = {
   },
 };
 
-const empty = (columns: Record<string, number>): Value =>
-  table(Object.fromEntries(Object.entries(columns).map(([name, type]) => [name, vectorOf(type, [])])));
+const withTopics = (columns: Record<string, number>, topics: string[]): Value =>
+  table(
+    Object.fromEntries(
+      Object.entries(columns).map(([name, type]) => [
+        name,
+        name === 'topic' ? vectorOf(type, topics) : nulls(type, topics.length),
+      ]),
+    ),
+  );
 
 export const streaming: Record<string, ServerFunction> = {
   getStreamingStat: () =>
-    record(Object.fromEntries(Object.entries(TABLES).map(([name, columns]) => [name, empty(columns)]))),
+    record(
+      Object.fromEntries(
+        Object.entries(TABLES).map(([name, columns]) => [
+          name,
+          withTopics(columns, name === 'subWorkers' ? [...subscriptions.keys()] : []),
+        ]),
+      ),
+    ),
 };

@@ -1,8 +1,10 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Arg, Call, Expr, FunctionNode } from './ast.ts';
 import { badArgument, ScriptError, unknownFunction, unknownToken } from './errors.ts';
 import type { NodeHost } from './host.ts';
 import { elementAt, member } from './indexing.ts';
 import { binary, unary } from './operators.ts';
+import { withFixed } from './partial.ts';
 import { runSelect } from './query/select.ts';
 import { type CallSite, findBuiltin } from './registry.ts';
 import { Scope } from './scope.ts';
@@ -13,11 +15,14 @@ import { collect } from './vectors.ts';
 /** What the engine needs of the session it runs in. */
 export interface Env {
   print(text: string): void;
+  /** Hears that a stored table is queried. */
+  queried?(): void;
   /** The server's own functions; undefined when there is none of that name. */
   call(name: string, args: Value[]): Promise<Value> | undefined;
 }
 
 const CONSTANTS: Record<string, number> = { SEQ: 0, VALUE: 1, RANGE: 2, LIST: 3, COMPO: 4, HASH: 5 };
+const BUSY_MS = 20;
 const MAX_DEPTH = 200;
 
 interface Evaluated {
@@ -28,13 +33,24 @@ interface Evaluated {
 
 /** Evaluates expressions and calls; holds a session's variables. */
 export class Engine {
-  readonly globals = new Scope();
   private depth = 0;
+  private rested = performance.now();
 
   constructor(
     readonly host: NodeHost,
     readonly env: Env,
+    readonly globals = new Scope(),
+    private readonly signal?: AbortSignal,
   ) {}
+
+  /** Lets the node answer others now and then, and ends what was cancelled. */
+  async rest(): Promise<void> {
+    if (performance.now() - this.rested > BUSY_MS) {
+      await nextTurn();
+      this.rested = performance.now();
+    }
+    this.signal?.throwIfAborted();
+  }
 
   async evaluate(expr: Expr, scope: Scope): Promise<Value> {
     switch (expr.k) {
@@ -101,7 +117,7 @@ export class Engine {
     const own = scope.get(name);
     if (own?.form === 'functiondef') return this.invoke(own, await this.arguments(expr.args, scope, false));
     if (own && expr.args.length > 0) return this.index(own, expr.args[0]!.value, scope);
-    const known = findBuiltin(name) !== undefined;
+    const known = findBuiltin(name) !== undefined && name !== 'partial';
     return this.invoke({ form: 'functiondef', name }, await this.arguments(expr.args, scope, !known));
   }
 
@@ -130,7 +146,8 @@ export class Engine {
     return this.invoke(fn, { values, named: new Map(), labels: [] });
   }
 
-  private async invoke(fn: FunctionDef, args: Evaluated): Promise<Value> {
+  private async invoke(fn: FunctionDef, given: Evaluated): Promise<Value> {
+    const args = { ...given, values: withFixed(fn, given.values) };
     if (fn.impl) return this.callDefined(fn.impl as FunctionNode, args);
     const found = findBuiltin(fn.name);
     if (found) {

@@ -7,13 +7,12 @@ import { parseScript } from './parser.ts';
 import { findBuiltin } from './registry.ts';
 import { runScript } from './statements.ts';
 import type { Value } from './values.ts';
-import { VOID } from './values.ts';
 
 export type { Env } from './engine.ts';
 export { ScriptError } from './errors.ts';
 
 /** Helper definitions of the official client, which the server answers natively (dolphindb-wire-protocol.md section 3). */
-const CLIENT_HELPERS = /^\s*def (?:invoke|jsrpc|pnode_run) ?\(/;
+const CLIENT_HELPERS = /^\s*def (?:invoke|jsrpc|pnode_run) \(.*\) \{\n(?:[ \t].*\n)*\}/;
 
 function sizeOf(value: Value): number {
   if (value.form === 'table') return value.columns.reduce((sum, column) => sum + sizeOf(column.vector), 0);
@@ -33,11 +32,20 @@ export class ScriptSession {
     this.engine = new Engine(host, env);
   }
 
+  /** The engine of one job, on the session's variables. */
+  private until(signal: AbortSignal | undefined): Engine {
+    const { host, env, globals } = this.engine;
+    return new Engine(host, env, globals, signal);
+  }
+
   /** Runs a script and gives the value of its last statement; throws `ScriptError`. */
-  async run(source: string): Promise<Value> {
-    if (CLIENT_HELPERS.test(source)) return VOID;
+  async run(source: string, signal?: AbortSignal): Promise<Value> {
     try {
-      return await runScript(this.engine, parseScript(source), this.engine.globals);
+      return await runScript(
+        this.until(signal),
+        parseScript(source.replace(CLIENT_HELPERS, '')),
+        this.engine.globals,
+      );
     } catch (error) {
       throw asScriptError(error);
     }
@@ -47,7 +55,7 @@ export class ScriptSession {
    * Calls a function that this session defined, or a built-in; undefined when there is neither, so that the server can look
    * among its own (`env.call` is not asked here).
    */
-  async call(name: string, args: Value[]): Promise<Value | undefined> {
+  async call(name: string, args: Value[], signal?: AbortSignal): Promise<Value | undefined> {
     const own = this.engine.globals.get(name);
     const fn =
       own?.form === 'functiondef'
@@ -57,7 +65,7 @@ export class ScriptSession {
           : undefined;
     if (!fn) return undefined;
     try {
-      return await this.engine.apply(fn, args);
+      return await this.until(signal).apply(fn, args);
     } catch (error) {
       throw asScriptError(error);
     }

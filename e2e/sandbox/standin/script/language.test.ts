@@ -279,3 +279,21 @@ test('vector arithmetic agrees with the same on single items', async () => {
     { numRuns: 60 },
   );
 });
+
+test.each([
+  ['sum(1..4 not in [2, 3, 4])', '1'],
+  ['def less(a, b) { return a - b }\nf = less{, 1}\nf(5) + less{10}(3)', '11'],
+  ['syntax(tableInsert)', 'tableInsert(table, args)'],
+  ['def invoke (func, args_json) {\n  return 1\n}\n6 * 7', '42'],
+  ['def invoke(x) { return x }\ninvoke(3)', '3'],
+])('%j gives %s', async (source, expected) => {
+  expect(formatValue(await session().run(source))).toBe(expected);
+});
+
+test('a script that never ends lets others take their turn, and ends when it is cancelled', async () => {
+  const stop = new AbortController();
+  setImmediate(() => stop.abort());
+  await expect(session().run('while (true) { try { x = 1 } catch (e) {} }', stop.signal)).rejects.toThrow(
+    'abort',
+  );
+});

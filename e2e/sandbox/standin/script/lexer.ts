@@ -9,7 +9,7 @@ export interface Token {
   line: number;
 }
 
-const NAME = /^[\p{L}_][\p{L}\p{N}_]*(?:::[\p{L}_][\p{L}\p{N}_]*)*(?:!(?=\s*\())?/u;
+const NAME = /^[\p{L}_][\p{L}\p{N}_]*(?:::[\p{L}_][\p{L}\p{N}_]*)*(?:!(?=\s*[({]))?/u;
 const SYMBOLS = /^(?:`[\p{L}\p{N}_.]*)+/u;
 const TYPED_NULL = /^00([bcihlfdntmsDMTNpP])(?![\p{L}\p{N}_])/u;
 const NUMBER =

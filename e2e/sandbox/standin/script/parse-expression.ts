@@ -59,6 +59,7 @@ export class ExpressionParser {
     if (level === LEVELS.length) return this.unary();
     let left = this.binary(level + 1);
     for (;;) {
+      const isNot = level === 5 && this.tokens.isWord('in', 1) && this.tokens.takeWord('not');
       const op = this.operatorAt(level);
       if (!op) return left;
       const { line } = this.tokens.next();
@@ -68,6 +69,7 @@ export class ExpressionParser {
         right = { k: 'bin', op: ':', left: right, right: this.binary(level + 1), line };
       }
       left = { k: 'bin', op: op === '<>' ? '!=' : op, left, right, line };
+      if (isNot) left = { k: 'un', op: '!', expr: left };
     }
   }
 
@@ -88,6 +90,8 @@ export class ExpressionParser {
       const { line } = this.tokens.peek();
       if (this.tokens.takeOp('(')) {
         expr = { k: 'call', fn: expr.k === 'name' ? expr.name : expr, args: this.args(')'), line };
+      } else if (expr.k === 'name' && this.tokens.takeOp('{')) {
+        expr = { k: 'call', fn: 'partial', args: [{ value: expr }, ...this.args('}')], line };
       } else if (this.tokens.takeOp('[')) {
         const items = this.args(']').map((a) => a.value);
         expr = { k: 'index', target: expr, index: items.length === 1 ? items[0]! : { k: 'vec', items } };

@@ -27,6 +27,7 @@ export async function runScript(engine: Engine, statements: Statement[], scope: 
 }
 
 async function runBlock(engine: Engine, body: Statement[], scope: Scope): Promise<Outcome> {
+  await engine.rest();
   let last = DONE;
   for (const statement of body) {
     last = await run(engine, statement, scope);

@@ -61,6 +61,8 @@ export interface FunctionDef {
   form: 'functiondef';
   name: string;
   impl?: unknown;
+  /** Arguments fixed by `f{x}`; a void one is left open. */
+  fixed?: Value[];
 }
 /** `database(…)`: sent to a client as a HANDLE scalar holding the URL. */
 export interface DatabaseHandle {

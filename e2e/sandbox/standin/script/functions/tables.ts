@@ -19,6 +19,7 @@ import {
   vector,
 } from '../values.ts';
 import { asVector, concat, texts } from '../vectors.ts';
+import { streamTables, subscriptions } from './streams.ts';
 
 function typesOf(value: Value, site: CallSite): number[] {
   const v = asVector(value);
@@ -58,7 +59,7 @@ function columnTable(args: Value[], site: CallSite): Table {
   return { form: 'table', name: '', columns };
 }
 
-builtin('table X names types', (args, site) => {
+function newTable(args: Value[], site: CallSite): Table {
   const [x = VOID, names, types] = args;
   if (x.form === 'pair' && isGiven(names) && isGiven(types)) return schemaTable(x, names, types, site);
   if (x.form === 'table' && args.length === 1) return { ...x, columns: x.columns.slice() };
@@ -70,6 +71,13 @@ builtin('table X names types', (args, site) => {
     };
   }
   return columnTable(args, site);
+}
+
+builtin('table X names types', newTable);
+builtin('streamTable X names types', (args, site) => {
+  const made = newTable(args, site);
+  streamTables.add(made);
+  return made;
 });
 
 function oneRow(target: Table, args: Value[]): Table {
@@ -121,6 +129,7 @@ async function insert(args: Value[], site: CallSite): Promise<{ target: Value; a
   if (target?.form === 'table') {
     const source = rows?.form === 'table' ? rows : oneRow(target, rest);
     extend(target, source);
+    for (const each of subscriptions.values()) if (each.source === target) await each.take(source);
     return { target, added: rowsOf(source) };
   }
   if (target?.form !== 'vector' || !isGiven(rows))

@@ -1,10 +1,12 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { like } from '../compare.ts';
+import { badArgument } from '../errors.ts';
 import type { ChunkMeta } from '../host.ts';
-import { allBuiltins, builtin, isGiven, numberArg, textArg } from '../registry.ts';
+import { withFixed } from '../partial.ts';
+import { allBuiltins, builtin, findBuiltin, isGiven, numberArg, textArg } from '../registry.ts';
 import { chunkFolder, dfsPath } from '../store/definition.ts';
-import { boolVector, intVector, longVector, stringVector, table } from '../values.ts';
+import { boolVector, intVector, longVector, string, stringVector, table } from '../values.ts';
 
 const fits = (text: string, pattern: string): boolean =>
   (like(stringVector([text]), stringVector([pattern])).data[0] as number) === 1;
@@ -46,6 +48,26 @@ builtin('getTabletsMeta chunkPath tableName diskUsage top', async (args, site) =
     latestPhysicalDir: stringVector(here.map(() => '')),
     diskUsage: longVector(here.map((_, i) => usage[i] ?? 0)),
   });
+});
+
+builtin('getTablesByTabletChunk chunkId', async (args, site) => {
+  const { host } = site.engine;
+  const chunks = (await host.listDatabases()).flatMap((database) => database.chunks);
+  const here = chunks.filter(
+    ({ id, replicas }) => id === textArg(args, 0, site) && replicas.includes(host.alias),
+  );
+  return stringVector(here.map((chunk) => chunk.table));
+});
+
+builtin('partial func args', ([fn, ...args], site) => {
+  if (fn?.form !== 'functiondef') throw badArgument(site.name, 'Argument 1 must be a function');
+  return { ...fn, fixed: withFixed(fn, args) };
+});
+
+builtin('syntax X', ([fn], site) => {
+  const found = fn?.form === 'functiondef' && findBuiltin(fn.name);
+  if (!found) throw badArgument(site.name, 'Argument 1 must be a built-in function');
+  return string(`${fn.name}(${found.params.join(', ')})`);
 });
 
 /** The functions that a script can call, with their parameters. */

@@ -1,0 +1,31 @@
+import { badArgument } from '../errors.ts';
+import { builtin, type CallSite, textArg } from '../registry.ts';
+import { string, type Table, type Value, VOID } from '../values.ts';
+
+/** The tables that `streamTable` has made. */
+export const streamTables = new WeakSet<Table>();
+
+/** Subscriptions of this process to its own stream tables, by topic. */
+export const subscriptions = new Map<string, { source: Table; take(rows: Table): Promise<unknown> }>();
+
+const topicOf = (args: Value[], site: CallSite) =>
+  `${site.engine.host.alias}/${textArg(args, 1, site)}/${textArg(args, 2, site)}`;
+
+builtin('subscribeTable server tableName actionName offset handler msgAsTable', (args, site) => {
+  const { engine } = site;
+  const [source, handler = VOID] = [engine.globals.get(textArg(args, 1, site)), args[4]];
+  if (source?.form !== 'table' || !streamTables.has(source))
+    throw badArgument(site.name, 'tableName must name a stream table');
+  const take = (rows: Table) =>
+    engine.apply(
+      handler.form === 'functiondef' ? handler : { form: 'functiondef', name: 'append!', fixed: [handler] },
+      [rows],
+    );
+  subscriptions.set(topicOf(args, site), { source, take });
+  return string(topicOf(args, site));
+});
+
+builtin('unsubscribeTable server tableName actionName', (args, site) => {
+  subscriptions.delete(topicOf(args, site));
+  return VOID;
+});
