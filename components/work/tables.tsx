@@ -3,11 +3,11 @@
 import type { ReactNode } from 'react';
 import { Badge } from '@/components/ui/badge';
 import { Td } from '@/components/ui/table';
-import { useWhen } from '@/components/ui/time';
+import { Time, useWhen } from '@/components/ui/time';
 import { bytes } from '@/lib/format/figures';
 import { ago, span } from '@/lib/format/when';
 import { useT } from '@/lib/i18n/client';
-import type { BatchJob, RunningQuery, ScheduledJob, ServerSession } from '@/lib/work/types';
+import type { BatchJob, RunningQuery, ScheduledJob, ServerSession, SlowQuery } from '@/lib/work/types';
 import { LongText, WorkTable } from './cells';
 import type { Ending } from './end-work';
 import { jobStates, scheduleWords } from './words';
@@ -90,6 +90,50 @@ export function RunningTable(props: {
           <Td className="text-right">
             {button({ kind, id, node: row.node, user: row.by ?? row.user, about: row.text })}
           </Td>
+        </tr>
+      )}
+    </WorkTable>
+  );
+}
+
+/** Queries that have ended, the slowest first. */
+export function SlowTable({ queries }: { queries: SlowQuery[] }) {
+  return (
+    <WorkTable
+      title={{ en: 'Slowest queries, last 24 hours', zh: '最近 24 小时的慢查询' }}
+      heads={[
+        { en: 'Duration', zh: '耗时' },
+        user,
+        { en: 'Query', zh: '查询' },
+        node,
+        { en: 'Started', zh: '开始时间' },
+        from,
+      ]}
+      rows={queries}
+      none={{
+        en: 'None reported. Nodes remember queries on DFS tables until they restart, if perfMonitoring is on.',
+        zh: '暂无记录。启用 perfMonitoring 后，节点会记录分布式表查询，重启后清空。',
+      }}
+    >
+      {(query) => (
+        <tr key={`${query.node} ${query.id}`}>
+          <Td className={figure}>{`${(query.tookMs / 1000).toFixed(2)} s`}</Td>
+          <Td>
+            <User {...query} />
+          </Td>
+          <Td className="w-1/2">
+            <LongText text={query.text} />
+            {query.error ? (
+              <div className="text-failed">
+                <LongText text={query.error} />
+              </div>
+            ) : null}
+          </Td>
+          <Td>{query.node}</Td>
+          <Td>
+            <Time at={query.startedAt} />
+          </Td>
+          <Td className={figure}>{query.from}</Td>
         </tr>
       )}
     </WorkTable>

@@ -14,7 +14,7 @@ import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/i18n/client';
 import type { EndWorkInput, Work } from '@/lib/work/types';
 import { type Ending, EndWork } from './end-work';
-import { JobsTable, RunningTable, ScheduledTable, SessionsTable } from './tables';
+import { JobsTable, RunningTable, ScheduledTable, SessionsTable, SlowTable } from './tables';
 import { endWords } from './words';
 
 interface Props {
@@ -106,6 +106,7 @@ export function WorkView({ clusterId, end, mayEnd }: Props) {
         now={now}
         button={button}
       />
+      <SlowTable queries={having(data.slow, text)} />
       <ScheduledTable jobs={having(data.scheduled, text)} now={now} />
       <JobsTable jobs={having(data.jobs, text)} now={now} />
       <SessionsTable sessions={having(data.sessions, text)} now={now} button={button} />

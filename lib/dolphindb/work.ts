@@ -1,3 +1,4 @@
+import { isDdbError } from './errors';
 import type { DdbSession } from './session';
 import type { Cell } from './value';
 import { records, scalar } from './values';
@@ -12,11 +13,17 @@ export interface NodeWork {
   recent: Row[];
   scheduled: Row[];
   sessions: Row[];
+  /** Absent where the node keeps none: that takes `perfMonitoring`. */
+  slow?: Row[] | undefined;
 }
 
 const RECENT = 200;
 
-/** Asks a node, signed in, for its running queries, background jobs and sessions; `timeoutMs` is the deadline of each question. */
+/** The node sorts, so that few rows travel; level 0 leaves out the parts that it did for other nodes. */
+const SLOWEST = `select top 20 * from getCompletedQueries(100000)
+where level = 0 and timestamp(endTime) > now() - 86400000 order by endTime - startTime desc`;
+
+/** Asks a node, signed in, for its running and its slowest queries, background jobs and sessions; `timeoutMs` is the deadline of each question. */
 export async function nodeWork(session: DdbSession, timeoutMs: number): Promise<NodeWork> {
   const options = { urgent: true, timeoutMs };
   const rows = async (name: string, args: number[] = []) => records(await session.call(name, args, options));
@@ -26,6 +33,10 @@ export async function nodeWork(session: DdbSession, timeoutMs: number): Promise<
     recent: await rows('getRecentJobs', [RECENT]),
     scheduled: await rows('getScheduledJobs'),
     sessions: await rows('getSessionMemoryStat'),
+    slow: await session.run(SLOWEST, options).then(records, (error: unknown) => {
+      if (!isDdbError(error)) throw error;
+      return undefined;
+    }),
   };
 }
 

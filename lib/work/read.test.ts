@@ -24,6 +24,14 @@ const told: NodeWork = {
       sessionId: 9,
     },
   ],
+  slow: [
+    {
+      jobDesc: "f('b')",
+      sessionID: 7,
+      startTime: '2026.12.20 11:59:00.000000000',
+      endTime: '2026.12.20 11:59:02.500000000',
+    },
+  ],
   recent: [
     {
       jobId: 'daily',
@@ -99,6 +107,7 @@ test('what a node tells is read with its own clock and the users of Deck, withou
     'daily20261219000 failed',
     'daily done',
   ]);
+  expect(work.slow).toMatchObject([{ text: 'f(***)', by: 'anna', startedAt: now - 60_000, tookMs: 2500 }]);
   expect(work.sessions).toMatchObject([
     { user: 'vera', by: 'anna', memoryBytes: 1024, activeAt: now - 30_000, own: false },
   ]);

@@ -1,5 +1,5 @@
 import type { NodeWork } from '@/lib/dolphindb/work';
-import type { BatchJob, RunningQuery, ScheduledJob, ServerSession, Work } from './types';
+import type { BatchJob, RunningQuery, ScheduledJob, ServerSession, SlowQuery, Work } from './types';
 
 type Row = NodeWork['console'][number];
 
@@ -35,6 +35,30 @@ interface Reader {
   ownSession: string;
   /** Which sessions are those of Deck's users. */
   users: Map<string, string>;
+}
+
+const slowQuery = (row: Row, clean: Reader['clean']): Omit<SlowQuery, 'node' | 'startedAt'> => ({
+  id: text(row.jobID),
+  user: text(row.userID),
+  text: clean(text(row.jobDesc)),
+  from: text(row.remoteIP),
+  tookMs: (wallClock(text(row.endTime)) ?? 0) - (wallClock(text(row.startTime)) ?? 0),
+  error: clean(text(row.errorMsg)),
+});
+
+function scheduledJob(node: string, row: Row, jobs: BatchJob[], clean: Reader['clean']): ScheduledJob {
+  const job: ScheduledJob = {
+    node,
+    id: text(row.jobId),
+    user: text(row.userId),
+    text: clean(text(row.jobDesc)),
+    frequency: text(row.frequency),
+    time: text(row.scheduledTime ?? row.scheduleTime).replace(/m$/, ''),
+    days: text(row.days),
+    until: text(row.endDate),
+  };
+  const last = jobs.find(isRunOf(job));
+  return last ? { ...job, last } : job;
 }
 
 /** Reads what one node told. */
@@ -86,20 +110,7 @@ export function readWork(
     };
   });
   jobs.sort((a, b) => b.receivedAt - a.receivedAt);
-  const scheduled = told.scheduled.map((row): ScheduledJob => {
-    const job: ScheduledJob = {
-      node,
-      id: text(row.jobId),
-      user: text(row.userId),
-      text: clean(text(row.jobDesc)),
-      frequency: text(row.frequency),
-      time: text(row.scheduledTime ?? row.scheduleTime).replace(/m$/, ''),
-      days: text(row.days),
-      until: text(row.endDate),
-    };
-    const last = jobs.find(isRunOf(job));
-    return last ? { ...job, last } : job;
-  });
+  const scheduled = told.scheduled.map((row) => scheduledJob(node, row, jobs, clean));
   const sessions = told.sessions
     // Rows such as `__SharedTable__` are caches of the node.
     .filter(({ userId, sessionId }) => sessionId !== null && !text(userId).startsWith('_'))
@@ -115,5 +126,11 @@ export function readWork(
         own: text(row.sessionId) === ownSession,
       }),
     );
-  return { running, jobs, scheduled, sessions };
+  const slow = (told.slow ?? []).map((row) => ({
+    ...slowQuery(row, clean),
+    ...through(row.sessionID),
+    node,
+    startedAt: time(row.startTime) ?? now,
+  }));
+  return { running, slow, jobs, scheduled, sessions };
 }

@@ -16,6 +16,13 @@ export interface RunningQuery {
   tasks: { done: number; total: number };
 }
 
+/** A query on stored tables that has ended within the last day. */
+export interface SlowQuery extends Omit<RunningQuery, 'tasks' | 'session'> {
+  tookMs: number;
+  /** Empty when it succeeded. */
+  error: string;
+}
+
 /** A job that a node carries out in the background, on request or on schedule. */
 export interface BatchJob {
   node: string;
@@ -64,6 +71,7 @@ export interface Work {
   /** How many nodes were asked: those that run. */
   nodes: number;
   running: RunningQuery[];
+  slow: SlowQuery[];
   jobs: BatchJob[];
   scheduled: ScheduledJob[];
   sessions: ServerSession[];
