@@ -172,6 +172,7 @@ test.describe('with three hosts', () => {
       await page.goto('/hosts');
       await page.getByRole('link', { name: first }).click();
       const panel = page.locator('section').filter({ has: page.getByRole('heading', { name: 'Facts' }) });
+      await expect(panel.locator('header time')).toBeVisible();
       await expect(panel.getByText(kernel)).toBeVisible();
       await expect(panel.getByText(name)).toBeVisible();
       const listening = page.getByRole('region', { name: 'Listening ports' });

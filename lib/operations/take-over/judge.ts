@@ -72,7 +72,7 @@ function missingHosts(cluster: FoundCluster, { hosts, others, silent = [] }: Sur
     if (silent.some((host) => host.address === address)) return watched(address, aliases);
     const message = {
       en: `${aliases.join(', ')} should run on ${address}, which Deck has not looked at.`,
-      zh: `${aliases.join('、')} 应位于 ${address}，但 Deck 尚未查看该主机。`,
+      zh: `${aliases.join('、')} 应位于 ${address}，但 Deck 尚未探测该主机。`,
     };
     const remedy = others.includes(address)
       ? { en: 'Choose this host too and look again.', zh: '请同时勾选该主机后重新查看。' }
