@@ -94,7 +94,7 @@ test('all nodes are restarted one by one under load, chosen ones at once; what m
       const lines = log.split('\n').filter((line) => line.includes(`gate@${alias}`));
       expect(
         lines.some((line) =>
-          /\b0 of 6 chunks not COMPLETE; 0 recovery tasks; 3 of 3 controllers up/.test(line),
+          /\b0 of 8 chunks not COMPLETE; 0 recovery tasks; 3 of 3 controllers up/.test(line),
         ),
       ).toBe(true);
       expect(lines.some((line) => line.includes(`every chunk of ${alias} has another online replica`))).toBe(
@@ -102,7 +102,7 @@ test('all nodes are restarted one by one under load, chosen ones at once; what m
       );
       expect(lines.some((line) => line.includes(`gate open: ${alias} may stop`))).toBe(true);
     }
-    const recovered = log.split('\n').some((line) => /[1-9]\d* of 6 chunks not COMPLETE/.test(line));
+    const recovered = log.split('\n').some((line) => /[1-9]\d* of 8 chunks not COMPLETE/.test(line));
     expect(recovered, 'a gate has waited for replicas that fell behind').toBe(true);
     await onEveryHost('rm /opt/dolphindb/server/standin-recovery-ms');
   });

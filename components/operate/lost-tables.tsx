@@ -68,10 +68,12 @@ function Lost({ clusterId, nodes, reassures }: Props) {
             ) : (
               label
             )}{' '}
-            {t({
-              en: `${counted(partitions, 'partition')}`,
-              zh: `${partitions} 个分区`,
-            })}
+            {partitions === 0
+              ? t({ en: 'its definition', zh: '表定义' })
+              : t({
+                  en: `${counted(partitions, 'partition')}`,
+                  zh: `${partitions} 个分区`,
+                })}
           </li>
         ))}
         {hit.length > most ? <li>…</li> : null}

@@ -28,6 +28,8 @@ test('sizes of all nodes are added up, and those of tables that cannot be told a
   ]);
   const places = [
     { folder: 'a', mark: '8', count: 2 },
+    { folder: 'a', mark: 'domain', count: 1 },
+    { folder: 'a', mark: 't.tbl', count: 1 },
     { folder: 'gone', mark: 'q', count: 7 },
   ];
   expect(
@@ -35,6 +37,7 @@ test('sizes of all nodes are added up, and those of tables that cannot be told a
   ).toEqual([
     ['/gone/…/q', 7],
     ['dfs://a/t', 2],
+    ['dfs://a/empty', 0],
   ]);
 });
 

@@ -56,11 +56,24 @@ export function readPartition(
 /** Names the tables of chunks that only one node can give, those with the most first; a path whose table is unknown stays a path. */
 export function onlyThere(places: ChunkPlace[], tables: TableLine[]): OnlyThere[] {
   const known = new Map(tables.map((table) => [`${folderOf(table.database)}/${table.mark}`, table]));
-  return places
+  const hit: OnlyThere[] = places
+    .filter(({ mark }) => !/^domain$|\.tbl$/.test(mark))
     .map(({ folder, mark, count }) => {
       const table = known.get(`${folder}/${mark}`);
       if (!table) return { label: `/${folder}/…/${mark}`, partitions: count };
       return { label: `${table.database}/${table.name}`, table, partitions: count };
     })
     .sort((a, b) => b.partitions - a.partitions);
+  // The other chunks define a database or a table, which cannot be opened without them.
+  const lone = new Set(places.map(({ folder, mark }) => `${folder}/${mark}`));
+  const named = new Set(hit.map(({ table }) => table));
+  const closed = tables.filter(
+    (table) =>
+      !named.has(table) &&
+      ['domain', `${table.name}.tbl`].some((file) => lone.has(`${folderOf(table.database)}/${file}`)),
+  );
+  return [
+    ...hit,
+    ...closed.map((table) => ({ label: `${table.database}/${table.name}`, table, partitions: 0 })),
+  ];
 }

@@ -4,6 +4,7 @@ import { Sandbox, until } from './testing/cluster.ts';
 import { dataNodeSite, type HaCluster, siteOf, startHa, startNodes } from './testing/ha-cluster.ts';
 
 interface Chunk {
+  file: string;
   state: string;
   version: number;
   replicas: string;
@@ -12,7 +13,10 @@ interface Chunk {
 describe('a data node that was away while others wrote', () => {
   let sandbox: Sandbox;
   let cluster: HaCluster;
-  const chunks = () => once<Chunk[]>(siteOf(cluster.leader), 'getClusterChunksStatus');
+  const chunks = async () =>
+    (await once<Chunk[]>(siteOf(cluster.leader), 'getClusterChunksStatus')).filter(
+      ({ file }) => !/(domain|\.tbl)$/.test(file),
+    );
   const tasks = () =>
     once<{ Dest: string; Status: string }[]>(siteOf(cluster.leader), 'getRecoveryTaskStatus');
   const states = async () => new Set((await chunks()).map(({ state }) => state));

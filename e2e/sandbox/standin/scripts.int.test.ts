@@ -51,6 +51,19 @@ describe("the tutorial's fifth and sixth step on a running cluster", () => {
     expect(new Set(chunks.map((chunk) => chunk.replicaCount))).toEqual(new Set([2]));
   });
 
+  it('leads from the directory of a database to its files, and to the table of a partition', async () => {
+    type Entry = Record<'filename' | 'chunks' | 'sites', string>;
+    const list = (path: string) => once<Entry[]>(siteOf(cluster.leader), 'getDFSDirectoryContent', [path]);
+    expect((await list('/testDB')).map(({ filename }) => filename)).toEqual([
+      '20230108',
+      'domain',
+      'testTB.tbl',
+    ]);
+    const [{ chunks, sites }] = (await list('/testDB/20230108')) as [Entry];
+    const holder = dataNodeSite(Number(/\d/.exec(sites)));
+    expect(await once(holder, 'getTablesByTabletChunk', [chunks])).toEqual(['testTB']);
+  });
+
   it('refuses a guest who reads or creates', async () => {
     const guest = await Client.connect(dataNodeSite(2), false);
     await expect(guest.script('db = database("dfs://guestDB", VALUE, 1..3)')).rejects.toThrow(

@@ -123,11 +123,11 @@ describe('a backup', () => {
     );
     await start();
     const stored = await dataState();
-    expect(stored.databases).toMatchObject([{ database: 'dfs://kept', chunks: 12 }]);
+    expect(stored.databases).toMatchObject([{ database: 'dfs://kept', chunks: 14 }]);
     await appendRows('dfs://kept');
     expect(await count()).toBe(24);
     const written = newDataSince(stored, await dataState());
-    expect(written).toEqual([{ database: 'dfs://kept', chunksBefore: 12, chunksNow: 12, writes: 12 }]);
+    expect(written).toEqual([{ database: 'dfs://kept', chunksBefore: 14, chunksNow: 14, writes: 12 }]);
 
     const putBack = () =>
       restoreStages(context(), {

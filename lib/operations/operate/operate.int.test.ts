@@ -75,7 +75,7 @@ describe('refused with its reason', () => {
     const { findings, plan } = await decided(wish);
     const [refusal] = findings;
     expect(refusal).toMatchObject({ rule: 'OPERATE-LAST-REPLICA', accept: 'word' });
-    expect(refusal?.message.en).toMatch(/^4 chunks have no other online replica/);
+    expect(refusal?.message.en).toMatch(/^6 chunks have no other online replica/);
     expect(plan.stages[0]?.steps[0]?.args).toMatchObject({ confirmed: true });
   });
 });

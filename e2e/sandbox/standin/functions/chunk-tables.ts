@@ -1,8 +1,8 @@
 import type { Node } from '../node.ts';
 import type { RecoveryTask } from '../recovery.ts';
 import type { ChunkMeta } from '../script/host.ts';
-import { dfsPath } from '../script/store/definition.ts';
 import { T, table, type Value, vectorOf } from '../script/values.ts';
+import { dfsFiles } from './dfs-files.ts';
 
 function replicasText(chunk: ChunkMeta): string {
   return chunk.replicas
@@ -11,17 +11,15 @@ function replicasText(chunk: ChunkMeta): string {
 }
 
 /** Answer of getClusterChunksStatus. */
-export function chunkTable({ cluster, controller }: Node): Value {
-  const databases = Object.values(cluster.group?.state.databases ?? {});
-  const chunks = databases.flatMap((database) =>
-    database.chunks.map((chunk) => ({ ...chunk, file: dfsPath(database.url, chunk) })),
-  );
+export function chunkTable(node: Node): Value {
+  const { controller } = node;
+  const chunks = dfsFiles(node);
   const column = (type: number, cell: (chunk: (typeof chunks)[number]) => string | number | bigint | null) =>
     vectorOf(type, chunks.map(cell));
   return table({
     chunkId: column(T.STRING, (chunk) => chunk.id),
     file: column(T.STRING, (chunk) => chunk.file),
-    size: column(T.LONG, () => 0),
+    size: column(T.LONG, (chunk) => chunk.size),
     version: column(T.INT, (chunk) => chunk.version),
     vcLength: column(T.INT, () => 1),
     versionChain: column(T.STRING, () => ''),

@@ -2,6 +2,7 @@ import type { PerfRow } from '../controller.ts';
 import { RELEASE } from '../node.ts';
 import { dict, record, T, vectorOf } from '../script/values.ts';
 import { chunkTable, recoveryTable } from './chunk-tables.ts';
+import { directoryTable } from './dfs-files.ts';
 import { perfTable } from './perf-table.ts';
 import {
   asValue,
@@ -50,6 +51,10 @@ export const cluster: Record<string, ServerFunction> = {
   setDatanodeRestartInterval(args, call) {
     requireAdmin(call, 'setDatanodeRestartInterval');
     requireController(call, 'setDatanodeRestartInterval').restartInterval = number(args[0], 0);
+  },
+  getDFSDirectoryContent(args, call) {
+    requireController(call, 'getDFSDirectoryContent').requireLeader();
+    return directoryTable(call.node, texts(args[0], 'path')[0] ?? '/');
   },
   getClusterChunksStatus(_, call) {
     requireController(call, 'getClusterChunksStatus');

@@ -1,0 +1,55 @@
+import { createHash } from 'node:crypto';
+import type { Node } from '../node.ts';
+import type { ChunkMeta, DatabaseMeta } from '../script/host.ts';
+import { definitionOf, dfsPath } from '../script/store/definition.ts';
+import { intVector, longVector, stringVector, table, type Value } from '../script/values.ts';
+
+/** A chunk with its path; only file chunks have a size. */
+type DfsFile = ChunkMeta & { file: string; size: number };
+
+/** The definitions of a database and its tables; they lie where its first partition lies. */
+function fileChunks(database: DatabaseMeta): DfsFile[] {
+  const { url, chunks, definition } = definitionOf(database);
+  const replicas = chunks.toSorted((a, b) => dfsPath(url, a).localeCompare(dfsPath(url, b)))[0]?.replicas;
+  if (!replicas) return [];
+  const chunk = (name: string, content: unknown): DfsFile => {
+    const file = `${url.slice('dfs:/'.length)}/${name}`;
+    const id = createHash('md5')
+      .update(file)
+      .digest('hex')
+      .replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+    const size = JSON.stringify(content).length;
+    return { id, file, size, replicas, version: 1, partition: '', table: '', rows: 0 };
+  };
+  const tables = Object.entries(definition.tables).map(([name, content]) => chunk(`${name}.tbl`, content));
+  return [chunk('domain', definition.levels), ...tables];
+}
+
+/** Every tablet chunk and file chunk that a controller knows. */
+export function dfsFiles({ cluster }: Node): DfsFile[] {
+  return Object.values(cluster.group?.state.databases ?? {}).flatMap((database) => [
+    ...database.chunks.map((chunk) => ({ ...chunk, file: dfsPath(database.url, chunk), size: 0 })),
+    ...fileChunks(database),
+  ]);
+}
+
+const sitesOf = ({ replicas, behind, version }: DfsFile) =>
+  replicas.map((alias) => `${alias}:${behind?.[alias]?.version ?? version}:0`).join();
+
+/** Answer of getDFSDirectoryContent: filetype 0 is a directory, 4 a partition, 5 a file. */
+export function directoryTable(node: Node, path: string): Value {
+  const prefix = path.replace(/\/*$/, '/');
+  const entries = new Map<string, DfsFile | undefined>();
+  for (const chunk of dfsFiles(node).filter(({ file }) => file.startsWith(prefix))) {
+    const [name = '', deeper] = chunk.file.slice(prefix.length).split('/');
+    entries.set(name, deeper ? undefined : chunk);
+  }
+  const found = [...entries.values()];
+  return table({
+    filename: stringVector([...entries.keys()]),
+    filetype: intVector(found.map((chunk) => (chunk ? (chunk.size > 0 ? 5 : 4) : 0))),
+    size: longVector(found.map((chunk) => chunk?.size ?? 0)),
+    chunks: stringVector(found.map((chunk) => chunk?.id ?? '')),
+    sites: stringVector(found.map((chunk) => (chunk ? sitesOf(chunk) : ''))),
+  });
+}
