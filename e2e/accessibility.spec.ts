@@ -68,7 +68,7 @@ test.describe('with hosts', () => {
       ['/settings', 'Add credential'],
       ['/alerts/channels', 'Add channel'],
       ['/audit', 'Filter'],
-      ['/clusters/new', 'Create draft and go on'],
+      ['/clusters/new', 'Create draft and continue'],
     ] as const) {
       await open(page, address);
       if (action.startsWith('Create')) {

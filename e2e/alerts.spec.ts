@@ -225,7 +225,7 @@ test.describe('channels and rules', () => {
     }
     await context.close();
 
-    await row.getByRole('button', { name: 'Back to default' }).click();
+    await row.getByRole('button', { name: 'Reset to default' }).click();
     await expect(row).toContainText('10 %');
     await expect(row).toContainText('default');
   });

@@ -51,7 +51,7 @@ async function revisions(page: Page, id: string): Promise<RevisionSummary[]> {
 const online = async (name: string) =>
   (await Promise.all(hosts.map((host) => once<unknown>(`${host}:8800`, 'getConfig', [name])))).map(String);
 
-const bar = (page: Page) => page.getByRole('region', { name: 'Edits not applied yet' });
+const bar = (page: Page) => page.getByRole('region', { name: 'Pending edits' });
 
 /** Reviews with the keyboard and applies; gives back when the run has succeeded. */
 async function applyEdits(page: Page, note: string): Promise<void> {

@@ -114,7 +114,7 @@ async function uploadPackage(page: Page, { choose, aside }: Clicks): Promise<voi
 async function newDraft(page: Page, name: string): Promise<string> {
   await page.getByLabel('Name of the cluster').fill(name);
   for (const address of hosts) await page.getByRole('checkbox', { name: address }).check();
-  await page.getByRole('button', { name: 'Create draft and go on' }).click();
+  await page.getByRole('button', { name: 'Create draft and continue' }).click();
   await page.waitForURL('**/download');
   return page.url().split('/').at(-2) as string;
 }

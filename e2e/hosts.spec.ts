@@ -200,7 +200,7 @@ test.describe('with three hosts', () => {
       await expect(page.getByText('Saved.')).toBeVisible();
       await page.goto('/clusters/new');
       await page.getByLabel('Name of the cluster').fill('by-download');
-      await page.getByRole('button', { name: 'Create draft and go on' }).click();
+      await page.getByRole('button', { name: 'Create draft and continue' }).click();
       await page.waitForURL('**/download');
       await page.getByLabel('Version', { exact: true }).fill(sandbox('VERSION'));
       await page.getByRole('button', { name: 'Add version' }).click();

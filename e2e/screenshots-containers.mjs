@@ -4,7 +4,7 @@ import { base, either } from './screenshots-studio.mjs';
 export async function containers({ page, button, both }) {
   await page.goto(`${base}/clusters/new`);
   await page.getByLabel('Name of the cluster').fill('in-containers');
-  await button('Create draft and go on').click();
+  await button('Create draft and continue').click();
   await page.waitForURL('**/download');
   await page.getByRole('radio', { name: 'Containers' }).check();
   await page.getByLabel('Tag', { exact: true }).fill('v3.00.5');

@@ -64,7 +64,7 @@ async function configure({ page, both, button }, cluster) {
   await button(either('Add', '添加')).click();
   await page.getByLabel('Value of datanode%.workerNum').waitFor();
   await both('19-review', `${config}/nodes`, async () => {
-    await page.getByRole('region', { name: either('Edits not applied yet', '尚未应用的修改') }).waitFor();
+    await page.getByRole('region', { name: either('Pending edits', '尚未应用的修改') }).waitFor();
     await page.keyboard.press('Control+s');
     await page.getByRole('dialog').getByText('+ datanode%.workerNum=3').waitFor();
   });

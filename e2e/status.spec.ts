@@ -22,7 +22,7 @@ test('health for anybody, a full disk said on every page, figures for Prometheus
 
   await signIn(page);
   await page.goto('/settings');
-  await page.getByRole('button', { name: 'Make a token' }).click();
+  await page.getByRole('button', { name: 'Create a token' }).click();
   const token = (await page.getByTestId('metrics-token').textContent()) ?? '';
   expect(token.length).toBeGreaterThan(40);
   const answer = await figures(token);
@@ -38,7 +38,7 @@ test('health for anybody, a full disk said on every page, figures for Prometheus
   await page.reload();
   await expect(page.getByLabel('Interval while watched (s)')).toHaveValue('2');
   await page.getByRole('button', { name: 'Turn off' }).click();
-  await expect(page.getByText('/metrics is off. Make a token')).toBeVisible();
+  await expect(page.getByText('/metrics is off. Create a token')).toBeVisible();
   expect((await figures(token)).status).toBe(401);
   await page.goto('/audit');
   for (const action of ['setting.status', 'setting.metrics-token', 'setting.metrics-off'])
@@ -57,6 +57,6 @@ test('health for anybody, a full disk said on every page, figures for Prometheus
   await signIn(theirs, viewer);
   await theirs.goto('/settings');
   await expect(theirs.getByLabel('Interval while watched (s)')).toBeDisabled();
-  await expect(theirs.getByRole('button', { name: 'Make a token' })).toHaveCount(0);
+  await expect(theirs.getByRole('button', { name: 'Create a token' })).toHaveCount(0);
   await other.close();
 });

@@ -134,7 +134,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   const states = page.getByRole('region', { name: 'State of every host' });
   for (const host of hosts)
     await expect(states.getByRole('row').filter({ hasText: host })).toContainText(broken);
-  await expect(page.getByRole('button', { name: 'Retry the failed step and go on' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Retry the failed step' })).toBeVisible();
   expect(await findings(page)).toEqual([]);
 
   const context = await browser.newContext({ baseURL: deck.url, locale: 'en-GB' });

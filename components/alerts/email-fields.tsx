@@ -42,7 +42,7 @@ export function EmailFields({ draft, set, row }: PartProps) {
       </SelectField>
       <TextField
         label={t({ en: 'User', zh: '用户名' })}
-        help={t({ en: 'Empty: without sign-in.', zh: '留空则不登录。' })}
+        help={t({ en: 'Leave empty for no authentication.', zh: '留空则不登录。' })}
         value={draft.user}
         onChange={(e) => set({ user: e.target.value })}
         autoComplete="off"
@@ -68,7 +68,7 @@ export function EmailFields({ draft, set, row }: PartProps) {
         label={t({ en: 'To', zh: '收件人' })}
         required
         rows={2}
-        help={t({ en: 'Several addresses with commas between them.', zh: '多个地址用逗号分隔。' })}
+        help={t({ en: 'Separate addresses with commas.', zh: '多个地址用逗号分隔。' })}
         value={draft.to}
         onChange={(e) => set({ to: e.target.value })}
       />

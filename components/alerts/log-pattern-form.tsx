@@ -59,7 +59,7 @@ export function LogPatternForm({ pattern, clusters, save, done }: Props) {
       />
       <TextField
         label={t({ en: 'Text in the log', zh: '日志中的内容' })}
-        help={t({ en: 'Upper and lower case count as the same.', zh: '不区分大小写。' })}
+        help={t({ en: 'Case-insensitive.', zh: '不区分大小写。' })}
         mono
         required
         maxLength={200}

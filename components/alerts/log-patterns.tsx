@@ -34,7 +34,7 @@ export function LogPatterns({ patterns, clusters, mayEdit, save, remove }: Props
       {t({ en: 'Add text', zh: '添加内容' })}
     </Button>
   ) : undefined;
-  const title = t({ en: 'Texts looked for in logs', zh: '日志监控内容' });
+  const title = t({ en: 'Log patterns', zh: '日志监控内容' });
   const heads = [
     { en: 'Name', zh: '名称' },
     { en: 'Text', zh: '内容' },
@@ -46,7 +46,7 @@ export function LogPatterns({ patterns, clusters, mayEdit, save, remove }: Props
   return (
     <Panel title={title} actions={add}>
       {patterns.length === 0 ? (
-        <EmptyState title={t({ en: 'Logs are not looked through', zh: '未监控日志' })}>
+        <EmptyState title={t({ en: 'Logs are not being scanned', zh: '未监控日志' })}>
           {t({
             en: 'Add a text, and Deck raises an alert when a node writes it to its log.',
             zh: '添加内容后，节点日志中出现该内容时将产生告警。',

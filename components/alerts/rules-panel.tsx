@@ -26,7 +26,7 @@ interface Props {
 export function RulesPanel({ rules, mayEdit, save, reset }: Props) {
   const t = useT();
   const [editing, setEditing] = useState<RuleRow>();
-  const taking = useAction(reset, { success: { en: 'Back to the default.', zh: '已恢复默认值。' } });
+  const taking = useAction(reset, { success: { en: 'Reset to default.', zh: '已恢复默认值。' } });
   const heads = [
     { en: 'Rule', zh: '规则' },
     { en: 'State', zh: '状态' },
@@ -59,7 +59,7 @@ export function RulesPanel({ rules, mayEdit, save, reset }: Props) {
                           blocked={taking.busy && t({ en: 'Saving…', zh: '正在保存…' })}
                           onClick={() => taking.run({ kind: rule.kind })}
                         >
-                          {t({ en: 'Back to default', zh: '恢复默认' })}
+                          {t({ en: 'Reset to default', zh: '恢复默认' })}
                         </Button>
                       )}
                     </div>

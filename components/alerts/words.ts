@@ -11,7 +11,7 @@ export const severityTones: Record<Severity, Tone> = {
 
 export const leastNames: Record<Severity, Text> = {
   critical: { en: 'critical only', zh: '仅严重' },
-  warning: { en: 'warning and worse', zh: '警告及以上' },
+  warning: { en: 'warning and above', zh: '警告及以上' },
   info: { en: 'everything', zh: '全部' },
 };
 

@@ -91,7 +91,7 @@ export function SchedulePanel({ clusterId, value, next, hosts, mayEdit, save }: 
           type="time"
           disabled={!mayEdit}
           label={t({ en: 'Starting at', zh: '开始时间' })}
-          help={t({ en: 'Your time. Empty: at once.', zh: '本地时间。留空则立即开始。' })}
+          help={t({ en: 'Local time. Empty: now.', zh: '本地时间。留空则立即开始。' })}
           value={clock ?? clockOf(value.startAt, zone)}
           onChange={(event) => setClock(event.target.value)}
         />
@@ -102,7 +102,7 @@ export function SchedulePanel({ clusterId, value, next, hosts, mayEdit, save }: 
           required
           disabled={!mayEdit}
           label={t({ en: 'Keep', zh: '保留份数' })}
-          help={t({ en: 'Of scheduled ones; others stay.', zh: '仅限定时备份，其他备份不受影响。' })}
+          help={t({ en: 'Scheduled backups only.', zh: '仅限定时备份，其他备份不受影响。' })}
           value={keep}
           onChange={(event) => setKeep(event.target.value)}
         />

@@ -83,7 +83,7 @@ function TakeDialog({ clusterId, onClose }: { clusterId: string; onClose: () => 
               onChange={(event) => setPrograms(event.target.checked)}
             />
             {t({
-              en: 'Programs too, besides metadata and configuration',
+              en: 'Include programs',
               zh: '除元数据和配置外，也备份程序',
             })}
           </label>

@@ -87,7 +87,7 @@ export function LiveNotices({ clusterId }: { clusterId: string }) {
         <LeadershipNotice status={status} />
       )}
       {status.problems.length > 0 ? (
-        <Notice kind="warning" title={t({ en: 'Deck does not see everything', zh: 'Deck 未能获取全部信息' })}>
+        <Notice kind="warning" title={t({ en: 'Status is incomplete', zh: 'Deck 未能获取全部信息' })}>
           <ul>
             {status.problems.map((problem) => (
               <li key={problem.en}>{t(problem)}</li>

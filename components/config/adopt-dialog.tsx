@@ -44,7 +44,7 @@ export function AdoptDialog({ documentKey: key, review, onClose, onAdopted }: Pr
             zh: '集群现有内容将作为新修订保存，不会向集群写入任何内容。',
           })}
         </p>
-        <Panel title={t({ en: 'From what is stored to what is there', zh: '从已保存内容到现有内容' })}>
+        <Panel title={t({ en: 'Stored versus actual', zh: '从已保存内容到现有内容' })}>
           <DocumentDiffs diffs={diffs} />
         </Panel>
         {findings.length > 0 ? (

@@ -34,7 +34,7 @@ export function ChangeBar() {
   if (changes === 0) return null;
   return (
     <section
-      aria-label={t({ en: 'Edits not applied yet', zh: '尚未应用的修改' })}
+      aria-label={t({ en: 'Pending edits', zh: '尚未应用的修改' })}
       className="sticky bottom-0 z-10 mt-4 flex flex-wrap items-center gap-3 rounded border border-accent bg-panel px-4 py-2 shadow"
     >
       <p className="font-medium" aria-live="polite">

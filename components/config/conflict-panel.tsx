@@ -42,7 +42,7 @@ export function ConflictPanel({ conflict }: { conflict: Conflict }) {
       className="flex flex-col gap-2"
     >
       <Notice kind="warning" title={who}>
-        <p>{t({ en: 'Nothing of what you typed is lost.', zh: '您输入的内容没有丢失。' })}</p>
+        <p>{t({ en: 'Your edits are kept.', zh: '您输入的内容没有丢失。' })}</p>
       </Notice>
       <details className="rounded border border-line" open={entries.length === 0}>
         <summary className="px-3 py-1">{t({ en: 'What they changed', zh: '对方的修改' })}</summary>

@@ -56,7 +56,7 @@ function Head({ revision }: { revision: RevisionView }) {
               className={buttonClass('quiet', true)}
               href={`${address}/compare?from=${number - 1}&to=${number}`}
             >
-              {t({ en: 'Compare with the one before', zh: '与上一修订比较' })}
+              {t({ en: 'Compare with previous', zh: '与上一修订比较' })}
             </Link>
           ) : null}
           {runId ? (

@@ -48,7 +48,7 @@ export function DataTab({ clusterId, nodes, without: first = '' }: Props) {
     );
   if (data.nodes === 0)
     return (
-      <EmptyState title={t({ en: 'No data node runs now', zh: '当前没有运行中的数据节点' })} action={again}>
+      <EmptyState title={t({ en: 'No data node is running', zh: '当前没有运行中的数据节点' })} action={again}>
         {t({
           en: 'Databases and tables appear here once a data node is started.',
           zh: '启动数据节点后，此处会显示数据库和表。',
@@ -99,7 +99,7 @@ export function DataTab({ clusterId, nodes, without: first = '' }: Props) {
         ) : (
           <p className="px-4 py-3 text-muted">
             {data.tables.length > 0
-              ? t({ en: 'No table has this in its name.', zh: '没有名称匹配的表。' })
+              ? t({ en: 'No matching tables.', zh: '没有名称匹配的表。' })
               : t({
                   en: 'No tables yet. Create one on the Query tab.',
                   zh: '暂无数据表，可在“查询”页创建。',

@@ -24,7 +24,7 @@ export function Missed({ missed }: Pick<DataList, 'missed'>) {
   return (
     <Notice
       kind="warning"
-      title={t({ en: 'Sizes are without the copies on these nodes', zh: '占用空间不含以下节点上的副本' })}
+      title={t({ en: 'Sizes exclude replicas on these nodes', zh: '占用空间不含以下节点上的副本' })}
     >
       <ul>
         {missed.map(({ node, why }) => (

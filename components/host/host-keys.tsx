@@ -35,8 +35,7 @@ export function HostKeys({ ids, hosts, actions, done }: Props) {
     staleTime: 0,
     gcTime: 0,
   });
-  if (offered.isPending)
-    return <Spinner label={t({ en: 'Asking the hosts for their keys…', zh: '正在获取主机密钥…' })} />;
+  if (offered.isPending) return <Spinner label={t({ en: 'Fetching host keys…', zh: '正在获取主机密钥…' })} />;
   if (offered.isError) return <Notice kind="error">{offered.error.message}</Notice>;
   const { keys, silent } = offered.data;
   const nameOf = (id: string) => hosts.find((h) => h.id === id)?.name ?? id;

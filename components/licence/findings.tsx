@@ -25,13 +25,13 @@ export function Findings({ data, onAgain }: Props) {
         <Notice
           kind="warning"
           title={t({
-            en: 'The last replacement did not come to its end.',
+            en: 'The last replacement did not finish.',
             zh: '上一次更换未完成。',
           })}
           action={
             onAgain ? (
               <Button small onClick={() => onAgain(broken.licenceId)}>
-                {t({ en: 'Replace by it again…', zh: '再次更换…' })}
+                {t({ en: 'Apply it again…', zh: '再次更换…' })}
               </Button>
             ) : undefined
           }

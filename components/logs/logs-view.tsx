@@ -135,7 +135,7 @@ function Status({
       ) : link === 'off' ? null : (
         <Badge tone={link === 'lost' ? 'attention' : 'starting'}>
           {link === 'lost'
-            ? t({ en: 'Connecting again', zh: '正在重新连接' })
+            ? t({ en: 'Reconnecting', zh: '正在重新连接' })
             : t({ en: 'Connecting', zh: '正在连接' })}
         </Badge>
       )}

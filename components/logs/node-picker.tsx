@@ -117,7 +117,7 @@ function Choice({ nodes, chosen, onChoose }: Props) {
       </ul>
       <div className="flex items-center gap-2">
         <Button small onClick={() => onChoose(fits.slice(0, mostNodes).map(({ alias }) => alias))}>
-          {t({ en: 'Choose those shown', zh: '选择列出的节点' })}
+          {t({ en: 'Select all shown', zh: '选择列出的节点' })}
         </Button>
         <Button small kind="quiet" onClick={() => onChoose([])}>
           {t({ en: 'None', zh: '清空' })}

@@ -24,7 +24,7 @@ const operations: Operation[] = ['start', 'stop', 'restart', 'rolling-restart'];
 function reasonAgainst(operation: Operation, selected: NodeStatus[]): Text | undefined {
   if (selected.length === 0) return { en: 'Select nodes first', zh: '请先选择节点' };
   if (operation === 'start' && selected.every(({ health }) => health === 'running'))
-    return { en: 'All selected nodes run', zh: '所选节点均在运行' };
+    return { en: 'All selected nodes are running', zh: '所选节点均在运行' };
   if (operation === 'stop' && selected.every(({ health }) => health === 'stopped'))
     return { en: 'All selected nodes are stopped', zh: '所选节点均已停止' };
   return undefined;

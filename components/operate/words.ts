@@ -12,7 +12,7 @@ export const operationWords: Record<Operation, Text> = {
 
 /** What each operation does, in a sentence. */
 export const operationLeads: Record<Operation, Text> = {
-  start: { en: 'Starts what does not run yet.', zh: '启动尚未运行的节点。' },
+  start: { en: 'Starts all stopped nodes.', zh: '启动尚未运行的节点。' },
   stop: {
     en: 'Each by a safe shutdown, which may take minutes.',
     zh: '逐一安全关闭，可能需要数分钟。',

@@ -64,7 +64,7 @@ export function Workspace({ clusterId, userId, nodes: all, table }: Props) {
   if (!first && tabs.length === 0)
     return (
       <EmptyState
-        title={t({ en: 'No data or compute node runs now', zh: '当前没有运行中的数据节点或计算节点' })}
+        title={t({ en: 'No data or compute node is running', zh: '当前没有运行中的数据节点或计算节点' })}
       >
         {t({
           en: 'Start one on the Overview tab to run queries.',

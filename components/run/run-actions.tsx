@@ -27,7 +27,7 @@ export function RunActions({ run, mayOperate, deeds }: Props) {
     <>
       {error ? <ErrorNotice error={error} /> : null}
       <a className={buttonClass()} href={`/api/runs/${run.id}/script`} download>
-        {t({ en: 'As shell script', zh: '导出为脚本' })}
+        {t({ en: 'Download as shell script', zh: '导出为脚本' })}
       </a>
       {run.canWish && !run.wish ? (
         <Button busy={wishing.busy} onClick={() => wishing.run({ runId: run.id, wish: 'pause' })}>

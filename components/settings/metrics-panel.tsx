@@ -37,7 +37,7 @@ export function MetricsPanel({
                 zh: '持有令牌者可从 /metrics 获取 Deck 及所有节点的指标（请求头 Authorization: Bearer，或参数 ?token=）。',
               })
             : t({
-                en: '/metrics is off. Make a token to turn it on.',
+                en: '/metrics is off. Create a token to turn it on.',
                 zh: '/metrics 未启用。生成令牌后即启用。',
               })}
         </p>
@@ -59,8 +59,8 @@ export function MetricsPanel({
         <div className="flex gap-2">
           <Button kind={on ? 'plain' : 'primary'} busy={made.busy} onClick={() => made.run({})}>
             {on
-              ? t({ en: 'Make a new token', zh: '重新生成令牌' })
-              : t({ en: 'Make a token', zh: '生成令牌' })}
+              ? t({ en: 'Create a new token', zh: '重新生成令牌' })
+              : t({ en: 'Create a token', zh: '生成令牌' })}
           </Button>
           {on ? (
             <Button kind="plain" busy={removed.busy} onClick={() => removed.run({})}>

@@ -53,11 +53,11 @@ export function OpenUpgrade({ view, upgrade, mayOperate, mayAdminister, resume }
           <Begun upgrade={upgrade} />
           <p className="flex flex-wrap gap-4">
             <Link className="text-accent underline" href={`/runs/${upgrade.runId}`}>
-              {t({ en: 'Run of the upgrade', zh: '升级运行' })}
+              {t({ en: 'Upgrade run', zh: '升级运行' })}
             </Link>
             {upgrade.rollbackRunId ? (
               <Link className="text-accent underline" href={`/runs/${upgrade.rollbackRunId}`}>
-                {t({ en: 'Run of the rollback', zh: '回退运行' })}
+                {t({ en: 'Rollback run', zh: '回退运行' })}
               </Link>
             ) : null}
             <Link className="text-accent underline" href={`/clusters/${view.clusterId}/backups`}>
@@ -83,8 +83,8 @@ export function OpenUpgrade({ view, upgrade, mayOperate, mayAdminister, resume }
               {offers.includes('retry') || offers.includes('retry-rollback') ? (
                 <Button kind="primary" busy={resuming.busy} onClick={() => resuming.run({ runId })}>
                   {offers.includes('retry')
-                    ? t({ en: 'Retry the failed step and go on', zh: '重试失败步骤并继续' })
-                    : t({ en: 'Go on with the rollback', zh: '继续回退' })}
+                    ? t({ en: 'Retry the failed step', zh: '重试失败步骤并继续' })
+                    : t({ en: 'Continue the rollback', zh: '继续回退' })}
                 </Button>
               ) : null}
               {offers.includes('continue') ? (
@@ -94,7 +94,7 @@ export function OpenUpgrade({ view, upgrade, mayOperate, mayAdminister, resume }
                 >
                   {offers.includes('retry')
                     ? t({ en: 'Plan the rest anew…', zh: '重新规划剩余步骤…' })
-                    : t({ en: 'Go on with the upgrade…', zh: '继续升级…' })}
+                    : t({ en: 'Continue the upgrade…', zh: '继续升级…' })}
                 </Button>
               ) : null}
               {offers.includes('roll-back') ? (

@@ -29,7 +29,7 @@ export default function DeployDialog({ clusterId, until, verb, onClose }: Props)
           href={`/api/clusters/${clusterId}/plan?until=${until}`}
           download
         >
-          {t({ en: 'As shell script', zh: '导出为脚本' })}
+          {t({ en: 'Download as shell script', zh: '导出为脚本' })}
         </a>
       }
       onClose={onClose}

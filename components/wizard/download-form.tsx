@@ -173,7 +173,7 @@ function HostChoice({
     onChoose(chosen.includes(id) ? chosen.filter((i) => i !== id) : [...chosen, id]);
   return (
     <fieldset disabled={cluster.deployed}>
-      <legend className="mb-1 font-medium">{t({ en: 'Hosts and what they carry', zh: '主机与角色' })}</legend>
+      <legend className="mb-1 font-medium">{t({ en: 'Hosts and their nodes', zh: '主机与角色' })}</legend>
       <ul className="divide-y divide-line rounded border border-line">
         {hosts.map((host) => (
           <li key={host.id} className="flex flex-wrap items-center gap-x-3 px-3 py-2">

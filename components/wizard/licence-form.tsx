@@ -78,8 +78,8 @@ function LicenceTable({
     { en: 'Kind', zh: '类型' },
     { en: 'Expires', zh: '到期日' },
     { en: 'Nodes', zh: '节点数' },
-    { en: 'Cores a node', zh: '每节点核数' },
-    { en: 'Memory a node', zh: '每节点内存' },
+    { en: 'Cores per node', zh: '每节点核数' },
+    { en: 'Memory per node', zh: '每节点内存' },
     { en: '', zh: '' },
   ];
   return (

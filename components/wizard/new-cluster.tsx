@@ -76,7 +76,7 @@ export function NewCluster({ create, ...forHosts }: Props) {
                 chosen.length === 0 && t({ en: 'Select at least one host.', zh: '请至少选择一台主机。' })
               }
             >
-              {t({ en: 'Create draft and go on', zh: '创建草稿并继续' })}
+              {t({ en: 'Create draft and continue', zh: '创建草稿并继续' })}
             </Button>
             {add}
           </div>

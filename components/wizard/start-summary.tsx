@@ -31,7 +31,7 @@ export async function StartSummary({
       <Panel
         title={
           <span className="flex items-center gap-2">
-            {t({ en: 'Nodes in the order of their start', zh: '节点（按启动顺序）' })}
+            {t({ en: 'Nodes in start order', zh: '节点（按启动顺序）' })}
             {states?.leader ? <Badge tone="running">{`leader: ${states.leader}`}</Badge> : null}
             {states ? (
               <Badge

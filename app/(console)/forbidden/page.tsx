@@ -10,7 +10,7 @@ export default async function ForbiddenPage({ searchParams }: { searchParams: Pr
   return (
     <Notice
       kind="warning"
-      title={t({ en: 'Your role does not allow this page.', zh: '您的角色无权访问此页面。' })}
+      title={t({ en: 'You do not have access to this page.', zh: '您的角色无权访问此页面。' })}
     >
       {t({
         en: `It needs the role ${roleNames[needed].en}; yours is ${roleNames[user.role].en}. An administrator can change it under Settings.`,
