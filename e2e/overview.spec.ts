@@ -47,6 +47,10 @@ test('the table can be sorted, filtered, fitted and walked with the keyboard, an
     const memory = cell(page, 'datanode1', 'memoryUsed').locator('span');
     await expect(memory).toHaveText(/^\d+(\.\d)? MB$/);
     expect(await memory.getAttribute('title')).toMatch(/^\d{1,3}(,\d{3})+ B$/);
+    await expect(row(page, 'datanode1').locator('[data-column]')).toHaveCount(8);
+    await page.getByText('Columns', { exact: true }).click();
+    await page.getByRole('button', { name: 'Show all', exact: true }).click();
+    await page.keyboard.press('Escape');
     await expect(cell(page, 'controller1', 'diskCapacity')).toHaveText('—');
     await expect(cell(page, 'datanode1', 'diskCapacity')).toHaveText(/GB|TB/);
   });

@@ -11,7 +11,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
 import { Table, TableHead, Td } from '@/components/ui/table';
-import { useWhen } from '@/components/ui/time';
+import { Time } from '@/components/ui/time';
 import { useT } from '@/lib/i18n/client';
 import type { RevisionSummary } from '@/lib/revisions/types';
 import { useConfig } from './config-provider';
@@ -110,7 +110,6 @@ interface RowProps {
 
 function Row({ revision, newest, chosen, onChoose }: RowProps) {
   const t = useT();
-  const when = useWhen();
   const { clusterId, mayEdit } = useConfig();
   const { number, status, kind, author, createdAt, note, keys, runId, revertOf } = revision;
   return (
@@ -136,7 +135,9 @@ function Row({ revision, newest, chosen, onChoose }: RowProps) {
       </Td>
       <Td className="whitespace-nowrap">{t(kindText(kind, revertOf))}</Td>
       <Td>{author}</Td>
-      <Td className="whitespace-nowrap">{when.time(createdAt)}</Td>
+      <Td className="whitespace-nowrap">
+        <Time at={createdAt} />
+      </Td>
       <Td className="max-w-72 whitespace-pre-wrap break-words">{note}</Td>
       <Td className="font-mono text-[12px]">
         {keys.map((key) => (

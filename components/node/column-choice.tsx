@@ -36,7 +36,7 @@ export default function ColumnChoice({ offered, lacking, hidden, onChange }: Col
               }
             />
             <span className="whitespace-nowrap">{t(head)}</span>
-            <span className="truncate text-[12px] text-muted">{t(columnNotes[id])}</span>
+            <span className="text-[12px] text-muted">{t(columnNotes[id])}</span>
           </label>
         ))}
       </fieldset>

@@ -60,7 +60,7 @@ const time = figure(nanoseconds, 112);
 const number = figure(count, 104);
 
 const names: NodeColumn[] = [
-  plain('name', 152, 'Node', '节点'),
+  plain('name', 220, 'Node', '节点'),
   plain('mode', 112, 'Mode', '类型'),
   plain('zone', 80, 'Zone', '区域'),
   plain('computeGroup', 112, 'ComputeGroup', '计算组'),
@@ -108,8 +108,21 @@ export const figureColumns: FigureColumn[] = [
 /** All columns, in the vendor's order. */
 export const nodeColumns: NodeColumn[] = [...names, ...figureColumns];
 
+const shownAtFirst: ColumnId[] = [
+  'name',
+  'mode',
+  'isLeader',
+  'state',
+  'serverLog',
+  'memoryUsed',
+  'cpuUsage',
+  'diskFreeSpaceRatio',
+];
+
 /** Columns that a reader who has chosen nothing does not see. */
-export const hiddenAtFirst: ColumnId[] = ['site'];
+export const hiddenAtFirst: ColumnId[] = nodeColumns
+  .map(({ id }) => id)
+  .filter((id) => !shownAtFirst.includes(id));
 
 const agentFigures: NodeMetric[] = ['maxConnections', 'maxMemSize', 'workerNum'];
 const diskFigures: NodeMetric[] = [
