@@ -3,7 +3,7 @@ import { containedPlaces } from '@/lib/topology/compose';
 import { installationDir, isWorker, nodesOn } from '@/lib/topology/nodes';
 import { installationsOf } from '@/lib/topology/render';
 import type { ClusterSpec, NodeSpec, Role } from '@/lib/topology/spec';
-import { installedAt, type NodeArgs, type Places, type Start } from './node';
+import { installedAt, type NodeArgs, type Places, type Start, startAmong } from './node';
 
 /** An installation with its place: which host of the inventory, which directory, which nodes run from it. */
 export interface PlacedInstallation {
@@ -101,6 +101,13 @@ function inContainers(at: StoredInstallation): StoredInstallation {
   return { ...at, places: at.places ?? containedPlaces(at.dir), start };
 }
 
+/** The first of its role in an installation that was laid out by hand finds no script that would start it there. */
+function seated(at: StoredInstallation, role: 'controller' | 'agent', alias?: string): StoredInstallation {
+  const isFirst = alias && !at[role] && !at.start?.[role] && !isContained(at);
+  const start = isFirst && at.places && { ...at.start, [role]: startAmong(at.places, role) };
+  return { ...at, [role]: alias, ...(start && { start }) };
+}
+
 /** Several installations of one host have numbered directories, because those of their controllers must differ (seed 003). */
 function layOutHost(
   nodes: NodeSpec[],
@@ -122,7 +129,7 @@ function layOutHost(
   const all = [...known];
   while (all.length < count) all.push(nextOn(all, count, at));
   return all
-    .map((each, index) => ({ ...each, controller: controllers[index], agent: agents[index] }))
+    .map((each, index) => seated(seated(each, 'controller', controllers[index]), 'agent', agents[index]))
     .filter(({ controller, agent }) => controller ?? agent);
 }
 

@@ -14,6 +14,10 @@ export const Places = z.object({
 });
 export type Places = z.infer<typeof Places>;
 
+/** Gives where among these places the file lies that is called `name` in a package. */
+export const fileAmong = ({ files, config, log }: Places, name: string): string =>
+  files?.[name] ?? `${name.endsWith('.log') ? log : config}/${name}`;
+
 /** An installation as steps name it: the directory that Deck's own files are in, and where its parts lie. */
 export const InstalledAt = z.object({
   dir: z.string(),
@@ -42,6 +46,28 @@ export const Start = z.object({
   project: z.string().optional(),
 });
 export type Start = z.infer<typeof Start>;
+
+/** Gives how a controller or agent starts among places that the package's scripts do not know (seed 001). */
+export function startAmong(places: Places, role: 'controller' | 'agent'): Start {
+  const files = {
+    '-config': `${role}.cfg`,
+    '-logFile': `${role}.log`,
+    ...(role === 'controller' && { '-nodesFile': 'cluster.nodes', '-clusterConfig': 'cluster.cfg' }),
+  };
+  const options = Object.entries(files).flatMap(([option, name]) => [option, fileAmong(places, name)]);
+  return {
+    command: [
+      `${places.programs}/dolphindb`,
+      '-console',
+      '0',
+      '-mode',
+      role,
+      '-home',
+      places.data,
+      ...options,
+    ],
+  };
+}
 
 /** A node and the installation that runs it. */
 export const NodeArgs = InstalledAt.extend({

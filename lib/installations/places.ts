@@ -1,4 +1,4 @@
-import type { InstalledAt, Places } from '@/lib/clusters/node';
+import { fileAmong, type InstalledAt, type Places } from '@/lib/clusters/node';
 
 /** Deck's own files in an installation's directory. */
 export interface OwnPaths {
@@ -34,8 +34,7 @@ export function pathsOf({ dir, places = packagePlaces(dir) }: InstalledAt): Inst
 
 /** Gives where a file of the configuration or a log lies that is called `name` in a package. */
 export function fileOf(at: InstalledAt, name: string): string {
-  const { files, config, log } = pathsOf(at);
-  return files?.[name] ?? `${name.endsWith('.log') ? log : config}/${name}`;
+  return fileAmong(pathsOf(at), name);
 }
 
 /** Gives one node of each installation. */

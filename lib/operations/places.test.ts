@@ -1,4 +1,6 @@
-import { expect, test } from 'vitest';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { expect, onTestFinished, test } from 'vitest';
 import { type PlacedInstallation, placed, storedOf } from '@/lib/clusters/layout';
 import type { Places } from '@/lib/clusters/node';
 import { contextOf, type PlacedCluster, place } from '@/lib/clusters/placed';
@@ -10,11 +12,14 @@ import { allNodes } from '@/lib/rollout/steps';
 import { heldStopStages } from '@/lib/rollout/stop-stages';
 import type { PlanStage } from '@/lib/runs/plan';
 import { hosts } from '@/lib/testing/hosts';
+import { localContext } from '@/lib/testing/local-host';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 import { backupStages, restoreStages } from './backup/stages';
 import { writeStages } from './configure/plan';
 import { allActions } from './index';
 import { licenceStages } from './licence/plan';
+import { recallFiles } from './nodes/recall-files';
+import { replaceFiles } from './nodes/replace-files';
 import { stagesOf } from './upgrade/operation';
 import { rollbackStages } from './upgrade/plan-rollback';
 import type { UpgradeMethod } from './upgrade/schemas';
@@ -119,3 +124,27 @@ test.each(Object.entries(plans))(
     }
   },
 );
+
+test('a controller that joins an agent in such places gets a command: no script of the package would start it there', () => {
+  const agents = cluster.installations.map(({ controller: _, ...rest }) => rest);
+  const [first] = place({ ...cluster, installations: agents }, known).installations;
+  expect(first?.controller?.start?.command?.join(' ')).toContain(
+    '/srv/ddb/bin/dolphindb -console 0 -mode controller -home /data/ddb -config /etc/ddb/controller.cfg',
+  );
+  expect(first?.agent?.start).toEqual(start.agent);
+});
+
+test('a file with a name of its own comes back after a change of nodes has replaced it', async () => {
+  const home = mkdtempSync(`${tmpdir()}/deck-places-`);
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  const file = `${home}/master.conf`;
+  const where = { dir: home, places: { ...places, config: home, files: { 'controller.cfg': file } } };
+  writeFileSync(file, 'single');
+  await replaceFiles.apply(localContext(), {
+    ...where,
+    files: [{ name: 'controller.cfg', content: 'raft' }],
+  });
+  expect(readFileSync(file, 'utf8')).toBe('raft');
+  await recallFiles.apply(localContext(), { ...where, names: ['controller.cfg'] });
+  expect(readFileSync(file, 'utf8')).toBe('single');
+});

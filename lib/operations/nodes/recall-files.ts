@@ -1,5 +1,5 @@
 import { quote, shell } from '@/lib/commands/quote';
-import { pathsOf } from '@/lib/installations/places';
+import { fileOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS, linesOf } from '@/lib/installations/remote';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { MakeRoomArgs, RecallFilesArgs } from './args-controllers';
@@ -14,7 +14,7 @@ async function run(ctx: ActionContext, lines: string[], label: string): Promise<
 const copies = (args: RecallFilesArgs, runId: string) =>
   args.names.map((name) => ({
     from: `${copiesOf(args, args.of ?? runId)}/${name}`,
-    to: `${pathsOf(args).config}/${name}`,
+    to: fileOf(args, name),
   }));
 
 /** Gives an installation the configuration files again that a run has replaced; where it did not come to that, they are still there. */

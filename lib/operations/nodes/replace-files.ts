@@ -1,7 +1,7 @@
 import type { InstalledAt } from '@/lib/clusters/node';
 import { quote, shell } from '@/lib/commands/quote';
 import { differing, plannedFiles, writeFiles } from '@/lib/installations/config-files';
-import { pathsOf } from '@/lib/installations/places';
+import { fileOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
@@ -15,9 +15,8 @@ async function keepCopy(
   at: InstalledAt,
   name: string,
 ): Promise<void> {
-  const { config } = pathsOf(at);
   const copies = copiesOf(at, ctx.runId);
-  const [from, to] = [`${config}/${name}`, `${copies}/${name}`];
+  const [from, to] = [fileOf(at, name), `${copies}/${name}`];
   // A second attempt must not take its own half for what was there before.
   const command = `mkdir -p ${quote(copies)} && { [ ! -e ${quote(from)} ] || [ -e ${quote(to)} ] || cp -p ${quote(from)} ${quote(to)}; }`;
   await conn.exec(command, { timeoutMs: LOOK_MS, signal: ctx.signal, label: `keep ${name}` });
@@ -28,9 +27,10 @@ export const replaceFiles: Action<ReplaceFilesArgs> = {
   name: 'replace-files',
   args: ReplaceFilesArgs,
   describe(args) {
-    const { config } = pathsOf(args);
     return {
-      commands: args.files.map(({ name }) => shell`cp -p ${config}/${name} ${copiesOf(args, '<run>')}/`),
+      commands: args.files.map(
+        ({ name }) => shell`cp -p ${fileOf(args, name)} ${copiesOf(args, '<run>')}/${name}`,
+      ),
       files: plannedFiles(args),
     };
   },
