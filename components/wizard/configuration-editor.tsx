@@ -78,7 +78,12 @@ export function ConfigurationEditor({ cluster, initialCheck, save }: Props) {
         <Panel title={t({ en: 'Topology', zh: '拓扑' })}>
           <TopologyPicture spec={spec} />
           <fieldset disabled={cluster.deployed} title={cluster.deployed ? t(alreadyDeployed) : undefined}>
-            <TopologyEditor spec={spec} claims={shown.claims} onChange={change} />
+            <TopologyEditor
+              spec={spec}
+              claims={shown.claims}
+              layoutAdvice={shown.layoutAdvice}
+              onChange={change}
+            />
           </fieldset>
         </Panel>
         <SettingsEditor spec={spec} isReadOnly={cluster.deployed} onChange={change} />

@@ -2,6 +2,7 @@
 
 import { dequal } from 'dequal/lite';
 import { useT } from '@/lib/i18n/client';
+import { following, type Suggestion } from '@/lib/lint/advice';
 import type { Claims } from '@/lib/topology/claims';
 import { layoutsFor } from '@/lib/topology/layouts';
 import type { ClusterSpec } from '@/lib/topology/spec';
@@ -10,11 +11,13 @@ interface Props {
   spec: ClusterSpec;
   /** What others have on the hosts. */
   claims: Claims;
+  /** Settings that fit each layout. */
+  advice: Suggestion[][];
   onChange: (spec: ClusterSpec) => void;
 }
 
 /** The usual layouts for these hosts; whatever is changed afterwards is a layout of one's own. */
-export function LayoutChoice({ spec, claims, onChange }: Props) {
+export function LayoutChoice({ spec, claims, advice, onChange }: Props) {
   const t = useT();
   return (
     <fieldset className="flex flex-col gap-2">
@@ -28,7 +31,7 @@ export function LayoutChoice({ spec, claims, onChange }: Props) {
             checked={layout.spec.ha === spec.ha && dequal(layout.spec.nodes, spec.nodes)}
             aria-label={t(layout.title)}
             aria-describedby={`layout-${at}`}
-            onChange={() => onChange(layout.spec)}
+            onChange={() => onChange(following(layout.spec, advice[at] ?? []))}
           />
           <span>
             <span>{t(layout.title)}</span>

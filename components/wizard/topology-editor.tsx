@@ -7,6 +7,7 @@ import { CheckboxField } from '@/components/ui/field';
 import { Table, Td, Th } from '@/components/ui/table';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/i18n/client';
+import type { Suggestion } from '@/lib/lint/advice';
 import { suggestNodes } from '@/lib/topology/change-nodes-defaults';
 import type { Claims } from '@/lib/topology/claims';
 import type { ClusterSpec, NodeSpec, Role } from '@/lib/topology/spec';
@@ -16,6 +17,7 @@ interface Props {
   spec: ClusterSpec;
   /** What others have on the hosts. */
   claims: Claims;
+  layoutAdvice: Suggestion[][];
   onChange: (spec: ClusterSpec) => void;
 }
 
@@ -29,7 +31,7 @@ function freeAlias(spec: ClusterSpec, role: Role): string {
   return `${role}${i}`;
 }
 
-export function TopologyEditor({ spec, claims, onChange }: Props) {
+export function TopologyEditor({ spec, claims, layoutAdvice, onChange }: Props) {
   const t = useT();
   const setNode = (index: number, change: Partial<NodeSpec>) =>
     onChange({ ...spec, nodes: spec.nodes.map((n, i) => (i === index ? { ...n, ...change } : n)) });
@@ -45,7 +47,7 @@ export function TopologyEditor({ spec, claims, onChange }: Props) {
   };
   return (
     <div className="flex flex-col gap-3 p-4">
-      <LayoutChoice spec={spec} claims={claims} onChange={onChange} />
+      <LayoutChoice spec={spec} claims={claims} advice={layoutAdvice} onChange={onChange} />
       <div className="flex flex-wrap items-center gap-x-6 gap-y-2">
         <CheckboxField checked={spec.ha} onChange={(ha) => onChange({ ...spec, ha })}>
           {t({ en: 'High availability (dfsHAMode=Raft)', zh: '高可用（dfsHAMode=Raft）' })}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defaultHaSpec } from '@/lib/topology/defaults';
-import { advice, following } from './advice';
+import { advice, adviceAfter, following } from './advice';
 
 const hosts = [1, 2, 3].map((n) => ({ name: `P${n}`, address: `10.0.0.${n}` }));
 const spec = defaultHaSpec(hosts);
@@ -18,6 +18,17 @@ describe('advice', () => {
     const list = advice(spec, facts, { maxMemoryPerNodeGb: 8, maxCoresPerNode: 2 });
     expect(value(list, 'maxMemSize')).toBe('6');
     expect(value(list, 'workerNum')).toBe('2');
+  });
+
+  it('follows to another layout, but for what somebody has set', () => {
+    const small = [{ address: '10.0.0.1', cores: 4, memoryGb: 24 }];
+    const single = defaultHaSpec(hosts.slice(0, 1));
+    const own = { file: 'cluster.cfg', name: 'workerNum', value: '3' } as const;
+    const before = following(single, [...advice(single, small), own]);
+    const { nodes } = defaultHaSpec(hosts.slice(0, 1), { ha: true });
+    const list = adviceAfter(before, { ...before, nodes }, small);
+    expect(list.filter(({ name }) => name === 'maxMemSize').map((each) => each.value)).toEqual(['4', '2.2']);
+    expect(list.filter(({ file, name }) => file === own.file && name === own.name)).toEqual([]);
   });
 
   it('takes the tightest host', () => {

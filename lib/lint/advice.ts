@@ -60,6 +60,18 @@ export function advice(
   ];
 }
 
+/** Gives the advice for `spec`, which has other nodes than `before`, without the settings that did not follow the advice there: those are somebody's own. */
+export function adviceAfter(
+  before: ClusterSpec,
+  spec: ClusterSpec,
+  facts: readonly HostFacts[],
+  licence?: LicenceFacts,
+): Suggestion[] {
+  const own = advice(before, facts, licence).filter((each) => valueNow(before, each) !== each.value);
+  const isOwn = ({ file, name }: Setting) => own.some((each) => each.file === file && each.name === name);
+  return advice(spec, facts, licence).filter((each) => !isOwn(each));
+}
+
 function hostsOf(workers: readonly NodeSpec[], facts: readonly HostFacts[]): HostFacts[] {
   const used = new Set(workers.map(({ host }) => host));
   return facts.filter(({ address }) => used.has(address));

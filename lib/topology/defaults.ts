@@ -5,6 +5,8 @@ export interface LayoutOptions {
   ha?: boolean;
   /** Number of controllers of an HA cluster, one a host in host order; default 3. More than there are hosts makes a pseudo-HA cluster. */
   controllers?: number;
+  /** The hosts of controllers carry nothing else, not even an agent (seed 001). */
+  apart?: boolean;
   dataNodesPerHost?: number;
   computeNodesPerHost?: number;
   /** Port of the controllers; agents, data and compute nodes follow. Default 8800, pseudo-HA 9901. */
@@ -79,7 +81,7 @@ function assemble(
 
 /**
  * Gives the cluster of the deployment tutorial for these hosts: with three hosts exactly seed 000's, with one or two and `ha` seed 003's pseudo-HA
- * cluster, without `ha` one controller on the first host. Every host carries one agent. Throws without hosts.
+ * cluster, without `ha` one controller on the first host. Every host carries one agent, unless `apart` is set. Throws without hosts.
  */
 export function defaultHaSpec(hosts: readonly Host[], options: LayoutOptions = {}): ClusterSpec {
   if (hosts.length === 0) throw new Error('a cluster needs at least one host');
@@ -90,12 +92,13 @@ export function defaultHaSpec(hosts: readonly Host[], options: LayoutOptions = {
   const { dataNodesPerHost = 1, computeNodesPerHost = 1 } = options;
   const add = numbering(basePort);
   const nodes = hosts.slice(0, controllers).map((host) => add('controller', host.address, basePort));
-  for (const { address } of hosts) {
+  const working = hosts.slice(options.apart ? controllers : 0);
+  for (const { address } of working) {
     nodes.push(add('agent', address));
     for (let n = 0; n < dataNodesPerHost; n++) nodes.push(add('datanode', address));
     for (let n = 0; n < computeNodesPerHost; n++) nodes.push(add('computenode', address));
   }
-  const dataHosts = dataNodesPerHost > 0 ? hosts.length : 0;
+  const dataHosts = dataNodesPerHost > 0 ? working.length : 0;
   // One data host: two copies would share it; the single-host tutorial takes factor 1 and level 2 (dolphindb-package.md 5.2).
   const [factor, level] = dataHosts >= 2 ? [2, 1] : [ha && dataNodesPerHost > 1 ? 2 : 1, 2];
   return assemble(ha, hosts, nodes, factor, level);

@@ -29,6 +29,14 @@ const usual: Usual[] = [
     ...{ hosts: [2, Number.POSITIVE_INFINITY], ha: false },
   },
   {
+    title: { en: 'Controller on its own server', zh: '控制节点独占一台服务器' },
+    about: {
+      en: 'The first server runs the only controller; the others run an agent and a data node each.',
+      zh: '第一台服务器只运行唯一的控制节点，其余服务器各运行一个代理节点和一个数据节点。',
+    },
+    ...{ hosts: [3, Number.POSITIVE_INFINITY], ha: false, apart: true, computeNodesPerHost: 0 },
+  },
+  {
     title: { en: 'Several controllers on few servers', zh: '少量服务器上的多控制节点' },
     about: {
       en: 'Survives the failure of a process, not of a server. Needs a licence for high availability.',

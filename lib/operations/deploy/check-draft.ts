@@ -2,11 +2,12 @@ import 'server-only';
 import { lintContext, lintSpec } from '@/lib/clusters/lint-draft';
 import { expandForNode } from '@/lib/config/expand';
 import type { Finding } from '@/lib/finding';
-import { advice, type Suggestion } from '@/lib/lint/advice';
+import { advice, adviceAfter, type Suggestion } from '@/lib/lint/advice';
 import type { Text } from '@/lib/text';
 import { specProblems } from '@/lib/topology/check';
 import { type Claims, claimsOn } from '@/lib/topology/claims';
 import { projectsOn } from '@/lib/topology/compose';
+import { layoutsFor } from '@/lib/topology/layouts';
 import { isWorker } from '@/lib/topology/nodes';
 import { installationsOf } from '@/lib/topology/render';
 import type { ClusterSpec } from '@/lib/topology/spec';
@@ -30,6 +31,8 @@ export interface DraftCheck {
   files: RenderedFile[];
   expansions: Expansion[];
   advice: Suggestion[];
+  /** What changes along with each of the usual layouts, in their order. */
+  layoutAdvice: Suggestion[][];
   /** What others have on the hosts. */
   claims: Claims;
   /** What keeps the files from being rendered at all. */
@@ -78,12 +81,16 @@ export async function checkDraft(clusterId: string, spec: ClusterSpec): Promise<
       spec.hosts.map(({ address }) => address),
     ),
   };
-  if (problems.length > 0) return { ...found, files: [], expansions: [], advice: [], problems };
+  if (problems.length > 0)
+    return { ...found, files: [], expansions: [], advice: [], layoutAdvice: [], problems };
   return {
     ...found,
     files: render(spec, cluster.installDir, cluster.package?.image ? cluster.package.fileName : undefined),
     expansions: expansions(spec),
     advice: advice(spec, context.hosts, context.licence),
+    layoutAdvice: layoutsFor(spec, found.claims).map((layout) =>
+      adviceAfter(spec, layout.spec, context.hosts, context.licence),
+    ),
     problems,
   };
 }
