@@ -94,8 +94,9 @@ function StageRow({ stage, hosts, ...rest }: { stage: StageView; hosts: string[]
   );
 }
 
-function progressText({ done, total, unit }: StepProgress): string {
-  return unit === 'bytes' ? `${formatBytes(done)} / ${formatBytes(total)}` : `${done} / ${total}`;
+function progressText({ done, total, unit, rate }: StepProgress): string {
+  if (unit !== 'bytes') return `${done} / ${total}`;
+  return `${formatBytes(done)} / ${formatBytes(total)}${rate ? ` · ${formatBytes(rate)}/s` : ''}`;
 }
 
 const silenceShownMs = 5000;

@@ -31,6 +31,8 @@ export interface StepProgress {
   done: number;
   total: number;
   unit: 'bytes' | 'nodes' | 'files' | 'chunks';
+  /** Units a second since this count began; absent in its first second. */
+  rate?: number;
 }
 
 /** One cell of the run page. All times are ISO 8601 in UTC. */
