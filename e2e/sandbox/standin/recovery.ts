@@ -2,8 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Controller } from './controller.ts';
+import { ServerError } from './errors.ts';
 import type { Node } from './node.ts';
 import type { ChunkMeta, DatabaseMeta } from './script/host.ts';
+import type { ChunkCopy } from './script/serve.ts';
 import { current } from './script/store/append.ts';
 import { dfsPath } from './script/store/definition.ts';
 import { pack } from './script/store/wire.ts';
@@ -16,6 +18,7 @@ export interface RecoveryTask {
   source: string;
   dest: string;
   status: 'Waiting' | 'In-Progress' | 'Finished' | 'Aborted';
+  deleteSource: boolean;
   attempts: number;
   startedAt: number;
   finishedAt: number | null;
@@ -32,6 +35,20 @@ function delayMs(serverDir: string): number {
   const given = existsSync(file) ? readFileSync(file, 'utf8') : process.env.STANDIN_RECOVERY_MS;
   return Number(given?.trim() || DELAY_MS);
 }
+
+const taskFor = (url: string, chunk: ChunkMeta, dest: string): RecoveryTask => ({
+  id: randomUUID(),
+  chunk: chunk.id,
+  path: dfsPath(url, chunk),
+  source: current(chunk)[0] ?? '',
+  dest,
+  status: 'Waiting',
+  deleteSource: false,
+  attempts: 1,
+  startedAt: Date.now(),
+  finishedAt: null,
+  failure: '',
+});
 
 /** What the leader does about replicas that missed writes: once their node is back they catch up, one database and node at a time. */
 export class Recovery {
@@ -59,31 +76,33 @@ export class Recovery {
       const behind = new Set(database.chunks.flatMap((chunk) => Object.keys(chunk.behind ?? {})));
       for (const alias of behind)
         if (this.controller.online(alias) && !this.busy.has(`${database.url} ${alias}`))
-          void this.recover(database, alias);
+          void this.catchUp(database, alias);
     }
   }
 
-  private tasksFor(database: DatabaseMeta, alias: string): RecoveryTask[] {
-    return database.chunks
-      .filter((chunk) => chunk.behind?.[alias])
-      .map((chunk) => ({
-        id: randomUUID(),
-        chunk: chunk.id,
-        path: dfsPath(database.url, chunk),
-        source: current(chunk)[0] ?? '',
-        dest: alias,
-        status: 'Waiting',
-        attempts: 1,
-        startedAt: Date.now(),
-        finishedAt: null,
-        failure: '',
-      }));
+  /** Begins to copy or move replicas; chunks that the destination has, or the source has not, are skipped. */
+  copy(ids: string[], dest: string, order: Pick<ChunkCopy, 'source' | 'deleteSource'>): void {
+    for (const alias of [order.source, dest])
+      if (!this.controller.online(alias)) throw new ServerError(`The node ${alias} is not available.`);
+    for (const { url, chunks } of Object.values(this.controller.group.state.databases)) {
+      const due = chunks.filter(
+        ({ id, replicas }) => ids.includes(id) && replicas.includes(order.source) && !replicas.includes(dest),
+      );
+      const tasks = due.map((chunk) => ({ ...taskFor(url, chunk, dest), ...order }));
+      const request: ChunkCopy = { url, ids: due.map(({ id }) => id), ...order };
+      if (due.length > 0) void this.run(tasks, dest, 'data.chunk.copy', request);
+    }
   }
 
-  private async recover(database: DatabaseMeta, alias: string): Promise<void> {
-    const key = `${database.url} ${alias}`;
+  private async catchUp({ url, chunks }: DatabaseMeta, alias: string): Promise<void> {
+    const key = `${url} ${alias}`;
     this.busy.add(key);
-    const tasks = this.tasksFor(database, alias);
+    const tasks = chunks.filter((chunk) => chunk.behind?.[alias]).map((chunk) => taskFor(url, chunk, alias));
+    await this.run(tasks, alias, 'data.chunk.recover', { url });
+    this.busy.delete(key);
+  }
+
+  private async run(tasks: RecoveryTask[], alias: string, method: string, request: object): Promise<void> {
     this.tasks = [...this.tasks, ...tasks].slice(-KEPT_TASKS);
     const set = (status: RecoveryTask['status'], failure = ''): void => {
       for (const task of tasks) Object.assign(task, { status, failure });
@@ -94,7 +113,7 @@ export class Recovery {
       set('In-Progress');
       const site = this.controller.rows().find((row) => row.alias === alias);
       if (!site) throw new Error(`The node ${alias} doesn't exist.`);
-      await this.node.peers.ask(site, 'data.chunk.recover', pack({ url: database.url }), RECOVER_MS, 'data');
+      await this.node.peers.ask(site, method, pack(request), RECOVER_MS, 'data');
       set('Finished');
       this.node.log.info(`Recovery of ${tasks.length} chunks on ${alias} has ended.`);
     } catch (error) {
@@ -102,7 +121,6 @@ export class Recovery {
       this.node.log.warn(`Recovery on ${alias} was aborted: ${(error as Error).message}`);
     } finally {
       for (const task of tasks) task.finishedAt = Date.now();
-      this.busy.delete(key);
     }
   }
 }

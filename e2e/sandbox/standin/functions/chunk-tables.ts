@@ -50,7 +50,7 @@ export function recoveryTable({ controller }: Node): Value {
     Dest: column(T.STRING, ({ dest }) => dest),
     Status: column(T.STRING, ({ status }) => status),
     AttemptCount: column(T.INT, ({ attempts }) => attempts),
-    DeleteSource: column(T.BOOL, () => 0),
+    DeleteSource: column(T.BOOL, ({ deleteSource }) => Number(deleteSource)),
     StartTime: time(({ startedAt }) => startedAt),
     LastDequeueTime: time(({ startedAt }) => startedAt),
     LastStartTime: time(({ startedAt }) => startedAt),

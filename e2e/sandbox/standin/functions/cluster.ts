@@ -7,6 +7,7 @@ import { perfTable } from './perf-table.ts';
 import {
   asValue,
   flag,
+  needText,
   number,
   requireAdmin,
   requireController,
@@ -21,7 +22,18 @@ function anywhere(): boolean {
   return major >= 3 ? middle > 0 || minor >= 3 : major === 2 && minor >= 15;
 }
 
+const copying =
+  (name: string, deleteSource: boolean): ServerFunction =>
+  (args, call) => {
+    requireAdmin(call, name);
+    const [source, dest] = [needText(args, 0, 'srcNode'), needText(args, 1, 'destNode')];
+    requireLeader(call, name).recovery.copy(texts(args[2], 'chunkId'), dest, { source, deleteSource });
+    return undefined;
+  };
+
 export const cluster: Record<string, ServerFunction> = {
+  copyReplicas: copying('copyReplicas', false),
+  moveReplicas: copying('moveReplicas', true),
   async getClusterPerf(args, call) {
     const all = flag(args[0], false);
     if (call.node.controller) return perfTable(call.node.controller.perfRows(all));

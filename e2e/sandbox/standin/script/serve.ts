@@ -44,6 +44,31 @@ async function recover(host: NodeHost, url: string): Promise<void> {
   await host.putDatabase(database);
 }
 
+export interface ChunkCopy {
+  url: string;
+  ids: string[];
+  source: string;
+  deleteSource: boolean;
+}
+
+/** Makes replicas on this node: all or none. The source gives up its own only when the catalogue has the new ones. */
+async function copy(host: NodeHost, { url, ids, source, deleteSource }: ChunkCopy): Promise<void> {
+  const database = await findDatabase(host, url);
+  if (!database) return;
+  const due = database.chunks.filter(
+    ({ id, replicas }) => ids.includes(id) && !replicas.includes(host.alias),
+  );
+  for (const chunk of due) {
+    chunk.behind = { ...chunk.behind, [host.alias]: { version: 0, rows: 0 } };
+    await catchUp(host, database, chunk, host.alias, [source]);
+    if (chunk.behind[host.alias]) throw new Error(`${source} has no current replica of ${chunk.id}`);
+    chunk.replicas = [...chunk.replicas.filter((alias) => !deleteSource || alias !== source), host.alias];
+  }
+  await host.putDatabase(database);
+  const folders = due.map(({ partition, table }) => chunkFolder(url, partition, table));
+  if (deleteSource) await host.rpc(source, 'chunk.drop', pack({ folders }));
+}
+
 /** Registers what a data node does for the others: append to, query, drop and recover its replicas. */
 export function registerStorage(host: NodeHost): void {
   const turns = new Turns();
@@ -77,6 +102,11 @@ export function registerStorage(host: NodeHost): void {
   host.onRpc('chunk.recover', async (body) => {
     const { request } = unpack<{ url: string }>(body);
     await exclusively(host, request.url, () => recover(host, request.url));
+    return pack({});
+  });
+  host.onRpc('chunk.copy', async (body) => {
+    const { request } = unpack<ChunkCopy>(body);
+    await exclusively(host, request.url, () => copy(host, request));
     return pack({});
   });
   host.onRpc('domain.keep', async (body) => {
