@@ -124,6 +124,7 @@ function questions({ documents, licenceId, packageId }: Known) {
       operation('review', 'setup', setup),
       operation('forecast', 'setup', setup),
       operation('begin', 'setup', setup),
+      operation('begin', 'restore-replicas'),
       operation('review', 'upgrade', upgrade),
       operation('begin', 'upgrade', upgrade),
     ] as Asked[],
@@ -154,6 +155,7 @@ function questions({ documents, licenceId, packageId }: Known) {
       ['saveBackupSettingsAction', { settings: {} }],
       operation('begin', 'verify-backup', { ...noBackup, how: 'hashes' }),
       operation('begin', 'delete-backup', noBackup),
+      operation('begin', 'move-finalize'),
       operation('begin', 'restore', { ...noBackup, what: ['metadata'] }),
       ['storeKeptAction', { hostId: 'none', dir: solo.installDir, name: 'none' }],
       ...['continue-upgrade', 'upgrade-rollback', 'upgrade-finalize', 'upgrade-end'].map((kind) =>

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
+import { expectContents, fill } from './migrations/contents.ts';
 import { runningCluster, viewer } from './support/arrange.ts';
-import { Client, once } from './support/client.ts';
+import { once } from './support/client.ts';
 import { findings } from './support/findings.ts';
 import { hosts, onEveryHost, onHost, processesOf } from './support/hosts.ts';
 import { runView, signIn } from './support/pages.ts';
@@ -27,15 +28,6 @@ async function states(): Promise<Map<string, number>> {
 
 /** Rows of the group's list of nodes, as its members tell the official client. */
 const listed = () => once<string[]>(controller, 'getClusterNodesCfg');
-
-/** Stops a data node through the leader and waits until the controllers know. */
-async function stop(alias: string) {
-  const leader = await once<string>(controller, 'getActiveMaster');
-  const client = await Client.connect(`${hosts[Number(leader.at(-1)) - 1]}:8800`);
-  await client.call('stopDataNode', [alias]);
-  client.close();
-  await until(`${alias} is offline`, async () => (await states()).get(alias) !== 1);
-}
 
 const panel = (page: Page, heading: string) =>
   page.locator('section').filter({ has: page.getByRole('heading', { name: heading }) });
@@ -111,21 +103,9 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
   await page.goto(`/clusters/${id}`);
   await expect(page.getByText('datanode4').first()).toBeVisible();
 
-  await test.step('a running data node is neither removed nor taken away by an earlier revision', async () => {
-    await page.goto(`/clusters/${id}/config/setup`);
-    await page.getByLabel('Select datanode4').check();
-    await page.getByRole('button', { name: 'Remove…' }).click();
-    const dialog = page.getByRole('dialog');
-    await expect(dialog).toContainText('datanode4 is running. Stop it first');
-    await expect(dialog.getByRole('button', { name: 'Add to pending changes' })).toBeDisabled();
-    await bringBack(page, id, 1);
-    await expect(page.getByText('datanode4 is running. Stop it first')).toBeVisible();
-    await expect(page.getByRole('button', { name: 'Apply this change' })).toBeDisabled();
-  });
-
-  await test.step('the revision before the change is brought back: the nodes are gone again', async () => {
+  await test.step('the revision before the change is brought back: the nodes are gone again, and their replicas are on the others', async () => {
     await onHost(first, `sed -i 's/^maxConnections=.*/maxConnections=400/' ${configDir}/controller.cfg`);
-    await stop('datanode4');
+    await fill(controller);
     await bringBack(page, id, 1);
     const back = panel(page, 'Revert the nodes to revision 1');
     await expect(back.getByText('datanode4, computenode4')).toBeVisible();
@@ -134,6 +114,7 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
     expect(await findings(page)).toEqual([]);
     await page.getByLabel('Type market-data to confirm').fill('market-data');
     await apply(page);
+    await expectContents(controller, 2);
     expect(await listed()).toEqual(rowsBefore);
     expect(await onEveryHost(`cat ${configDir}/cluster.nodes`)).toEqual(filesBefore);
     expect((await states()).has('computenode4')).toBe(false);
@@ -182,7 +163,7 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
     expect(await onHost(first, `ls -d ${home}*`)).toBe(`${home}.deck-moved`);
   });
 
-  await test.step('the nodes of a host that is dead for good leave, and nothing is tried there', async () => {
+  await test.step('the nodes of a host that is dead for good leave, nothing is tried there, and its replicas are made anew', async () => {
     await onHost(third, `pkill -9 dolphindb; iptables -A INPUT -p tcp -j REJECT --reject-with tcp-reset`);
     await until('the controllers know', async () => {
       const now = await states();
@@ -204,6 +185,7 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
     expect((await listed()).filter((row) => row.startsWith(third))).toEqual([
       `${third}:8800:controller3,controller`,
     ]);
+    await expectContents(controller, 2);
   });
 
   const { revisions } = await (await page.request.get(`/api/clusters/${id}/config/revisions`)).json();
@@ -230,5 +212,7 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
   await expect(page.getByRole('cell', { name: 'datanode4', exact: true })).toBeVisible();
   const main = page.getByRole('region', { name: 'Nodes' });
   await expect(main.getByRole('checkbox')).toHaveCount(0);
-  await expect(page.getByRole('button', { name: /Add nodes|Add a host|Move|Remove/ })).toHaveCount(0);
+  await expect(
+    page.getByRole('button', { name: /Add nodes|Add a host|Move|Remove|server|replicas/ }),
+  ).toHaveCount(0);
 });

@@ -26,13 +26,8 @@ export function TopologyPicture({ spec, shown = spec.nodes, mark }: Props) {
   const t = useT();
   const controllers = spec.nodes.filter((n) => n.role === 'controller').length;
   return (
-    <figure className="border-line border-b p-4">
-      <div
-        className="grid gap-3"
-        style={{
-          gridTemplateColumns: `repeat(${Math.min(Math.max(spec.hosts.length, 1), 5)}, minmax(0, 1fr))`,
-        }}
-      >
+    <figure className="border-line border-b p-4 last:border-b-0">
+      <div className="grid grid-cols-[repeat(auto-fit,minmax(11rem,1fr))] gap-3">
         {spec.hosts.map((host) => (
           <div key={host.address} className="rounded border border-line-strong p-2">
             <p className="mb-2 font-medium">
@@ -47,7 +42,7 @@ export function TopologyPicture({ spec, shown = spec.nodes, mark }: Props) {
                     return (
                       <li
                         key={`${node.alias}:${node.port}`}
-                        className="flex items-center gap-1 rounded bg-raised px-1.5 py-0.5 text-[13px]"
+                        className="flex flex-wrap items-center gap-x-1 rounded bg-raised px-1.5 py-0.5 text-[13px]"
                       >
                         <Icon aria-label={t(roleWords[role])} className="size-3.5 shrink-0 text-muted" />
                         <span className="truncate">{node.alias}</span>

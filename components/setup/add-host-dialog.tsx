@@ -21,7 +21,7 @@ interface Props {
   view: SetupView;
   wish: NodesWish;
   onClose: () => void;
-  onAdd: (host: HostSpec, nodes: NewNode[]) => void;
+  onChange: (wish: NodesWish) => void;
 }
 
 interface Choice {
@@ -36,7 +36,7 @@ interface Choice {
 const whole = (text: string) => Math.min(20, Math.max(0, Math.trunc(Number(text)) || 0));
 
 /** Puts a host of the inventory with its agent and nodes into the change. */
-export default function AddHostDialog({ view, wish, onClose, onAdd }: Props) {
+export default function AddHostDialog({ view, wish, onClose, onChange }: Props) {
   const t = useT();
   const free = view.candidates.filter(({ address }) => !wish.hosts.some((host) => host.address === address));
   const zones = [...new Set(view.spec.nodes.flatMap((node) => node.zone ?? []))];
@@ -68,17 +68,12 @@ export default function AddHostDialog({ view, wish, onClose, onAdd }: Props) {
     ...(choice.publicName && { publicName: choice.publicName }),
   };
   const wished = { ...wish, hosts: [...wish.hosts, host], add: [...wish.add, ...nodes] };
-  const findings = choice.address
-    ? changeFindings(view.spec, wished, {
-        ...(view.maxNodes && { maxNodes: view.maxNodes }),
-        claims: view.claims,
-      })
-    : [];
+  const findings = choice.address ? changeFindings(view.spec, wished, view) : [];
   const blocking = forbidsPart(findings);
   const problems = free.filter((each) => each.problem);
   return (
     <Dialog open wide onClose={onClose} title={t({ en: 'Add a host', zh: '添加主机' })}>
-      <Form className="flex flex-col gap-4" onSubmit={() => onAdd(host, nodes)}>
+      <Form className="flex flex-col gap-4" onSubmit={() => onChange(wished)}>
         {free.length === 0 ? (
           <Notice
             title={t({ en: 'The inventory has no other host.', zh: '主机清单中没有其他主机。' })}

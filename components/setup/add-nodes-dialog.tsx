@@ -22,7 +22,7 @@ interface Props {
   view: SetupView;
   wish: NodesWish;
   onClose: () => void;
-  onAdd: (nodes: NewNode[]) => void;
+  onChange: (wish: NodesWish) => void;
 }
 
 const roles: Role[] = ['datanode', 'computenode', 'agent', 'controller'];
@@ -45,7 +45,7 @@ function suggested(view: SetupView, wish: NodesWish, choice: Choice): NewNode[] 
 }
 
 /** Puts nodes on hosts of the cluster into the change. */
-export default function AddNodesDialog({ view, wish, onClose, onAdd }: Props) {
+export default function AddNodesDialog({ view, wish, onClose, onChange }: Props) {
   const t = useT();
   const hosts = [...view.spec.hosts, ...wish.hosts];
   const [choice, setChoice] = useState<Choice>(() => ({
@@ -63,8 +63,8 @@ export default function AddNodesDialog({ view, wish, onClose, onAdd }: Props) {
   };
   const zones = [...new Set(view.spec.nodes.flatMap((node) => node.zone ?? []))];
   const withZone = zones.length > 0 && isWorker(choice);
-  const facts = { ...(view.maxNodes && { maxNodes: view.maxNodes }), claims: view.claims };
-  const findings = changeFindings(view.spec, { ...wish, add: [...wish.add, ...nodes] }, facts);
+  const wished = { ...wish, add: [...wish.add, ...nodes] };
+  const findings = changeFindings(view.spec, wished, view);
   const toggle = (address: string) =>
     choose({
       hosts: choice.hosts.includes(address)
@@ -73,7 +73,7 @@ export default function AddNodesDialog({ view, wish, onClose, onAdd }: Props) {
     });
   return (
     <Dialog open wide onClose={onClose} title={t({ en: 'Add nodes', zh: '添加节点' })}>
-      <Form className="flex flex-col gap-4" onSubmit={() => onAdd(nodes)}>
+      <Form className="flex flex-col gap-4" onSubmit={() => onChange(wished)}>
         <div className="flex flex-wrap gap-4">
           <SelectField
             label={t({ en: 'Role', zh: '类型' })}

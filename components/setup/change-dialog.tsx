@@ -1,6 +1,6 @@
 'use client';
 
-import { type ReactNode, useState } from 'react';
+import { useState } from 'react';
 import { DocumentDiffs } from '@/components/config/document-diffs';
 import { LostTables } from '@/components/operate/lost-tables';
 import { OperationDialog } from '@/components/operation/operation-dialog';
@@ -9,6 +9,7 @@ import { CheckboxField, TextField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/i18n/client';
 import type { InputOf, ShownOf } from '@/lib/operations/kinds';
+import type { SetupView } from '@/lib/operations/nodes/schemas';
 import { revertNote } from '@/lib/revisions/notes';
 import type { RoleName } from '@/lib/roles';
 import type { Text } from '@/lib/text';
@@ -20,21 +21,14 @@ import { BroughtBack } from './brought-back';
 export type Back = Pick<InputOf<'setup'>, 'revertOf' | 'undoes'>;
 
 interface Props extends Back {
-  clusterId: string;
+  view: SetupView;
   /** Of the person who asks. */
   role: RoleName;
-  /** Absent while a choice is still missing. */
-  wish: NodesWish | undefined;
-  rehearse?: boolean;
-  title?: string;
-  verb?: Text;
-  /** What else is chosen. */
-  choices?: ReactNode;
+  wish: NodesWish;
+  title?: Text;
   onBegun?: () => void;
   onClose: () => void;
 }
-
-const nothing: NodesWish = { hosts: [], add: [], remove: [] };
 
 const ways: Record<ChangeWay, { tone: Tone; text: Text }> = {
   online: { tone: 'running', text: { en: 'online, nothing is interrupted', zh: '在线执行，不中断服务' } },
@@ -47,10 +41,15 @@ const ways: Record<ChangeWay, { tone: Tone; text: Text }> = {
 
 /** The change from all sides, with what else can be chosen; then it begins as a run. Mount it to open it. */
 export default function ChangeDialog(props: Props) {
-  const { clusterId, role, wish, revertOf, undoes, rehearse, choices, onBegun, onClose } = props;
+  const { view, role, wish, revertOf, undoes, onBegun, onClose } = props;
   const t = useT();
-  const { hosts, add, remove, ha } = wish ?? nothing;
-  const leaving = remove.filter((alias) => !add.some((node) => node.alias === alias));
+  const { clusterId } = view;
+  const { hosts, add, remove, ha } = wish;
+  // A node that runs hands its replicas over before it leaves.
+  const leaving = remove.filter(
+    (alias) => !add.some((node) => node.alias === alias) && !view.online?.includes(alias),
+  );
+  const [rehearse, setRehearse] = useState(ha);
   const [start, setStart] = useState(true);
   const [restart, setRestart] = useState<InputOf<'setup'>['restart']>('later');
   const [note, setNote] = useState(revertOf === undefined ? '' : t(revertNote(revertOf)));
@@ -58,18 +57,24 @@ export default function ChangeDialog(props: Props) {
   return (
     <OperationDialog
       kind="setup"
-      input={
-        wish && { clusterId, hosts, add, remove, ha, rehearse, start, restart, note: '', revertOf, undoes }
-      }
+      input={{ clusterId, hosts, add, remove, ha, rehearse, start, restart, note: '', revertOf, undoes }}
       aside={{ note, ...(password && { password }) }}
-      title={props.title ?? t({ en: 'Change the nodes', zh: '变更节点' })}
-      verb={props.verb ?? { en: 'Apply this change', zh: '执行变更' }}
+      title={t(props.title ?? { en: 'Change the nodes', zh: '变更节点' })}
+      verb={rehearse ? { en: 'Rehearse', zh: '开始演练' } : { en: 'Apply this change', zh: '执行变更' }}
       danger={remove.length > 0}
-      onBegun={onBegun}
+      // After its rehearsal the change is still pending.
+      onBegun={rehearse ? undefined : onBegun}
       onClose={onClose}
       form={
         <>
-          {choices}
+          {ha ? (
+            <CheckboxField checked={rehearse === true} onChange={setRehearse}>
+              {t({
+                en: 'Rehearsal only: run and verify every step, then return to the single controller',
+                zh: '仅演练：完整执行并核对，结束后恢复由原控制节点管理',
+              })}
+            </CheckboxField>
+          ) : null}
           {leaving.length > 0 ? <LostTables clusterId={clusterId} nodes={leaving} /> : null}
           {add.some(isWorker) ? (
             <CheckboxField checked={start} onChange={setStart}>
@@ -90,9 +95,7 @@ export default function ChangeDialog(props: Props) {
           <div>
             <Badge tone={ways[shown.way].tone}>{t(ways[shown.way].text)}</Badge>
           </div>
-          {shown.left && revertOf && wish ? (
-            <BroughtBack revision={revertOf} wish={wish} left={shown.left} />
-          ) : null}
+          {shown.left && revertOf ? <BroughtBack revision={revertOf} wish={wish} left={shown.left} /> : null}
           <Meaning {...shown} />
           {shown.diffs.length > 0 ? (
             <Panel title={t({ en: 'Configuration', zh: '配置变更' })}>

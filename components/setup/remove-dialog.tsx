@@ -14,13 +14,12 @@ interface Props {
   view: SetupView;
   wish: NodesWish;
   selected: string[];
-  online?: string[];
   onClose: () => void;
-  onRemove: (aliases: string[]) => void;
+  onChange: (wish: NodesWish) => void;
 }
 
 /** Says what removing the chosen nodes means before they go into the change. */
-export default function RemoveDialog({ view, wish, selected, online, onClose, onRemove }: Props) {
+export default function RemoveDialog({ view, wish, selected, onClose, onChange }: Props) {
   const t = useT();
   const agents = view.spec.nodes.filter(({ alias, role }) => role === 'agent' && selected.includes(alias));
   const led = agents.flatMap((agent) => ledBy(view.spec, agent));
@@ -28,7 +27,7 @@ export default function RemoveDialog({ view, wish, selected, online, onClose, on
   const wished = { ...wish, remove: [...new Set([...wish.remove, ...aliases])] };
   const alone = { hosts: [], add: [], remove: aliases };
   const { reasons } = changeWay(view.spec, alone);
-  const findings = changeFindings(view.spec, wished, { ...(online && { online }) });
+  const findings = changeFindings(view.spec, wished);
   const blocking = forbidsPart(findings);
   const said = [...reasons, ...consequencesOf(view.spec, alone)];
   return (
@@ -55,7 +54,7 @@ export default function RemoveDialog({ view, wish, selected, online, onClose, on
           <Button
             kind="danger"
             blocked={blocking && t({ en: 'Fix the errors above first.', zh: '请先修正上述错误。' })}
-            onClick={() => onRemove(aliases)}
+            onClick={() => onChange(wished)}
           >
             {t({ en: 'Add to pending changes', zh: '加入变更' })}
           </Button>

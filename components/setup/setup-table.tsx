@@ -4,15 +4,15 @@ import { Undo2 } from 'lucide-react';
 import { useLiveCluster } from '@/components/live/use-live';
 import { NodeState } from '@/components/node/node-state';
 import { roleWords } from '@/components/node/role-words';
-import { Badge, type Tone } from '@/components/ui/badge';
+import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Table, Td, Th } from '@/components/ui/table';
 import { useT } from '@/lib/i18n/client';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
-import type { Text } from '@/lib/text';
 import type { NodesWish } from '@/lib/topology/change-nodes';
 import type { NodeSpec } from '@/lib/topology/spec';
+import { type How, HowBadge, howOf } from './change-picture';
 
 interface Props {
   view: SetupView;
@@ -21,21 +21,6 @@ interface Props {
   selected: string[];
   onSelect: (aliases: string[]) => void;
   onKeep: (alias: string) => void;
-}
-
-const hows = {
-  new: { tone: 'plain', text: { en: 'to be added', zh: '待添加' } },
-  leaving: { tone: 'attention', text: { en: 'to be removed', zh: '待移除' } },
-  from: { tone: 'attention', text: { en: 'moves away', zh: '待迁出' } },
-  to: { tone: 'plain', text: { en: 'moves here', zh: '待迁入' } },
-} satisfies Record<string, { tone: Tone; text: Text }>;
-type How = keyof typeof hows;
-
-function howOf({ add, remove }: NodesWish, alias: string, isNew: boolean): How | undefined {
-  const moves = remove.includes(alias) && add.some((node) => node.alias === alias);
-  if (moves) return isNew ? 'to' : 'from';
-  if (isNew) return 'new';
-  return remove.includes(alias) ? 'leaving' : undefined;
 }
 
 /** All nodes as they are, with what the change takes away and adds. */
@@ -97,7 +82,7 @@ export function SetupTable({ view, wish, mayEdit, selected, onSelect, onKeep }: 
               <Td>
                 <Mark
                   alias={node.alias}
-                  how={howOf(wish, node.alias, isNew)}
+                  how={howOf(wish, node)}
                   marked={view.marked.includes(node.alias)}
                   onUndo={mayEdit ? () => onKeep(node.alias) : undefined}
                 />
@@ -139,7 +124,7 @@ function Mark({
     return marked ? <Badge tone="attention">{t({ en: 'restart needed', zh: '需要重启' })}</Badge> : null;
   return (
     <span className="inline-flex items-center gap-1">
-      <Badge tone={hows[how].tone}>{t(hows[how].text)}</Badge>
+      <HowBadge how={how} />
       {onUndo ? (
         <Button
           small

@@ -3,12 +3,13 @@
 import { useCallback, useEffect, useState } from 'react';
 import { siteOf } from '@/lib/config/site';
 import type { NewNode, NodesWish } from '@/lib/topology/change-nodes';
-import type { ClusterSpec, HostSpec } from '@/lib/topology/spec';
+import type { ClusterSpec } from '@/lib/topology/spec';
 
 const nothing: NodesWish = { hosts: [], add: [], remove: [] };
 
 /** What has become true, or impossible, since the wish was kept. */
 function stillOpen(wish: NodesWish, spec: ClusterSpec): NodesWish {
+  if (wish.ha && spec.ha) return nothing;
   const known = new Set(spec.nodes.map(({ alias }) => alias));
   const there = new Set(spec.nodes.map(siteOf));
   const leaves = (alias: string) => wish.remove.includes(alias);
@@ -16,6 +17,7 @@ function stillOpen(wish: NodesWish, spec: ClusterSpec): NodesWish {
   const arrived = wish.add.filter((node) => !isOpen(node)).map(({ alias }) => alias);
   const own = new Set(spec.hosts.map(({ address }) => address));
   return {
+    ...wish,
     hosts: wish.hosts.filter(({ address }) => !own.has(address)),
     add: wish.add.filter(isOpen),
     remove: wish.remove.filter((alias) => known.has(alias) && !arrived.includes(alias)),
@@ -42,12 +44,9 @@ export function useWish(clusterId: string, spec: ClusterSpec) {
     isEmpty: wish.add.length + wish.remove.length === 0,
     clear: () => change(nothing),
     replace: change,
-    addNodes: (nodes: NewNode[]) => change({ ...wish, add: [...wish.add, ...nodes] }),
-    addHost: (host: HostSpec, nodes: NewNode[]) =>
-      change({ ...wish, hosts: [...wish.hosts, host], add: [...wish.add, ...nodes] }),
-    remove: (aliases: string[]) => change({ ...wish, remove: [...new Set([...wish.remove, ...aliases])] }),
-    /** Leaves a node as it is: it neither goes nor comes. */
+    /** Leaves a node as it is: it neither goes nor comes. High availability comes whole or not at all. */
     keep: (alias: string) => {
+      if (wish.ha) return change(nothing);
       const add = wish.add.filter((node) => node.alias !== alias);
       change({
         ...wish,

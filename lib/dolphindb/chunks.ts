@@ -21,9 +21,14 @@ export async function chunkState(session: DdbSession, options: CallOptions = {})
     first(session, `select count(*) as n from getClusterChunksStatus()${condition}`, options);
   const chunks = await count('');
   const incomplete = chunks > 0 ? await count(' where state != "COMPLETE"') : 0;
+  return { chunks, incomplete, recovering: await recoveryTasks(session, options) };
+}
+
+/** Gives how many recovery tasks wait or run on the leader. */
+export function recoveryTasks(session: DdbSession, options: CallOptions = {}): Promise<number> {
   const tasks =
     'select count(*) as n from getRecoveryTaskStatus() where Status in ["Waiting", "In-Progress"]';
-  return { chunks, incomplete, recovering: await first(session, tasks, options) };
+  return first(session, tasks, options);
 }
 
 export interface LoneChunks {
@@ -111,4 +116,43 @@ export async function loneOneByOne(
 export async function restartInterval(session: DdbSession, options: CallOptions = {}): Promise<number> {
   const rows = await session.call('getDatanodeRestartInterval', [], { urgent: true, ...options });
   return rows.form === 'scalar' ? Number(rows.value ?? 0) : 0;
+}
+
+/** A chunk with the aliases of the data nodes that have a replica of it. */
+export interface HeldChunk {
+  id: string;
+  path: string;
+  holders: string[];
+}
+
+/** So many chunks are on their way at a time: they cannot be written meanwhile. */
+const CHUNKS_AT_ONCE = 100;
+
+/** Counts the chunks of the nodes `from` that lie in fewer than `copies` of the groups, and gives the first of them. Throws on aliases of another form. */
+export async function shortChunks(
+  session: DdbSession,
+  from: string[],
+  { copies, groups }: { copies: number; groups: { alias: string }[][] },
+): Promise<{ count: number; chunks: HeldChunk[] }> {
+  if (from.length === 0 || groups.length === 0) return { count: 0, chunks: [] };
+  const held = groups.map((group) => `iif(${holdsAny(group.map(({ alias }) => alias))}, 1, 0)`).join(' + ');
+  const where = `from getClusterChunksStatus() where ${holdsAny(from)} and (${held}) < ${copies}`;
+  const count = await first(session, `select count(*) as n ${where}`, {});
+  if (count === 0) return { count, chunks: [] };
+  const script = `select top ${CHUNKS_AT_ONCE} string(chunkId) as id, file, replicas ${where}`;
+  const chunks = records(await session.run(script, { urgent: true })).map(({ id, file, replicas }) => ({
+    id: String(id),
+    path: String(file),
+    holders: String(replicas)
+      .split(',')
+      .map((each) => each.split(':', 1)[0] ?? ''),
+  }));
+  return { count, chunks };
+}
+
+/** Gives some of the reasons for which the leader has given up recovery tasks (dolphindb-server-api.md 6.3). */
+export async function recoveryFailures(session: DdbSession): Promise<string[]> {
+  const script = 'select top 5 Dest, FailureReason from getRecoveryTaskStatus() where Status == "Aborted"';
+  const rows = records(await session.run(script, { urgent: true }));
+  return [...new Set(rows.map(({ Dest, FailureReason }) => `${Dest}: ${FailureReason}`))];
 }

@@ -45,6 +45,8 @@ import { addAgent } from './nodes/add-agent';
 import { addNodes } from './nodes/add-nodes';
 import { carryNode, returnNode } from './nodes/carry-node';
 import { compareContents, noteContents } from './nodes/compare-contents';
+import { deleteMoved } from './nodes/finalize';
+import { placeReplicas } from './nodes/place-replicas';
 import { rebuildMetadata, restoreAccounts } from './nodes/rebuild-metadata';
 import { makeRoom, recallFiles } from './nodes/recall-files';
 import { recordSetup } from './nodes/record-setup';
@@ -116,6 +118,8 @@ export const allActions: readonly Action<unknown>[] = [
   known(compareContents),
   known(recallFiles),
   known(recordSetup),
+  known(placeReplicas),
+  known(deleteMoved),
   known(verifyBase),
   known(saveGroupConfig),
   known(replaceFile),

@@ -4,7 +4,9 @@ import { setOnline } from './configure/online';
 import { configure } from './configure/operation';
 import { deploy } from './deploy/operation';
 import { licence } from './licence/operation';
+import { finalizeMoves } from './nodes/finalize';
 import { nodes } from './nodes/operation';
+import { restoreReplicas } from './nodes/replicas';
 import { operate } from './operate/operation';
 import type { Operation } from './operation';
 import { services } from './services/operation';
@@ -24,6 +26,8 @@ export const operations = {
   configure,
   'set-online': setOnline,
   setup: nodes,
+  'move-finalize': finalizeMoves,
+  'restore-replicas': restoreReplicas,
   licence,
   backup: backup('manual'),
   'verify-backup': verify,

@@ -1,5 +1,12 @@
 /** Kinds of runs that leave a cluster as it is: what an older plan meant to do still holds after them. */
-const HARMLESS = ['scheduled-backup', 'verify-backup', 'delete-backup', 'upgrade-finalize', 'upgrade-end'];
+const HARMLESS = [
+  'scheduled-backup',
+  'verify-backup',
+  'delete-backup',
+  'upgrade-finalize',
+  'upgrade-end',
+  'move-finalize',
+];
 
 /** Kinds of runs that start and stop nodes, and change nothing else of a cluster. */
 const STARTS_AND_STOPS = [
@@ -15,7 +22,7 @@ const STARTS_AND_STOPS = [
 ];
 
 /** Kinds of runs that go on although nodes were started or stopped since: whoever repairs a cluster in between must not lose the way on. */
-const GOES_ON = ['setup', 'configure', 'rolling-restart', 'take-over'];
+const GOES_ON = ['setup', 'configure', 'rolling-restart', 'take-over', 'restore-replicas'];
 
 /** Gives the kinds of newer runs after which a run of this kind can still be resumed; a backup's own files may be gone after any of them. */
 export function harmlessAfter(kind: string): string[] {

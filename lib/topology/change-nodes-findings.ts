@@ -1,5 +1,5 @@
 import type { Finding } from '@/lib/finding';
-import { changedSpec, ledBy, movedNodes, type NodesWish, removedNodes } from './change-nodes';
+import { changedSpec, leavingNodes, ledBy, movedNodes, type NodesWish } from './change-nodes';
 import { controllerFindings, fault } from './change-nodes-controllers';
 import { type Claims, freeShift, portFinding, portOwners } from './claims';
 import { isAlias } from './names';
@@ -10,8 +10,6 @@ import type { ClusterSpec, NodeSpec } from './spec';
 export interface ChangeFacts {
   /** Nodes that the licence allows. */
   maxNodes?: number;
-  /** Aliases that the leader sees online; absent when nobody could be asked. */
-  online?: string[];
   /** What others have on the hosts. */
   claims?: Claims;
 }
@@ -42,7 +40,7 @@ export function changeFindings(spec: ClusterSpec, wish: NodesWish, facts: Change
     ...(facts.claims ? claimedPorts(spec, wish, facts.claims) : []),
     ...hostFindings(after, wish),
     ...controllerFindings(spec, after, wish),
-    ...removalFindings(spec, after, wish, facts),
+    ...removalFindings(spec, after, wish),
     ...licenceFindings(after, wish, facts),
   ];
 }
@@ -141,30 +139,13 @@ function hostFindings(after: ClusterSpec, wish: NodesWish): Finding[] {
   });
 }
 
-function removalFindings(
-  spec: ClusterSpec,
-  after: ClusterSpec,
-  wish: NodesWish,
-  facts: ChangeFacts,
-): Finding[] {
-  const moved = new Set(movedNodes(spec, wish).map(({ to }) => to.alias));
-  const removed = removedNodes(spec, wish).filter(({ alias }) => !moved.has(alias));
+function removalFindings(spec: ClusterSpec, after: ClusterSpec, wish: NodesWish): Finding[] {
+  const removed = leavingNodes(spec, wish);
   const found = wish.remove
     .filter((alias) => !spec.nodes.some((node) => node.alias === alias))
     .map((alias) =>
       fault('SETUP-UNKNOWN', { alias }, `The cluster has no node ${alias}`, `集群中没有节点 ${alias}`),
     );
-  for (const node of removed.filter(({ role }) => role === 'datanode')) {
-    if (!facts.online?.includes(node.alias)) continue;
-    found.push(
-      fault(
-        'SETUP-RUNNING',
-        { alias: node.alias },
-        `${node.alias} is running. Stop it first and see that the cluster does without it`,
-        `${node.alias} 正在运行，请先停止它并确认集群不受影响`,
-      ),
-    );
-  }
   for (const agent of removed.filter(({ role }) => role === 'agent')) {
     const left = ledBy(after, agent);
     if (left.length === 0) continue;

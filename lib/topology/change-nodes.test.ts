@@ -237,8 +237,7 @@ describe('findings', () => {
     expect(rules(ha, wish)).toContain(rule);
   });
 
-  it('refuse a data node that runs, and one more controller without Raft', () => {
-    expect(rules(ha, { remove: ['datanode1'] }, { online: ['datanode1'] })).toEqual(['SETUP-RUNNING']);
+  it('refuse one more controller without Raft', () => {
     const single = defaultHaSpec(hosts(2), { ha: false });
     expect(rules(single, { add: [suggestNode(single, 'controller', '10.0.0.81')] })).toContain('V-TOP-10');
   });

@@ -38,6 +38,12 @@ export function movedNodes(spec: ClusterSpec, { add, remove }: NodesWish): { fro
   });
 }
 
+/** Gives the nodes that leave the cluster: those which a wish removes and does not move. */
+export function leavingNodes(spec: ClusterSpec, wish: NodesWish): NodeSpec[] {
+  const moved = new Set(movedNodes(spec, wish).map(({ to }) => to.alias));
+  return removedNodes(spec, wish).filter(({ alias }) => !moved.has(alias));
+}
+
 /** Gives the spec after the change: new nodes at the end, hosts without nodes and the lines of removed nodes gone. A wish that is in force already changes nothing. */
 export function changedSpec(spec: ClusterSpec, wish: NodesWish): ClusterSpec {
   const kept = spec.nodes.filter(({ alias }) => !wish.remove.includes(alias));

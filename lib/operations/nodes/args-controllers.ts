@@ -4,7 +4,7 @@ import { ControllersArgs, HostInstallation } from '@/lib/installations/args';
 
 /** The arguments of the actions that put other controllers in the place of all there are: plain JSON, no secrets. */
 
-/** What a cluster holds is noted in the installation of its single controller. */
+/** What a cluster holds is noted in one of its installations: that of its single controller, where this one is replaced. */
 const Noted = ControllersArgs.extend({
   at: HostInstallation,
   /** Data nodes. */

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { InstalledAt, NodeArgs } from '@/lib/clusters/node';
 import { ControllersArgs, HostInstallation } from '@/lib/installations/args';
+import { Placement } from '@/lib/topology/replicas';
 import { HostSpec, NodeSetting, NodeSpec } from '@/lib/topology/spec';
 
 /** The arguments of the actions that change which nodes a cluster has: plain JSON, no secrets. */
@@ -45,9 +46,19 @@ export const RemoveNodesArgs = ChangingArgs.extend({
   nodes: z.array(NodeArgs).min(1),
   /** Aliases of all data nodes that stay. */
   staying: z.array(z.string()),
+  /** Addresses of hosts whose data somebody has given up. */
+  lost: z.array(z.string()).optional(),
   settings: SettingsChange,
 });
 export type RemoveNodesArgs = z.infer<typeof RemoveNodesArgs>;
+
+/** Where replicas belong. */
+export const PlaceReplicasArgs = ControllersArgs.extend({
+  placement: Placement,
+  /** Aliases of data nodes whose replicas move away; absent: missing ones are copied. */
+  leaving: z.array(z.string()).optional(),
+});
+export type PlaceReplicasArgs = z.infer<typeof PlaceReplicasArgs>;
 
 /** What a stopped node keeps, to be brought from the host that it leaves. */
 export const CarryNodeArgs = z.object({

@@ -4,16 +4,20 @@ import { removeByHand, setUpByHand } from '@/e2e/support/typing';
 import { db } from '@/lib/db/client';
 import { openSession } from '@/lib/dolphindb/session';
 import { scalar } from '@/lib/dolphindb/values';
-import { keyOf } from '@/lib/finding';
+import { type Finding, keyOf } from '@/lib/finding';
 import { operate } from '@/lib/operations/operate/operation';
 import { lookForClusters } from '@/lib/operations/take-over/look';
 import { reviewTakeOver, takeOver } from '@/lib/operations/take-over/take-over';
 import { ended } from '@/lib/runs/fixtures/plans';
+import { fault, onHost } from '@/lib/ssh/test-sandbox';
 import { addresses, useSandboxBackups } from '@/lib/testing/sandbox';
 import { beginAccepting, giveProgram, openWorld } from '@/lib/testing/world';
 import type { NodesWish } from '@/lib/topology/change-nodes';
 import { suggestNode } from '@/lib/topology/change-nodes-defaults';
 import { withMoves } from '@/lib/topology/change-nodes-moves';
+import { rebuilt } from '@/lib/topology/migrations';
+import { review } from '../operation';
+import { finalizeMoves } from './finalize';
 import { nodes } from './operation';
 import { setupRecords } from './record';
 import { setSetupStore } from './setup-store';
@@ -26,8 +30,8 @@ const nothing: NodesWish = { hosts: [], add: [], remove: [] };
 let close: () => Promise<void>;
 let id: string;
 
-async function ask(host: string, script: string): Promise<unknown> {
-  const session = await openSession({ host, port: 8961, timeoutMs: 60_000 });
+async function ask(host: string, script: string, port = 8961): Promise<unknown> {
+  const session = await openSession({ host, port, timeoutMs: 60_000 });
   try {
     await session.login('admin', '123456');
     return scalar(await session.run(script, { timeoutMs: 60_000 }));
@@ -36,9 +40,25 @@ async function ask(host: string, script: string): Promise<unknown> {
   }
 }
 
-async function change(wish: NodesWish): Promise<void> {
-  const input = { clusterId: id, ...wish, start: true, restart: 'later' as const, note: '' };
-  expect((await ended(await beginAccepting(nodes, input, admin))).error).toBeUndefined();
+const asked = (wish: Partial<NodesWish>) => ({
+  clusterId: id,
+  ...nothing,
+  ...wish,
+  start: true,
+  restart: 'later' as const,
+  note: '',
+});
+const rulesOf = ({ findings }: { findings: Finding[] }) =>
+  findings.flatMap(({ rule, severity }) => (severity === 'error' ? [rule] : []));
+
+async function turn(how: 'start' | 'stop', alias: string): Promise<void> {
+  const run = await beginAccepting(operate(how), { clusterId: id, aliases: [alias] }, admin);
+  expect((await ended(run)).error).toBeUndefined();
+  await expect.poll(async () => (await setupView(id)).online?.includes(alias)).toBe(how === 'start');
+}
+
+async function change(wish: Partial<NodesWish>): Promise<void> {
+  expect((await ended(await beginAccepting(nodes, asked(wish), admin))).error).toBeUndefined();
 }
 
 beforeAll(async () => {
@@ -61,6 +81,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await close();
+  await fault(2, 'mend');
   await removeByHand(addresses, [made]);
 });
 
@@ -77,4 +98,36 @@ test('a cluster that was set up by hand gets a node, and a new server for an old
   ).toBeUndefined();
   expect(await ask(third, 'exec sum(v) from loadTable("dfs://kept", "pt")')).toBe(36);
   expect((await setupView(id)).spec.hosts.map(({ address }) => address)).toEqual([first, third]);
+});
+
+test('old copies are not deleted while the node that moved is down, nor in a directory that has gone to another cluster', async () => {
+  await turn('stop', 'P2-NODE1');
+  expect(rulesOf(await review(finalizeMoves, { clusterId: id }))).toEqual(['SETUP-OFFLINE']);
+  await turn('start', 'P2-NODE1');
+  await onHost(1, `sed -i s/${id}/another/ /DolphinDB/.deck.json`);
+  expect((await ended(await beginAccepting(finalizeMoves, { clusterId: id }, admin))).error).toBeUndefined();
+  expect(await onHost(1, 'ls /DolphinDB/server/data')).toContain('P2-NODE1.deck-moved');
+});
+
+test('a data node with the only replicas leaves in one run, but only while it can hand them over', async () => {
+  await change({ add: [{ alias: 'heir', role: 'datanode', host: third, port: 8970 }] });
+  const wish = { remove: ['P2-NODE1'] };
+  await turn('stop', 'P2-NODE1');
+  expect(rulesOf(await review(nodes, asked(wish)))).toEqual(['SETUP-LAST-REPLICA']);
+  await turn('start', 'P2-NODE1');
+  await change(wish);
+  expect(await onHost(2, 'pgrep -fc "[P]2-NODE1" || true')).toBe('0');
+  expect(await ask(third, 'exec sum(v) from loadTable("dfs://kept", "pt")', 8970)).toBe(36);
+});
+
+test('a server that took last replicas with it leaves once somebody has given them up', async () => {
+  await fault(2, 'kill');
+  await expect.poll(async () => (await setupView(id)).online).toEqual(['master']);
+  const { spec } = await setupView(id);
+  const wish = rebuilt(spec, third, { name: 'P4', address: second });
+  await onHost(1, 'rm -rf /DolphinDB');
+  const { findings } = await review(nodes, asked(wish));
+  expect(findings).toContainEqual(expect.objectContaining({ rule: 'SETUP-DATA-LOST', accept: 'answer' }));
+  await change(wish);
+  expect((await setupView(id)).spec.hosts.map(({ address }) => address)).toEqual([first, second]);
 });

@@ -2,9 +2,9 @@ import type { Text } from '@/lib/text';
 import {
   changedSpec,
   changeWay,
+  leavingNodes,
   movedNodes,
   type NodesWish,
-  removedNodes,
 } from '@/lib/topology/change-nodes';
 import { namesOf, nodesOf } from '@/lib/topology/nodes';
 import type { ClusterSpec } from '@/lib/topology/spec';
@@ -35,8 +35,7 @@ function tolerance(after: number): Text[] {
 }
 
 function left(spec: ClusterSpec, wish: NodesWish): Text[] {
-  const moved = new Set(movedNodes(spec, wish).map(({ to }) => to.alias));
-  const removed = removedNodes(spec, wish).filter(({ alias }) => !moved.has(alias));
+  const removed = leavingNodes(spec, wish);
   const of = (role: string) => removed.filter((node) => node.role === role);
   const said: Text[] = [];
   const compute = of('computenode');
@@ -45,10 +44,15 @@ function left(spec: ClusterSpec, wish: NodesWish): Text[] {
       en: `Queries that run on ${namesOf(compute)} end when it is stopped.`,
       zh: `停止 ${namesOf(compute)} 时，其上正在执行的查询会中断。`,
     });
+  if (of('datanode').length > 0)
+    said.push({
+      en: 'Replicas are moved off a running data node before it stops. Those still missing at the end are copied from the other data nodes.',
+      zh: '运行中的数据节点先迁出副本再停止；最后仍缺少的副本从其他数据节点补齐。',
+    });
   if (removed.length > 0)
     said.push({
-      en: 'Deck deletes nothing on the hosts: programs, data and logs of removed nodes stay where they are.',
-      zh: 'Deck 不会删除主机上的任何内容：被移除节点的程序、数据和日志均保留在原处。',
+      en: 'Programs, logs and remaining data of removed nodes stay on their hosts.',
+      zh: '被移除节点的程序、日志和剩余数据保留在原主机上。',
     });
   const controllers = of('controller');
   if (controllers.length > 0 && !wish.ha)
@@ -64,6 +68,26 @@ function left(spec: ClusterSpec, wish: NodesWish): Text[] {
       zh: `${gone.map(({ address }) => address).join('、')} 上已无本集群的节点，将退出集群，但仍保留在主机清单中。`,
     });
   return said;
+}
+
+/** A gigabit line, and every byte read twice more for its hash. */
+const COPY_MB_A_SECOND = 50;
+const RESTART_MINUTES = 2;
+
+/** Gives an estimate of how long a change that stops the cluster and copies so many bytes keeps it away, and how it is proven. */
+export function downtimeConsequences(bytes: number): Text[] {
+  const minutes = RESTART_MINUTES + Math.ceil(bytes / (COPY_MB_A_SECOND * 1024 ** 2) / 60);
+  const rate = bytes > 0 && `${COPY_MB_A_SECOND} MB/s`;
+  return [
+    {
+      en: `Estimated downtime: about ${minutes} minutes${rate ? `, if copies run at ${rate}` : ''}. Nodes with a lot of data take longer to start.`,
+      zh: `预计停机约 ${minutes} 分钟${rate ? `（按复制速度 ${rate} 估算）` : ''}，数据量大的节点启动更慢。`,
+    },
+    {
+      en: 'Metadata and configuration are backed up. Databases, tables, rows and users are counted before and compared afterwards.',
+      zh: '将备份元数据和配置；变更前统计数据库、表、行数和用户，变更后逐项核对。',
+    },
+  ];
 }
 
 /** Gives what the nodes that come back find on their hosts. */

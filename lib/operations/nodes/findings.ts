@@ -1,21 +1,16 @@
 import 'server-only';
-import { consoleAccount } from '@/lib/clusters/console-account';
 import { controllersOf } from '@/lib/clusters/layout';
 import type { LintContext } from '@/lib/clusters/lint-draft';
 import type { PlacedCluster } from '@/lib/clusters/placed';
 import type { CurrentDocument } from '@/lib/config/document';
-import { loneChunks } from '@/lib/dolphindb/chunks';
 import type { LeaderView } from '@/lib/dolphindb/leader';
-import { findingOf } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
-import { onProvenLeader } from '@/lib/installations/leader';
 import { groupLines } from '@/lib/revisions/documents';
 import { findingsOf } from '@/lib/revisions/findings';
-import { changedSpec, movedNodes, type NodesWish, removedNodes } from '@/lib/topology/change-nodes';
+import { changedSpec, type NodesWish } from '@/lib/topology/change-nodes';
 import { driftOfRows } from '@/lib/topology/change-nodes-drift';
 import { changedDocuments } from '@/lib/topology/change-nodes-files';
 import { CHANGE_RULES } from '@/lib/topology/change-nodes-findings';
-import { nodesOf } from '@/lib/topology/nodes';
 import type { ClusterSpec } from '@/lib/topology/spec';
 
 /** How long a leader is asked for. */
@@ -71,56 +66,4 @@ export function listFindings(spec: ClusterSpec, wish: NodesWish, documents: Curr
     zh: `目前无法从集群读取节点列表。${list?.problem?.zh ?? ''}`,
   };
   return [{ rule: 'SETUP-NO-LEADER', severity: 'error', message }];
-}
-
-const lastReplica = (count: number): Omit<Finding, 'seen'> => ({
-  rule: 'SETUP-LAST-REPLICA',
-  severity: 'error',
-  message: {
-    en: `${count} chunks have no copy on a data node that stays and runs: removing would lose them. Move their replicas first (moveReplicas)`,
-    zh: `有 ${count} 个 chunk 在保留且运行中的数据节点上没有副本，移除会丢失数据。请先用 moveReplicas 迁移副本`,
-  },
-});
-
-const fewerCopies = (count: number): Omit<Finding, 'seen'> => ({
-  rule: 'SETUP-FEWER-COPIES',
-  severity: 'warning',
-  message: {
-    en: `${count} chunks have a copy there and will be left with fewer copies than before`,
-    zh: `有 ${count} 个 chunk 在该节点上有副本，移除后其副本数将减少`,
-  },
-});
-
-/** Gives what would happen to data on the data nodes that are to go; asks the leader, signed in. */
-export async function replicaFindings(
-  cluster: PlacedCluster,
-  wish: NodesWish,
-  online: string[],
-): Promise<Finding[]> {
-  const { id, spec } = cluster;
-  // Those that move take their data along.
-  const moved = new Set(movedNodes(spec, wish).map(({ to }) => to.alias));
-  const away = removedNodes(spec, wish).flatMap(({ role, alias }) =>
-    role === 'datanode' && !moved.has(alias) ? [alias] : [],
-  );
-  if (away.length === 0) return [];
-  const stay = nodesOf(changedSpec(spec, wish), 'datanode').map(({ alias }) => alias);
-  const running = stay.filter((alias) => online.includes(alias));
-  try {
-    const controllers = controllersOf(cluster);
-    return await onProvenLeader(
-      controllers,
-      await consoleAccount(id, controllers),
-      async (session) => {
-        const lone = await loneChunks(session, away, running);
-        const all = await loneChunks(session, away, []);
-        const { count, examples } = lone.count > 0 ? lone : all;
-        const found = lone.count > 0 ? lastReplica(count) : fewerCopies(count);
-        return count > 0 ? [{ ...found, seen: examples.join(', ') }] : [];
-      },
-      { timeoutMs: ASK_MS, electionMs: ASK_MS },
-    );
-  } catch (error) {
-    return [findingOf(error)];
-  }
 }

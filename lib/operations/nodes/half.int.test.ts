@@ -10,13 +10,14 @@ import { getRunView } from '@/lib/runs/queries';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeRun } from '@/lib/runs/resume';
 import { crash, onHost } from '@/lib/ssh/test-sandbox';
-import { addresses, emptyHosts } from '@/lib/testing/sandbox';
+import { addresses, emptyHosts, useSandboxBackups } from '@/lib/testing/sandbox';
 import { beginAccepting, deployCluster, giveProgram, openWorld } from '@/lib/testing/world';
 import { changedSpec } from '@/lib/topology/change-nodes';
 import { suggestHostNodes } from '@/lib/topology/change-nodes-defaults';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 import { nodesOf } from '@/lib/topology/nodes';
 import { ClusterSpec } from '@/lib/topology/spec';
+import { unpackPackage } from '../deploy/unpack-package';
 import { nodes } from './operation';
 import { setupRecords } from './record';
 import { replaceFiles } from './replace-files';
@@ -74,6 +75,7 @@ const aliases = ({ nodes }: ClusterSpec) => nodes.map(({ alias }) => alias).sort
 beforeAll(async () => {
   await emptyHosts();
   close = await openWorld();
+  useSandboxBackups();
   setSetupStore(setupRecords);
   id = await deployCluster('one', '/opt/dolphindb', before);
   await giveProgram(id);
@@ -99,6 +101,17 @@ test('nothing is begun while old and new hosts do not reach each other, or while
   expect(await errorsOf(growth())).toEqual([`SETUP-CONTROLLER-DOWN ${first}`]);
   expect((await start()).error).toBeUndefined();
   expect(await errorsOf(growth())).toEqual([]);
+});
+
+test('a growth that has only prepared hosts is taken back without stopping anything', async () => {
+  const processes = () => onHost(0, 'pgrep -f "[d]olphindb.*-mode " | sort');
+  const running = await processes();
+  registerAction({ ...unpackPackage, apply: () => Promise.reject(new Error('cut off')) });
+  const cut = await apply(growth());
+  registerAction(unpackPackage);
+  expect((await apply({ ...growth(), undoes: cut.id })).error).toBeUndefined();
+  expect(await processes()).toBe(running);
+  expect((await setupView(id)).half).toBeUndefined();
 });
 
 test('a growth that was cancelled with everything stopped is taken back, or goes on, after somebody has started the cluster', async () => {

@@ -78,7 +78,24 @@ export async function isRehearsed(clusterId: string): Promise<boolean> {
   return args?.wish.ha === true && args.rehearsal === true;
 }
 
-/** Gives what leads back from a change that moves nodes; nothing for another one. */
+/** Steps that only bring programs and files for nodes which the cluster does not know yet. */
+const PREPARES = /^(check-(host|engine)|[a-z]+-(packages?|image)|place-licence|write-(config|project))(@|$)/;
+
+/** Says whether no change of nodes since the last recorded one has done more than prepare hosts. */
+async function isUntouched(clusterId: string): Promise<boolean> {
+  const runs = await db().run.findMany({
+    where: { clusterId, kind: 'setup' },
+    orderBy: { createdAt: 'desc' },
+    select: { steps: { where: { attempt: { gt: 0 } }, select: { key: true, status: true } } },
+  });
+  for (const { steps } of runs) {
+    if (steps.some(({ key, status }) => key === 'record-setup' && isDone(status))) break;
+    if (!steps.every(({ key }) => PREPARES.test(key))) return false;
+  }
+  return true;
+}
+
+/** Gives what leads back from a change that moves nodes, or that has not touched the cluster; nothing for another one. */
 async function wayHome(cluster: PlacedCluster, runId: string): Promise<WayHome | undefined> {
   const { plan, steps } = await db().run.findUniqueOrThrow({
     where: { id: runId },
@@ -88,11 +105,13 @@ async function wayHome(cluster: PlacedCluster, runId: string): Promise<WayHome |
   const begun = (stageKey: string) => steps.some((step) => step.stageKey === stageKey && step.attempt > 0);
   const of = (action: string) => all.filter((step) => step.action === action);
   const [carried, backups] = [of('carry-node'), of('take-backup')];
-  if (carried.length === 0) return undefined;
+  const untouched = await isUntouched(cluster.id);
+  if (carried.length === 0 && !untouched) return undefined;
   if (begun('save') && backups.length === 0) throw notHalf();
   const changed = new Set(steps.filter(({ status }) => status === 'succeeded').map(({ key }) => key));
   return {
     cluster,
+    untouched,
     carried,
     backups: begun('save') ? backups : [],
     services: of('disable-unit').filter(({ key }) => changed.has(key)),

@@ -216,6 +216,10 @@ export function haConsequences({ ha }: NodesWish, rehearse = false): Text[] {
       en: 'Databases, tables, rows and users are counted before and compared afterwards. The previous controller keeps its files and metadata.',
       zh: '变更前统计数据库、表、行数和用户，变更后逐项核对。原控制节点的配置文件和元数据保持不变。',
     },
+    {
+      en: 'Existing data keeps its number of replicas. If that is one, use “Restore replicas…” afterwards.',
+      zh: '已有数据的副本数不变；若为单副本，请在完成后执行“补齐副本…”。',
+    },
     ...(rehearse
       ? [
           {

@@ -20,10 +20,11 @@ import { changeFindings } from '@/lib/topology/change-nodes-findings';
 import { goneFindings } from '@/lib/topology/change-nodes-gone';
 import type { Role } from '@/lib/topology/spec';
 import { backOf } from './back';
-import { ASK_MS, controllerFindings, lintFindings, listFindings, replicaFindings } from './findings';
+import { ASK_MS, controllerFindings, lintFindings, listFindings } from './findings';
 import { undoingOf } from './half';
 import { type HaFacts, haFacts, offlineFindings } from './high-availability';
 import { hostFindings, joiningHosts } from './joining';
+import { replicaFindings } from './replicas';
 import type { SetupInput } from './schemas';
 import { homeFindings, type WayHome } from './way-home';
 
@@ -41,6 +42,8 @@ export interface SetupFacts {
   licence?: { id: string; sha256: string };
   /** Alias of the controller that leads. */
   leader?: string;
+  /** Aliases that it sees running. */
+  online?: string[] | undefined;
   /** Addresses of hosts that do not answer and have nodes that are to go. */
   silent: string[];
   findings: Finding[];
@@ -105,7 +108,7 @@ export async function look(known: PlacedCluster, input: SetupInput): Promise<Set
   const online = live.leader ? inService.map(({ alias }) => alias) : undefined;
   const { package: stored, licence } = context.cluster;
   const pkg = stored ? plannedPackage(stored) : undefined;
-  const quick = changeFindings(spec, wish, { maxNodes: licence?.maxNodes, online, claims });
+  const quick = changeFindings(spec, wish, { maxNodes: licence?.maxNodes, claims });
   const facts = {
     cluster,
     wish,
@@ -115,6 +118,7 @@ export async function look(known: PlacedCluster, input: SetupInput): Promise<Set
     // An image has one of its own.
     licence: licence ? { id: licence.id, sha256: licence.sha256 } : pkg?.image && { id: '', sha256: '' },
     leader: live.leader?.alias,
+    online,
     silent: [],
     findings: quick,
     moves: [],
@@ -122,17 +126,17 @@ export async function look(known: PlacedCluster, input: SetupInput): Promise<Set
     left: back?.left,
     ha: await haFacts(cluster, wish, input.undoes),
   };
-  if (quick.some(forbids)) return facts;
   const home = undoing?.home;
+  if (home?.untouched) return { ...facts, home };
+  if (quick.some(forbids)) return facts;
   const isMove = !home && movedNodes(cluster.spec, wish).length > 0;
-  const { baseDir = '' } = isMove ? await backupSettings(id) : {};
+  const { baseDir = '' } = await backupSettings(id);
   const after = () => changedCluster(cluster, wish, [...cluster.hosts, ...facts.joining], facts.earlier);
-  const [silent, account, weighed, ...found] = await Promise.all([
+  const [silent, account, weighed, found] = await Promise.all([
     silentHosts(cluster, wish),
     joiningAccount(cluster, wish.add, input.password),
     weigh(isMove ? movesOf(facts, after()) : []),
     hostFindings(cluster, wish, candidates, pkg),
-    replicaFindings(cluster, wish, online ?? []),
   ]);
   // Those that come back have all files and metadata of their own: nobody else need be asked.
   if (home || wish.ha === false) {
@@ -146,7 +150,8 @@ export async function look(known: PlacedCluster, input: SetupInput): Promise<Set
     ...goneFindings(spec, wish, { silent, online }),
     ...listFindings(spec, wish, documents),
     ...controllerFindings(cluster, wish, live, silent),
-    ...found.flat(),
+    ...found,
+    ...(await replicaFindings(cluster, wish, silent)),
     ...lintFindings(spec, wish, documents, context),
   ];
   const seen = { silent, account, moves: weighed.moves, ...(baseDir && { baseDir }) };

@@ -206,8 +206,8 @@ export function moveConsequences(moves: Move[]): Text[] {
         ]
       : []),
     {
-      en: 'What was there stays on the old host under names that end in .deck-moved, until somebody deletes it.',
-      zh: '原主机上的数据保留在以 .deck-moved 结尾的目录中，需手动删除。',
+      en: 'The old host keeps its copy, under names that end in .deck-moved, until you finalize the move.',
+      zh: '原主机上的数据保留在以 .deck-moved 结尾的目录中，确认完成迁移后才会删除。',
     },
   ];
 }

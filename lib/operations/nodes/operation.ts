@@ -11,13 +11,18 @@ import type { NodesBack } from '@/lib/topology/change-nodes-back';
 import { changedDocuments } from '@/lib/topology/change-nodes-files';
 import type { Case, Operation } from '../operation';
 import { changedCluster, changesOf } from './changed';
-import { consequencesOf, passwordConsequence, returnConsequences } from './consequences';
+import {
+  consequencesOf,
+  downtimeConsequences,
+  passwordConsequence,
+  returnConsequences,
+} from './consequences';
 import { containerFindings, needsService } from './contained';
 import { haConsequences, haFindings } from './high-availability';
 import { look, type SetupFacts } from './look';
 import { setupStages } from './plan';
 import { SetupInput } from './schemas';
-import { homeConsequence } from './way-home';
+import { homeConsequence, untouchedConsequence } from './way-home';
 
 type It = Case<SetupInput, SetupFacts>;
 
@@ -56,6 +61,7 @@ function confirmations({ cluster: { spec, name }, wish }: SetupFacts): Finding[]
 
 function judge({ facts, input }: It): Finding[] {
   const { wish, findings, package: pkg, licence, cluster, home } = facts;
+  if (home?.untouched) return [];
   if (wish.add.length + wish.remove.length === 0)
     return [error('SETUP-NOTHING', 'There is nothing to change.', '没有任何变更。')];
   const en = 'New programs are needed on a host: the cluster must have a package and a licence in Deck.';
@@ -126,13 +132,16 @@ function titleOf(it: It): Text {
 
 function show(it: It): Shown {
   const { cluster, wish, documents, joining, left, account, earlier, moves, home } = it.facts;
+  if (home?.untouched) return { way: 'online', meaning: [untouchedConsequence], restart: [], diffs: [] };
   const { spec } = cluster;
   const { way, reasons } = changeWay(spec, wish);
+  const isProven = way === 'full-stop' && wish.ha === undefined && it.input.undoes === undefined;
   const refused = judge(it).some(forbids);
   const after = () => changedCluster(cluster, wish, [...cluster.hosts, ...joining], earlier);
   return {
     way,
     meaning: [
+      ...(isProven ? downtimeConsequences(moves.reduce((sum, { bytes = 0 }) => sum + bytes, 0)) : []),
       ...(home ? [homeConsequence] : reasons),
       ...haConsequences(wish, it.input.rehearse),
       ...consequencesOf(spec, wish),

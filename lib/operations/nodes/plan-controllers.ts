@@ -30,6 +30,19 @@ const compareStage = (args: Args.CompareContentsArgs): PlanStage =>
     LONG_MS,
   );
 
+const noteStage = (args: Args.NoteContentsArgs): PlanStage =>
+  clusterStage('note-contents', { en: 'Note what the cluster holds', zh: '记录集群现有内容' }, args, LONG_MS);
+
+/** Gives the stages before and after a stop of everything, by which the cluster proves that it holds what it held; `before` has the hosts that answer. */
+export function proofStages({ after, online, leaving }: Change, before: ClusterContext): PlanStage[][] {
+  const stays = ({ hostId }: PlacedInstallation) => after.hosts.some(({ id }) => id === hostId);
+  const at = before.installations.find(stays) ?? before.installations[0];
+  if (!at) return [];
+  const old = asking(before, at);
+  const nodes = old.nodes.filter(({ alias }) => !leaving.has(alias) && (online?.includes(alias) ?? true));
+  return [[noteStage({ ...old, nodes, contentsOnly: true })], [compareStage(asking(contextOf(after), at))]];
+}
+
 /** Where a controller that begins would find what an earlier one of its name has left. */
 function roomStep({ after, fresh }: Change, at: PlacedInstallation): PlanStep[] {
   const { controller } = at;
@@ -110,12 +123,11 @@ export function highAvailabilityStages(change: Change): PlanStage[] {
   const [before, then] = [contextOf(cluster), contextOf(after)];
   const [old, now] = [asking(before, single), asking(then, single)];
   const accounts = { clusterId: cluster.id, controllers: now.controllers, at: now.at };
-  const note = { en: 'Note what the cluster holds', zh: '记录集群现有内容' };
   const rebuild = { en: 'Gather the metadata from the data nodes', zh: '从数据节点恢复元数据' };
   const room = { en: 'Make room for new metadata', zh: '清出元数据目录' };
   const files = { en: 'Write the files of the new controllers', zh: '写入新控制节点的配置文件' };
   return [
-    clusterStage('note-contents', note, old satisfies Args.NoteContentsArgs, LONG_MS),
+    noteStage(old),
     ...heldStopStages(before),
     ...backupStages(before, {
       id,

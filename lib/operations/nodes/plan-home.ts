@@ -41,6 +41,7 @@ export function homeStages({
   silent,
   home,
 }: Change & { home: WayHome }): PlanStage[] {
+  if (home.untouched) return [];
   const isThere = ({ host = '' }: PlanStep) => !silent.includes(host);
   const living = (context: ClusterContext): ClusterContext => ({
     ...context,

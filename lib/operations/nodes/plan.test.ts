@@ -92,15 +92,17 @@ describe('a change of nodes', () => {
     const more: More = { input: { restart: 'rolling' }, facts: { leader: 'controller2' } };
     const { stages } = planOf(wish, more, bigger);
     expect(stages.map(({ key }) => key)).toEqual([
+      'leave-replicas',
       'leave-stop-nodes',
       'leave-stop-agents',
       'leave-list',
       'leave-retire',
       'record',
+      'replicas',
       'rolling-controllers',
     ]);
-    expect(stages[4]?.steps[0]?.args.restart).toEqual(['controller1', 'controller2', 'controller3']);
-    const order = stages[5]?.steps.map(({ key }) => key.split('@')[1]);
+    expect(stages[5]?.steps[0]?.args.restart).toEqual(['controller1', 'controller2', 'controller3']);
+    const order = stages[7]?.steps.map(({ key }) => key.split('@')[1]);
     expect(order?.at(-1)).toBe('controller2');
   });
 
@@ -118,10 +120,14 @@ describe('a change of nodes', () => {
       'unpack',
       'licence',
       'configure',
+      'note-contents',
       'save',
       'stop-nodes',
       'stop-agents',
       'stop-controllers',
+      'still',
+      'backup',
+      'record-backup',
       'files',
       'controllers',
       'leader',
@@ -130,6 +136,7 @@ describe('a change of nodes', () => {
       'record',
       'nodes',
       'nodes-ready',
+      'compare-contents',
     ]);
     const steps = stepsOf(wish);
     const replaced = steps.filter(({ action }) => action === 'replace-files');
@@ -143,11 +150,13 @@ describe('a change of nodes', () => {
 
   it('removes a host with its controller: its nodes leave in safety before the rest is stopped', () => {
     const plan = planOf(shrinking, {}, five);
-    expect(plan.stages.map(({ key }) => key).slice(0, 8)).toEqual([
+    expect(plan.stages.map(({ key }) => key).slice(0, 10)).toEqual([
+      'leave-replicas',
       'leave-stop-nodes',
       'leave-stop-agents',
       'leave-list',
       'leave-retire',
+      'note-contents',
       'save',
       'stop-nodes',
       'stop-agents',
@@ -160,7 +169,7 @@ describe('a change of nodes', () => {
     const gone = ['10.0.0.82'];
     const wish = { remove: ['agent3', 'datanode3', 'computenode3'] };
     const more = { facts: { silent: gone } };
-    expect(stagesOf(wish, more)).toEqual(['leave-list', 'record']);
+    expect(stagesOf(wish, more)).toEqual(['leave-list', 'record', 'replicas']);
     const steps = stepsOf(wish, more);
     expect(steps.some(({ host }) => host === '10.0.0.82')).toBe(false);
     const list = steps[0]?.args as { nodes: { alias: string }[] };

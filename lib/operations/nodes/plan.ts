@@ -9,15 +9,17 @@ import { startStages } from '@/lib/rollout/start-stages';
 import { stillStages, stopStages } from '@/lib/rollout/stop-stages';
 import type { PlanStage } from '@/lib/runs/plan';
 import { stage, stageOf } from '@/lib/runs/steps';
-import { changeWay, controllersToRestart, movedNodes, removedNodes } from '@/lib/topology/change-nodes';
+import { changeWay, controllersToRestart, leavingNodes, movedNodes } from '@/lib/topology/change-nodes';
 import { changedDocuments } from '@/lib/topology/change-nodes-files';
 import { isWorker } from '@/lib/topology/nodes';
+import { placementOf } from '@/lib/topology/replicas';
 import { backupStages } from '../backup/stages';
 import type { Case } from '../operation';
 import { changedCluster } from './changed';
 import { needsService } from './contained';
 import type { SetupFacts } from './look';
-import { highAvailabilityStages, singleControllerStages } from './plan-controllers';
+import { replicasStage } from './place-replicas';
+import { highAvailabilityStages, proofStages, singleControllerStages } from './plan-controllers';
 import { homeStages } from './plan-home';
 import type { SetupInput } from './schemas';
 import {
@@ -50,9 +52,7 @@ function changeOf({ id, at, input, facts }: Case<SetupInput, SetupFacts>): Chang
       installations: after.installations.map((each) => ({ ...each, files: filesWith(texts, each) })),
     },
     fresh: new Set(wish.add.map(({ alias }) => alias)),
-    leaving: new Set(
-      removedNodes(cluster.spec, wish).flatMap(({ alias }) => (moved.has(alias) ? [] : [alias])),
-    ),
+    leaving: new Set(leavingNodes(cluster.spec, wish).map(({ alias }) => alias)),
     moved,
   };
 }
@@ -115,13 +115,27 @@ function retireStage(change: Change, goes: (node: NodeArgs) => boolean): PlanSta
   return stageOf('retire', title, gone.map(retireStep));
 }
 
+const leavingData = ({ leaving }: Change, of: Pick<ClusterContext, 'installations'>) =>
+  ledOf(of).flatMap(({ alias, role }) => (role === 'datanode' && leaving.has(alias) ? [alias] : []));
+
+/** What a node could not hand over, because it was away or its successor not there yet, is copied from the others; not to those of `stopped`. */
+function repairStages(change: Change, stopped: string[] = []): PlanStage[] {
+  const { after, cluster } = change;
+  if (leavingData(change, cluster).length === 0) return [];
+  return [replicasStage(contextOf(after), placementOf(after.spec, stopped))];
+}
+
 function leavingStages(change: Change): PlanStage[] {
   const { cluster, leaving } = change;
   const goes = ({ alias }: { alias: string }) => leaving.has(alias);
   if (![...ledOf(cluster), ...agentsOf(cluster)].some(goes)) return [];
   const there = living(change);
   const title = { en: 'Take the nodes out of the cluster', zh: '从集群中移除节点' };
+  const emptied = leavingData(change, there);
   return [
+    ...(emptied.length > 0
+      ? [replicasStage(contextOf(cluster), placementOf(cluster.spec, [...leaving]), emptied)]
+      : []),
     ...stopStages(contextOf(cluster), [...ledOf(there), ...agentsOf(there)].filter(goes)),
     stage('list', title, [removeNodesStep(change)], 1),
     ...retireStage(change, ({ alias, role }) => role === 'agent' && leaving.has(alias)),
@@ -160,9 +174,26 @@ function runningStages(change: Change): PlanStage[] {
     ...arrivingStages(change),
     recordStage(change),
     ...(input.start ? startStages(context, added) : []),
+    ...repairStages(change, input.start ? [] : [...fresh]),
     ...(input.restart === 'rolling'
       ? rollingRestartStages(context, controllersToRestart(cluster.spec, wish), { since, leader })
       : []),
+  ];
+}
+
+/** Stops the cluster and backs up the hosts that answer. */
+function backedUpStages(change: Change): PlanStage[] {
+  const { id, cluster, documents, package: pkg, baseDir, wish } = change;
+  const context = living(change);
+  const targets = [...new Set(wish.add.map(({ host }) => host))];
+  return [
+    ...stopStages(context),
+    ...stillStages(context),
+    ...backupStages(context, {
+      ...{ id, kind: 'manual', consistency: 'stopped', version: pkg?.version ?? '', programs: false },
+      settings: { ha: cluster.spec.ha, documents, baseDir },
+      note: targets.length > 0 ? `→ ${targets.join(', ')}` : `− ${wish.remove.join(', ')}`,
+    }),
   ];
 }
 
@@ -171,18 +202,10 @@ function runningStages(change: Change): PlanStage[] {
  * afterwards. So it starts once more, alone.
  */
 function asideStages(change: Change): PlanStage[] {
-  const { id, cluster, documents, package: pkg, baseDir } = change;
-  const context = contextOf(cluster);
-  return [
-    ...stopStages(context),
-    ...stillStages(context),
-    ...backupStages(context, {
-      ...{ id, kind: 'manual', consistency: 'stopped', version: pkg?.version ?? '', programs: false },
-      settings: { ha: cluster.spec.ha, documents, baseDir },
-      note: `→ ${[...new Set(change.moves.map(({ to }) => to.address))].join(', ')}`,
-    }),
-    ...startStages(context, controllersOf(context)),
-  ].map((at) => keyed('before', at));
+  const context = contextOf(change.cluster);
+  return [...backedUpStages(change), ...startStages(context, controllersOf(context))].map((at) =>
+    keyed('before', at),
+  );
 }
 
 /** The record comes as soon as the leader holds the change again; before it, nothing but the plan knows of it. Of a move it comes last: until then the way back is open. */
@@ -191,9 +214,12 @@ function stoppedStages(change: Change): PlanStage[] {
   // What runs before the stop does not count as started.
   const start = startStages(contextOf(change.after), undefined, change.at);
   const at = start.findIndex(({ key }) => key === 'agents-online') + 1;
+  const takesBack = change.input.undoes !== undefined;
+  const [note = [], compare = []] = takesBack ? [] : proofStages(change, living(change));
   return [
     ...filesStages(change),
     ...leavingStages(change),
+    ...note,
     ...(moved.size > 0 ? asideStages(change) : []),
     stage(
       'save',
@@ -201,7 +227,7 @@ function stoppedStages(change: Change): PlanStage[] {
       [saveRowsStep(change)],
       1,
     ),
-    ...stopStages(living(change)),
+    ...(moved.size > 0 || takesBack ? stopStages(living(change)) : backedUpStages(change)),
     ...retireStage(
       change,
       ({ alias, role }) => moved.has(alias) || (role === 'controller' && leaving.has(alias)),
@@ -220,6 +246,8 @@ function stoppedStages(change: Change): PlanStage[] {
     ...start.slice(0, moved.size > 0 ? undefined : at),
     recordStage(change),
     ...(moved.size > 0 ? [] : start.slice(at)),
+    ...compare,
+    ...repairStages(change),
   ];
 }
 

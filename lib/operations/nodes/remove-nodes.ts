@@ -25,16 +25,19 @@ function lastReplica(count: number, examples: string[]): AppError {
     {
       seen: examples.join('\n'),
       remedy: {
-        en: 'Start the node, move its replicas to others (moveReplicas) and wait for the recovery tasks, then remove it.',
-        zh: '请启动该节点，用 moveReplicas 将副本迁移到其他节点，待恢复任务完成后再移除。',
+        en: 'Start the node on the overview, then resume: its replicas are moved first.',
+        zh: '请在概览页启动该节点后继续执行，Deck 会先迁出其副本。',
       },
     },
   );
 }
 
 /** Throws SETUP-LAST-REPLICA when data would be gone with these nodes. */
-async function requireCopies(session: DdbSession, { nodes, staying }: RemoveNodesArgs): Promise<void> {
-  const away = aliasesOf(nodes, 'datanode');
+async function requireCopies(session: DdbSession, { nodes, staying, lost }: RemoveNodesArgs): Promise<void> {
+  const away = aliasesOf(
+    nodes.filter(({ address }) => !lost?.includes(address)),
+    'datanode',
+  );
   if (away.length === 0) return;
   const online = (await clusterPerf(session)).filter((row) => row.online && staying.includes(row.alias));
   const { count, examples } = await loneChunks(

@@ -76,6 +76,8 @@ export interface SetupView {
   leader?: string;
   /** Aliases that wait for a restart. */
   marked: string[];
+  /** Addresses of hosts that keep copies of nodes which have moved away. */
+  oldCopies: string[];
   activeRun?: string;
   half?: HalfSetup;
   /** A change to high availability that nothing came after: its single controller can still lead again. */

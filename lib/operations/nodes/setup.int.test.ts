@@ -7,7 +7,14 @@ import { crash, onHost } from '@/lib/ssh/test-sandbox';
 import { planDeploy } from '@/lib/testing/case';
 import { decideNodes } from '@/lib/testing/nodes';
 import { type RunOptions, runPlan } from '@/lib/testing/run-plan';
-import { addresses, consoleAccount, deployInput, emptyHosts, sandboxHosts } from '@/lib/testing/sandbox';
+import {
+  addresses,
+  consoleAccount,
+  deployInput,
+  emptyHosts,
+  sandboxHosts,
+  useSandboxBackups,
+} from '@/lib/testing/sandbox';
 import { changedSpec, type NodesWish } from '@/lib/topology/change-nodes';
 import { suggestHostNodes, suggestNode } from '@/lib/topology/change-nodes-defaults';
 import { defaultHaSpec } from '@/lib/topology/defaults';
@@ -45,6 +52,7 @@ const rows = async () =>
   );
 
 beforeAll(() => {
+  useSandboxBackups();
   setSetupStore({
     isRecorded: async (_, wish) =>
       wish.add.every(({ alias }) => spec.nodes.some((node) => node.alias === alias)) &&
@@ -98,7 +106,7 @@ test('a cluster of two hosts grows to a third one while it runs, and shrinks aga
   expect(spec.hosts).toHaveLength(2);
 });
 
-test('nodes join a high-availability cluster whose leader dies in the middle as soon as it is back; the last replica does not leave', async () => {
+test('nodes join a high-availability cluster whose leader dies in the middle as soon as it is back; the last replica does not leave with a stopped node', async () => {
   await deploy(defaultHaSpec([host(0), host(1), host(2)]));
   const wish = {
     add: [
@@ -129,6 +137,8 @@ test('nodes join a high-availability cluster whose leader dies in the middle as 
   );
   session.close();
   const gone = ['datanode1', 'datanode2', 'datanode3'];
+  await withLeader(sites(), await consoleAccount(), (leader) => leader.call('stopDataNode', [gone]));
+  await expect.poll(async () => (await online()).filter((alias) => gone.includes(alias))).toEqual([]);
   const refused = await (await setup({ remove: gone })).run();
   expect(refused.errors.map(({ code, seen }) => (code.startsWith('SETUP') ? code : seen))).toEqual([
     'SETUP-LAST-REPLICA',

@@ -106,6 +106,7 @@ export function removeNodesStep(change: Change): PlanStep {
     ...asked(change),
     nodes: [...ledOf(cluster), ...agentsOf(cluster)].filter(({ alias }) => leaving.has(alias)),
     staying: stays.map(({ alias }) => alias),
+    ...(change.findings.some(({ rule }) => rule === 'SETUP-DATA-LOST') && { lost: change.silent }),
     settings: { add: [], remove: settingsOf(change).remove },
   };
   const title = { en: 'Remove the nodes through the leader', zh: '通过 leader 移除节点' };

@@ -4,6 +4,7 @@ import { placedCluster } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
 import { askLeader } from '@/lib/installations/leader';
 import { readClaims } from '@/lib/runs/read-claims';
+import { openMoves } from './finalize';
 import { ASK_MS } from './findings';
 import { halfSetup, wayBack } from './half';
 import { joiningHosts } from './joining';
@@ -14,7 +15,7 @@ const ACTIVE = ['queued', 'running', 'cancelling'];
 /** Gives what the Nodes Setup page begins with: the nodes, their states as the leader sees them, and the hosts that could join. Throws NOT-FOUND. */
 export async function setupView(clusterId: string): Promise<SetupView> {
   const cluster = await placedCluster(clusterId);
-  const [licence, live, candidates, claims, marks, run, half, back] = await Promise.all([
+  const [licence, live, candidates, claims, marks, run, half, back, moves] = await Promise.all([
     db().licence.findFirst({ where: { clusters: { some: { id: clusterId } } }, select: { maxNodes: true } }),
     askLeader(controllersOf(cluster), ASK_MS),
     joiningHosts(cluster),
@@ -23,6 +24,7 @@ export async function setupView(clusterId: string): Promise<SetupView> {
     db().run.findFirst({ where: { clusterId, status: { in: ACTIVE } }, select: { id: true } }),
     halfSetup(clusterId),
     wayBack(clusterId),
+    openMoves(clusterId),
   ]);
   return {
     clusterId,
@@ -30,6 +32,7 @@ export async function setupView(clusterId: string): Promise<SetupView> {
     spec: cluster.spec,
     candidates,
     claims,
+    oldCopies: [...new Set(moves.map(({ from }) => from.address))],
     marked: marks.map(({ alias }) => alias),
     ...(licence && { maxNodes: licence.maxNodes }),
     ...(live.leader && { online: live.nodes.filter((node) => node.online).map(({ alias }) => alias) }),

@@ -7,6 +7,8 @@ import type { Text } from '@/lib/text';
 export interface WayHome {
   /** The cluster as it was, and as Deck knows it. */
   cluster: PlacedCluster;
+  /** Only hosts were prepared: the cluster has not noticed anything. */
+  untouched?: boolean;
   carried: PlanStep[];
   /** Empty where the Raft group had not heard of the change yet. */
   backups: PlanStep[];
@@ -40,4 +42,10 @@ export function homeFindings({ started }: WayHome): Finding[] {
 export const homeConsequence: Text = {
   en: 'All nodes return to the hosts and directories that they have left, with metadata and configuration as before. The new hosts are not needed for it.',
   zh: '所有节点恢复到原主机和原目录，元数据和配置恢复到变更之前，无需新主机参与。',
+};
+
+/** The same where the change had only prepared hosts. */
+export const untouchedConsequence: Text = {
+  en: 'The change had only prepared hosts, so the cluster runs on as it is. Programs that were installed stay for another attempt.',
+  zh: '该变更仅完成了主机准备，集群保持原状运行。已安装的程序会保留，可供再次变更时使用。',
 };

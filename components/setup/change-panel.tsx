@@ -1,0 +1,54 @@
+'use client';
+
+import { Button } from '@/components/ui/button';
+import { FindingList } from '@/components/ui/finding-list';
+import { Panel } from '@/components/ui/panel';
+import type { Finding } from '@/lib/finding';
+import { useT } from '@/lib/i18n/client';
+import type { NodesWish } from '@/lib/topology/change-nodes';
+
+/** The change so far, and what speaks against it. */
+export function ChangePanel({
+  wish,
+  findings,
+  onDiscard,
+  onReview,
+}: {
+  wish: NodesWish;
+  findings: Finding[];
+  onDiscard: () => void;
+  onReview: () => void;
+}) {
+  const t = useT();
+  const moves = wish.add.filter(({ alias }) => wish.remove.includes(alias)).length;
+  const [added, removed] = [wish.add.length - moves, wish.remove.length - moves];
+  return (
+    <Panel
+      title={t({
+        en: `This change: ${[moves > 0 && `${moves} to move`, added > 0 && `${added} to add`, removed > 0 && `${removed} to remove`].filter(Boolean).join(', ')}`,
+        zh: `本次变更：${[moves > 0 && `迁移 ${moves} 个`, added > 0 && `添加 ${added} 个`, removed > 0 && `移除 ${removed} 个`].filter(Boolean).join('，')}`,
+      })}
+      actions={
+        <>
+          <Button small onClick={onDiscard}>
+            {t({ en: 'Discard', zh: '放弃' })}
+          </Button>
+          <Button small kind="primary" onClick={onReview}>
+            {t({ en: 'Review…', zh: '审阅…' })}
+          </Button>
+        </>
+      }
+    >
+      {findings.length > 0 ? (
+        <FindingList findings={findings} />
+      ) : (
+        <p className="px-4 py-2 text-muted">
+          {t({
+            en: 'No problems so far; the review also checks the cluster and the hosts.',
+            zh: '目前未发现问题；审阅时会检查集群和主机。',
+          })}
+        </p>
+      )}
+    </Panel>
+  );
+}

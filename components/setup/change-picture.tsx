@@ -1,0 +1,49 @@
+'use client';
+
+import { TopologyPicture } from '@/components/node/topology-picture';
+import { Badge, type Tone } from '@/components/ui/badge';
+import { useT } from '@/lib/i18n/client';
+import type { Text } from '@/lib/text';
+import { changedSpec, type NodesWish } from '@/lib/topology/change-nodes';
+import type { ClusterSpec, NodeSpec } from '@/lib/topology/spec';
+
+const hows = {
+  new: { tone: 'plain', text: { en: 'new', zh: '待添加' } },
+  leaving: { tone: 'attention', text: { en: 'leaves', zh: '待移除' } },
+  from: { tone: 'attention', text: { en: 'moves out', zh: '待迁出' } },
+  to: { tone: 'plain', text: { en: 'moves in', zh: '待迁入' } },
+} satisfies Record<string, { tone: Tone; text: Text }>;
+export type How = keyof typeof hows;
+
+/** Gives what a change does with a node of the cluster, or with one of its own. */
+export function howOf({ add, remove }: NodesWish, node: NodeSpec): How | undefined {
+  const leaves = remove.includes(node.alias);
+  if (add.includes(node)) return leaves ? 'to' : 'new';
+  if (!leaves) return undefined;
+  return add.some(({ alias }) => alias === node.alias) ? 'from' : 'leaving';
+}
+
+export function HowBadge({ how }: { how: How }) {
+  const t = useT();
+  return <Badge tone={hows[how].tone}>{t(hows[how].text)}</Badge>;
+}
+
+/** The topology as it is and as it is to be, in one picture; the words below it speak of the latter. */
+export function ChangePicture({ spec, wish }: { spec: ClusterSpec; wish: NodesWish }) {
+  return (
+    <TopologyPicture
+      spec={{ ...changedSpec(spec, wish), hosts: [...spec.hosts, ...wish.hosts] }}
+      shown={[...spec.nodes, ...wish.add]}
+      mark={(node) => {
+        const how = howOf(wish, node);
+        return (
+          how && (
+            <span className="ml-auto">
+              <HowBadge how={how} />
+            </span>
+          )
+        );
+      }}
+    />
+  );
+}

@@ -1,0 +1,116 @@
+'use client';
+
+import Link from 'next/link';
+import { useState } from 'react';
+import { Button } from '@/components/ui/button';
+import { Dialog } from '@/components/ui/dialog';
+import { DialogFooter } from '@/components/ui/dialog-footer';
+import { CheckboxField, SelectField } from '@/components/ui/field';
+import { FindingList } from '@/components/ui/finding-list';
+import { Form } from '@/components/ui/form';
+import { Notice } from '@/components/ui/notice';
+import { useT } from '@/lib/i18n/client';
+import type { SetupView } from '@/lib/operations/nodes/schemas';
+import type { Text } from '@/lib/text';
+import type { NodesWish } from '@/lib/topology/change-nodes';
+import { changeFindings, forbidsPart } from '@/lib/topology/change-nodes-findings';
+import { ChangePicture } from './change-picture';
+import type { Migration } from './migrations';
+import { placesOf, targetsOf } from './places';
+
+interface Props {
+  view: SetupView;
+  wish: NodesWish;
+  migration: Migration;
+  onClose: () => void;
+  onChange: (wish: NodesWish) => void;
+}
+
+function choosing(counts?: number[]): Text {
+  if (!counts) return { en: 'Choose one or more other hosts', zh: '请选择一台或多台其他主机' };
+  if (counts[0] === 1) return { en: 'Choose the new host', zh: '请选择一台新主机' };
+  return { en: `Choose ${counts.join(' or ')} hosts`, zh: `请选择 ${counts.join(' 或 ')} 台主机` };
+}
+
+/** Asks for the hosts of a migration, shows what it makes of the cluster, and puts that into the change. */
+export default function MigrationDialog({ view, wish, migration, onClose, onChange }: Props) {
+  const t = useT();
+  const { counts, replaces } = migration;
+  const hosts = placesOf(view, wish).filter(({ address }) => !migration.except.includes(address));
+  const [chosen, setChosen] = useState<string[]>([]);
+  const [replaced, setReplaced] = useState('');
+  const [first, ...others] = targetsOf(view, wish, chosen);
+  const lacksOld = replaces && !replaced;
+  const isWhole = first && (counts?.includes(chosen.length) ?? true) && !lacksOld;
+  const wished = isWhole ? migration.wish([first, ...others], replaced) : wish;
+  const changes = wished.add.some((node) => !wish.add.includes(node));
+  const findings = changes ? changeFindings(view.spec, wished, view) : [];
+  const why = [
+    lacksOld && { en: 'Choose the server to replace', zh: '请选择要替换的服务器' },
+    !changes && choosing(counts),
+    forbidsPart(findings) && { en: 'Fix the errors above first.', zh: '请先修正上述错误。' },
+  ].find(Boolean);
+  const choose = (address: string, on: boolean) =>
+    setChosen((now) =>
+      on ? [...(counts?.[0] === 1 ? [] : now), address] : now.filter((each) => each !== address),
+    );
+  return (
+    <Dialog open wide onClose={onClose} title={t(migration.title)}>
+      <Form className="flex flex-col gap-4" onSubmit={() => onChange(wished)}>
+        <p>{t(migration.about)}</p>
+        {replaces ? (
+          <SelectField
+            label={t({ en: 'Server to replace', zh: '要替换的服务器' })}
+            className="w-72"
+            value={replaced}
+            onChange={(e) => setReplaced(e.target.value)}
+          >
+            <option value="">{t({ en: 'Choose…', zh: '请选择…' })}</option>
+            {view.spec.hosts.map(({ name, address }) => (
+              <option key={address} value={address}>{`${name} (${address})`}</option>
+            ))}
+          </SelectField>
+        ) : null}
+        <fieldset className="flex flex-wrap gap-x-5 gap-y-1">
+          <legend className="mb-1 font-medium">{t(choosing(counts))}</legend>
+          {hosts.map(({ address, problem }) => (
+            <CheckboxField
+              key={address}
+              checked={chosen.includes(address)}
+              disabled={problem !== undefined}
+              onChange={(on) => choose(address, on)}
+            >
+              <span className="font-mono text-[13px]">{address}</span>
+              {problem ? <span className="text-muted"> ({t(problem)})</span> : null}
+            </CheckboxField>
+          ))}
+        </fieldset>
+        {hosts.filter(({ problem }) => !problem).length < (counts?.[0] ?? 2) ? <TooFewHosts /> : null}
+        {changes ? <ChangePicture spec={view.spec} wish={wished} /> : null}
+        <div aria-live="polite">
+          <FindingList findings={findings} />
+        </div>
+        <DialogFooter onClose={onClose}>
+          <Button type="submit" kind="primary" blocked={why && t(why)}>
+            {t({ en: 'Add to pending changes', zh: '加入变更' })}
+          </Button>
+        </DialogFooter>
+      </Form>
+    </Dialog>
+  );
+}
+
+function TooFewHosts() {
+  const t = useT();
+  return (
+    <Notice
+      action={
+        <Link className="text-accent underline" href="/hosts">
+          {t({ en: 'Add hosts', zh: '添加主机' })}
+        </Link>
+      }
+    >
+      {t({ en: 'Not enough hosts are ready for this.', zh: '可用的主机不足。' })}
+    </Notice>
+  );
+}

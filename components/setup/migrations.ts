@@ -1,0 +1,100 @@
+import type { SetupView } from '@/lib/operations/nodes/schemas';
+import type { Text } from '@/lib/text';
+import type { NodesWish } from '@/lib/topology/change-nodes';
+import { withMoves } from '@/lib/topology/change-nodes-moves';
+import { withHighAvailability } from '@/lib/topology/high-availability';
+import { crowdedControllers, moreControllers, rebuilt, retired, spreadOut } from '@/lib/topology/migrations';
+import { nodesOf } from '@/lib/topology/nodes';
+import type { HostSpec } from '@/lib/topology/spec';
+
+/** A button that fills the editor once hosts are chosen. */
+export interface Migration {
+  title: Text;
+  about: Text;
+  /** How many hosts are to be chosen, the fewest first; absent: any number. */
+  counts?: number[];
+  /** Addresses that cannot be chosen. */
+  except: string[];
+  /** One of the cluster's hosts is chosen too. */
+  replaces?: true;
+  wish(hosts: [HostSpec, ...HostSpec[]], replaced: string): NodesWish;
+}
+
+function ofControllers({ spec, claims }: SetupView): Migration {
+  const except = nodesOf(spec, 'controller').map(({ host }) => host);
+  const [count, crowded] = [except.length, crowdedControllers(spec).length];
+  if (!spec.ha)
+    return {
+      title: { en: 'Enable high availability', zh: '启用高可用' },
+      about: {
+        en: `Several controllers share the metadata, so the cluster survives the loss of one. One stays on ${except[0]}.`,
+        zh: `多个控制节点共同维护元数据，单个控制节点故障时集群仍可用。${except[0]} 上保留一个。`,
+      },
+      counts: [2, 4],
+      except,
+      wish: (hosts) => withHighAvailability(spec, hosts, claims),
+    };
+  if (crowded > 0)
+    return {
+      title: { en: `Spread over ${count} servers`, zh: `扩展到 ${count} 台服务器` },
+      about: {
+        en: 'Each controller gets its own server, so the cluster survives the loss of one. Nodes move with their data and keep their paths.',
+        zh: '每个控制节点独占一台服务器，伪高可用集群升级为高可用集群。节点连同数据一起迁移，路径不变。',
+      },
+      counts: [crowded],
+      except,
+      wish: (hosts) => spreadOut(spec, hosts),
+    };
+  return {
+    title: { en: `Grow to ${count + 2} controllers`, zh: `扩展到 ${count + 2} 个控制节点` },
+    about: {
+      en: 'The cluster then tolerates one more failed controller. The new ones get the metadata from the others.',
+      zh: '扩展后可多容忍一个控制节点故障。新控制节点从现有控制节点同步元数据。',
+    },
+    counts: [2],
+    except,
+    wish: (hosts) => moreControllers(spec, hosts, claims),
+  };
+}
+
+/** Gives the migrations that fit a cluster as it is. */
+export function migrationsOf(view: SetupView): Migration[] {
+  const { spec } = view;
+  const oneForOne = {
+    counts: [1],
+    except: spec.hosts.map(({ address }) => address),
+    replaces: true as const,
+  };
+  return [
+    ofControllers(view),
+    {
+      ...oneForOne,
+      title: { en: 'Retire a server', zh: '替换待下线的服务器' },
+      about: {
+        en: 'All of its nodes move to a new host with their data, names and paths.',
+        zh: '该服务器上的全部节点连同数据迁移到新主机，名称和路径不变。',
+      },
+      wish: ([to], from) => retired(spec, from, to),
+    },
+    {
+      ...oneForOne,
+      title: { en: 'Replace a lost server', zh: '替换已失效的服务器' },
+      about: {
+        en: 'Its nodes are recreated on a new host under new names, and replicas are restored from the other data nodes. Settings made for the old names are not carried over.',
+        zh: '在新主机上以新别名重建其节点，并从其他数据节点补齐副本。针对原别名的单独配置不会沿用。',
+      },
+      wish: ([to], from) => rebuilt(spec, from, to),
+    },
+  ];
+}
+
+/** Gives the move of chosen nodes, on top of the pending change. */
+export const moveOf = ({ spec }: SetupView, pending: NodesWish, aliases: string[]): Migration => ({
+  title: { en: 'Move nodes to other hosts', zh: '将节点迁移到其他主机' },
+  about: {
+    en: 'Nodes go to the chosen hosts in turn, with their data. They keep their names, and their ports where these are free.',
+    zh: '节点连同数据依次迁移到所选主机，名称不变，端口未被占用时也不变。',
+  },
+  except: [],
+  wish: (hosts) => withMoves(spec, pending, { aliases, hosts }),
+});

@@ -1,0 +1,70 @@
+import { expect } from '@playwright/test';
+import { Client, once } from '../support/client.ts';
+import { until } from '../support/poll.ts';
+
+/** What a cluster holds, asked past Deck with the official client; `controller` is the `host:port` of one that runs. */
+
+interface Row {
+  name: string;
+  host: string;
+  port: number;
+  mode: number;
+  state: number;
+  isLeader: boolean | null;
+}
+
+/** Of `admin`, as `fill` was told. */
+let password = '';
+
+async function nodesBy(controller: string) {
+  const rows = await once<Row[]>(controller, 'getClusterPerf', [true], false);
+  const running = rows
+    .filter(({ state }) => state === 1)
+    .map((row) => ({ ...row, site: `${row.host}:${row.port}` }));
+  return {
+    leader: running.find(({ isLeader }) => isLeader)?.site ?? controller,
+    data: running.filter(({ mode }) => mode === 0),
+  };
+}
+
+async function onDataNode<T>(controller: string, script: string): Promise<T> {
+  const client = await Client.connect((await nodesBy(controller)).data[0]?.site ?? controller, password);
+  return client.script<T>(script).finally(() => client.close());
+}
+
+/** Writes a user, and twelve rows in as many partitions. */
+export async function fill(controller: string, adminPassword = '123456'): Promise<void> {
+  password = adminPassword;
+  await once((await nodesBy(controller)).leader, 'createUser', ['quant', 'Pw-123456'], password);
+  await onDataNode(
+    controller,
+    `t = table(1..12 as k, 1..12 as v)
+database("dfs://kept", VALUE, 1..12).createPartitionedTable(t, "t", "k").append!(t)`,
+  );
+}
+
+/** Expects that user and those rows, once somebody leads, and every chunk complete on so many running hosts. */
+export async function expectContents(controller: string, copies: number): Promise<void> {
+  const { sum, users, chunks, data } = await until('the cluster answers', async () => {
+    const { leader, data } = await nodesBy(controller);
+    return {
+      data,
+      sum: await onDataNode<bigint>(controller, 'exec sum(k * v) from loadTable("dfs://kept", "t")'),
+      users: await once<string[]>(leader, 'getUserList', [], password),
+      chunks: await once<{ state: string; replicas: string }[]>(
+        leader,
+        'getClusterChunksStatus',
+        [],
+        password,
+      ),
+    };
+  });
+  expect(Number(sum)).toBe(650);
+  expect(users).toContain('quant');
+  expect(chunks.length).toBeGreaterThanOrEqual(12);
+  for (const { state, replicas } of chunks) {
+    const holders = data.filter(({ name }) => `,${replicas}`.includes(`,${name}:`));
+    expect(state).toBe('COMPLETE');
+    expect(new Set(holders.map(({ host }) => host)).size, replicas).toBeGreaterThanOrEqual(copies);
+  }
+}

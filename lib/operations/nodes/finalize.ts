@@ -1,0 +1,156 @@
+import 'server-only';
+import { z } from 'zod';
+import { typeName } from '@/lib/clusters/typed-name';
+import { quote, shell } from '@/lib/commands/quote';
+import { db } from '@/lib/db/client';
+import { chunkState } from '@/lib/dolphindb/chunks';
+import type { Finding } from '@/lib/finding';
+import { withHost } from '@/lib/hosts/check-hosts';
+import { inspectDirectory } from '@/lib/installations/marker';
+import { hostOf } from '@/lib/installations/remote';
+import type { Action } from '@/lib/runs/action';
+import type { Plan } from '@/lib/runs/plan';
+import { planSteps } from '@/lib/runs/plan-schema';
+import { clusterStep, MINUTE, stage, stepOn } from '@/lib/runs/steps';
+import { counted } from '@/lib/text';
+import { fault } from '@/lib/topology/change-nodes-controllers';
+import type { Operation } from '../operation';
+import { CarryNodeArgs } from './args';
+import { asideOf, handedOf } from './hand-over';
+import { foundOnLeader, mustRun } from './replicas';
+
+const KIND = 'move-finalize';
+
+const pathsLeft = (move: CarryNodeArgs) => handedOf(move).map((each) => asideOf(each, 'moved'));
+
+/** Gives the moves that have succeeded and are not finalized: their old hosts still have a copy. */
+export async function openMoves(clusterId: string): Promise<CarryNodeArgs[]> {
+  const where = { clusterId, status: 'succeeded' };
+  const last = await db().run.findFirst({
+    where: { ...where, kind: KIND },
+    orderBy: { createdAt: 'desc' },
+    select: { createdAt: true },
+  });
+  const runs = await db().run.findMany({
+    where: {
+      ...where,
+      kind: 'setup',
+      steps: { some: { stageKey: 'carry' } },
+      ...(last && { createdAt: { gt: last.createdAt } }),
+    },
+    select: { plan: true },
+  });
+  return runs
+    .flatMap(({ plan }) => planSteps(plan as unknown as Plan))
+    .flatMap(({ action, args }) => (action === 'carry-node' ? [CarryNodeArgs.parse(args)] : []));
+}
+
+/** Deletes what a node has left on its old host. A step without a host only notes what stays there. */
+export const deleteMoved: Action<CarryNodeArgs> = {
+  name: 'delete-moved',
+  args: CarryNodeArgs,
+  describe: (move, { hostId }) => ({
+    commands: pathsLeft(move).map((path) =>
+      hostId ? shell`rm -rf --one-file-system ${path}` : shell`# ${path} stays`,
+    ),
+  }),
+  async apply(ctx, move) {
+    const conn = ctx.step.hostId ? await hostOf(ctx) : undefined;
+    const found = conn && (await inspectDirectory(ctx, conn, move.from.dir));
+    const place = `${move.from.address}: ${pathsLeft(move).join(', ')}`;
+    // The directory may have gone to another cluster since, whose own way back has the same names.
+    if (!conn || found?.kind !== 'marked' || found.marker.cluster.id !== ctx.clusterId)
+      return ctx.log({
+        en: `${place}: left alone, the installation is out of reach or no longer this cluster's`,
+        zh: `${place}：未删除，该安装无法访问或已不属于本集群`,
+      });
+    const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `old copy of ${move.alias}` };
+    for (const path of pathsLeft(move))
+      await conn.exec(`rm -rf --one-file-system ${quote(path)} && [ ! -e ${quote(path)} ]`, options);
+    ctx.log({ en: `${place}: deleted`, zh: `${place}：已删除` });
+  },
+};
+
+interface Facts {
+  moves: (CarryNodeArgs & { reached: boolean })[];
+  health: Finding[];
+}
+
+const unreached = (move: CarryNodeArgs): Finding =>
+  fault(
+    'MOVE-HOST-SILENT',
+    { severity: 'warning', accept: 'read', alias: move.alias, seen: pathsLeft(move).join('\n') },
+    `Deck cannot reach ${move.from.address}. The old copy of ${move.alias} stays there until you delete it`,
+    `Deck 无法连接 ${move.from.address}，${move.alias} 的旧数据将保留在该主机上，需手动删除`,
+  );
+
+const incomplete = (count: number): Finding =>
+  fault(
+    'MOVE-INCOMPLETE',
+    { accept: 'read' },
+    `Not complete right now: ${counted(count, 'chunk')}. Keep the old copies unless this is due to writes in progress`,
+    `当前有 ${count} 个 chunk 的状态不是 COMPLETE。除非是正在写入所致，否则请保留旧数据`,
+  );
+
+/** Ends moves for good: deletes the copies on the old hosts, while every node that has moved runs. */
+export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
+  kind: KIND,
+  contained: true,
+  input: z.object({ clusterId: z.string().max(64) }),
+  title: ({ cluster: { name } }) => ({ en: `Finalize the move of ${name}`, zh: `确认完成 ${name} 的迁移` }),
+  async look(cluster) {
+    const open = await openMoves(cluster.id);
+    if (open.length === 0) return { moves: [], health: [] };
+    const reach = ({ from }: CarryNodeArgs) => withHost(from.hostId, async () => true).catch(() => false);
+    const moved = cluster.spec.nodes.filter(({ alias }) => open.some((move) => move.alias === alias));
+    return {
+      moves: await Promise.all(open.map(async (move) => ({ ...move, reached: await reach(move) }))),
+      health: await foundOnLeader(cluster, async (session, runs) => {
+        const { incomplete: count } = await chunkState(session);
+        return [
+          ...moved.flatMap(({ alias }) => (runs(alias) ? [] : mustRun(alias))),
+          ...(count > 0 ? [incomplete(count)] : []),
+        ];
+      }),
+    };
+  },
+  judge({ cluster, facts: { moves, health } }) {
+    if (moves.length === 0)
+      return [fault('SETUP-NOTHING', {}, 'There is no move to finalize.', '没有待确认的迁移。')];
+    const places = moves.flatMap((move) =>
+      move.reached ? pathsLeft(move).map((path) => `${move.from.address}:${path}`) : [],
+    );
+    const harm = fault(
+      'MOVE-FINALIZE',
+      { severity: 'warning', accept: 'word', seen: places.join('\n'), remedy: typeName(cluster.name) },
+      'These old copies will be deleted permanently.',
+      '以下旧数据将被永久删除。',
+    );
+    return [
+      ...health,
+      ...moves.filter(({ reached }) => !reached).map(unreached),
+      ...(places.length > 0 ? [harm] : []),
+    ];
+  },
+  plan({ facts }) {
+    const steps = facts.moves.map(({ reached, ...move }, at) => {
+      const { alias, from } = move;
+      const step = reached
+        ? stepOn(
+            from,
+            'delete-moved',
+            { en: `Delete the old copy of ${alias}`, zh: `删除 ${alias} 的旧数据` },
+            move,
+            60 * MINUTE,
+          )
+        : clusterStep(
+            'delete-moved',
+            { en: `Leave the old copy of ${alias}`, zh: `保留 ${alias} 的旧数据` },
+            move,
+            MINUTE,
+          );
+      return { ...step, key: `delete-moved@${alias}/${at + 1}` };
+    });
+    return [stage('delete', { en: 'Delete the old copies', zh: '删除旧数据' }, steps, 1)];
+  },
+};

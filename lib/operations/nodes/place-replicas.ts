@@ -1,0 +1,117 @@
+import type { ClusterContext } from '@/lib/clusters/layout';
+import { shell } from '@/lib/commands/quote';
+import { type HeldChunk, recoveryFailures, recoveryTasks, shortChunks } from '@/lib/dolphindb/chunks';
+import { type ClusterNode, clusterPerf } from '@/lib/dolphindb/perf';
+import type { DdbSession } from '@/lib/dolphindb/session';
+import { AppError } from '@/lib/errors';
+import { patienceOf, poll } from '@/lib/installations/wait';
+import { knownOf } from '@/lib/rollout/steps';
+import type { Action, ActionContext } from '@/lib/runs/action';
+import type { PlanStage } from '@/lib/runs/plan';
+import { clusterStage, MINUTE } from '@/lib/runs/steps';
+import { destinationOf, type Placement } from '@/lib/topology/replicas';
+import { PlaceReplicasArgs } from './args';
+import { ifAsked, onLeaderAgain } from './membership';
+
+/** Looks without progress after which it is given up; a node that has just started is not seen at once. */
+const MOST_TRIES = 5;
+/** A data node gets no replicas when both its share and its bytes of free disk are below these. */
+const RESERVE = { share: 0.05, bytes: 10 * 1024 ** 3 };
+
+const isFull = ({ diskFreeSpaceRatio, diskFreeSpace }: ClusterNode) =>
+  Number(diskFreeSpaceRatio ?? 1) < RESERVE.share && Number(diskFreeSpace ?? 0) < RESERVE.bytes;
+
+function stuck(seen: string[]): AppError {
+  return new AppError(
+    'SETUP-REPLICAS-STUCK',
+    { en: 'Some replicas cannot be placed on another data node.', zh: '部分副本无法放置到其他数据节点。' },
+    {
+      seen: seen.join('\n'),
+      remedy: {
+        en: 'No data was lost. Make sure that the remaining data nodes run and have free disk space, then resume.',
+        zh: '数据未丢失。请确认保留的数据节点均在运行且磁盘空间充足，然后继续执行。',
+      },
+    },
+  );
+}
+
+async function lookAt(session: DdbSession, { placement, leaving }: PlaceReplicasArgs) {
+  const online = (await clusterPerf(session)).filter((node) => node.online);
+  const runs = (alias: string) => online.some((node) => node.alias === alias);
+  const staying = placement.groups.flat().map(({ alias }) => alias);
+  return {
+    ...(await shortChunks(session, leaving?.filter(runs) ?? staying, placement)),
+    sources: (leaving ?? staying).filter(runs),
+    offline: staying.filter((alias) => !runs(alias)),
+    full: online.filter((node) => staying.includes(node.alias) && isFull(node)).map(({ alias }) => alias),
+  };
+}
+
+const verbOf = ({ leaving }: PlaceReplicasArgs) => (leaving ? 'moveReplicas' : 'copyReplicas');
+
+async function send(
+  ctx: ActionContext,
+  session: DdbSession,
+  args: PlaceReplicasArgs,
+  { chunks, sources, full }: { chunks: HeldChunk[]; sources: string[]; full: string[] },
+): Promise<void> {
+  const routes = new Map<string, { from: string; to: string; ids: string[] }>();
+  for (const chunk of chunks) {
+    const from = chunk.holders.find((alias) => sources.includes(alias));
+    const to = destinationOf(chunk, args.placement, full);
+    const key = `${from} → ${to}`;
+    if (from && to) routes.set(key, { from, to, ids: [...(routes.get(key)?.ids ?? []), chunk.id] });
+  }
+  for (const [key, { from, to, ids }] of routes) {
+    await session.call(verbOf(args), [from, to, ids]);
+    ctx.log({ en: `${key}: ${ids.length} chunks`, zh: `${key}：${ids.length} 个 chunk` });
+  }
+}
+
+/** Has the leader move or copy replicas until its own list shows every chunk where it belongs (dolphindb-operations.md 16.3); throws SETUP-REPLICAS-STUCK. */
+export const placeReplicas: Action<PlaceReplicasArgs> = {
+  name: 'place-replicas',
+  args: PlaceReplicasArgs,
+  describe: (args) => ({
+    commands: [
+      shell`# on the leader, signed in: ${verbOf(args)}(from, to, chunks), waiting for getRecoveryTaskStatus()`,
+      shell`# until getClusterChunksStatus() shows ${String(args.placement.copies)} replicas of each chunk on the nodes that stay`,
+    ],
+  }),
+  async check(ctx, args) {
+    const isDone = async (session: DdbSession) =>
+      (await recoveryTasks(session)) === 0 && (await lookAt(session, args)).count === 0;
+    return (await ifAsked(ctx, () => onLeaderAgain(ctx, args, isDone))) ? 'done' : 'needed';
+  },
+  async apply(ctx, args) {
+    let [total, tries, before] = [0, 0, ''];
+    const round = async (session: DdbSession) => {
+      if ((await recoveryTasks(session)) > 0) return undefined;
+      const seen = await lookAt(session, args);
+      if (seen.count === 0) return true;
+      total = Math.max(total, seen.count);
+      ctx.progress(total - seen.count, total, 'chunks');
+      const now = JSON.stringify(seen.chunks);
+      [tries, before] = [now === before ? tries + 1 : 0, now];
+      if (tries >= MOST_TRIES)
+        throw stuck([
+          ...seen.offline.map((alias) => `${alias}: offline`),
+          ...seen.full.map((alias) => `${alias}: disk almost full`),
+          ...(await recoveryFailures(session)),
+        ]);
+      // The leader may not list what a stopped node holds: all of that would be copied once more.
+      if (seen.offline.length === 0) await send(ctx, session, args, seen);
+      return undefined;
+    };
+    if (!(await poll(ctx, patienceOf(ctx), () => onLeaderAgain(ctx, args, round), 1000))) throw stuck([]);
+  },
+};
+
+/** Gives the stage that moves replicas off the nodes `leaving`, or without these copies what has too few. */
+export function replicasStage(context: ClusterContext, placement: Placement, leaving?: string[]): PlanStage {
+  const args: PlaceReplicasArgs = { ...knownOf(context), placement, ...(leaving && { leaving }) };
+  const title = leaving
+    ? { en: `Move replicas off ${leaving.join(', ')}`, zh: `迁出 ${leaving.join('、')} 上的副本` }
+    : { en: 'Restore missing replicas', zh: '补齐缺少的副本' };
+  return clusterStage('place-replicas', title, args, 24 * 60 * MINUTE, 'replicas');
+}

@@ -1,0 +1,120 @@
+import 'server-only';
+import { z } from 'zod';
+import { consoleAccount } from '@/lib/clusters/console-account';
+import { controllersOf } from '@/lib/clusters/layout';
+import { contextOf, type PlacedCluster } from '@/lib/clusters/placed';
+import { loneChunks, shortChunks } from '@/lib/dolphindb/chunks';
+import { clusterPerf } from '@/lib/dolphindb/perf';
+import type { DdbSession } from '@/lib/dolphindb/session';
+import { findingOf } from '@/lib/errors';
+import type { Finding } from '@/lib/finding';
+import { onProvenLeader } from '@/lib/installations/leader';
+import { counted } from '@/lib/text';
+import { leavingNodes, type NodesWish } from '@/lib/topology/change-nodes';
+import { fault } from '@/lib/topology/change-nodes-controllers';
+import { nodesOf } from '@/lib/topology/nodes';
+import { placementOf } from '@/lib/topology/replicas';
+import type { NodeSpec } from '@/lib/topology/spec';
+import type { Operation } from '../operation';
+import { ASK_MS } from './findings';
+import { replicasStage } from './place-replicas';
+
+const aliasesOf = (nodes: NodeSpec[]) => nodes.map(({ alias }) => alias);
+
+/** Gives what is found on the leader, signed in and knowing which nodes run; that it cannot be asked is a finding too. */
+export async function foundOnLeader(
+  cluster: PlacedCluster,
+  find: (session: DdbSession, runs: (alias: string) => boolean) => Promise<Finding[]>,
+): Promise<Finding[]> {
+  const controllers = controllersOf(cluster);
+  const ask = async (session: DdbSession) => {
+    const rows = await clusterPerf(session);
+    return find(session, (alias) => rows.some((row) => row.online && row.alias === alias));
+  };
+  try {
+    const account = await consoleAccount(cluster.id, controllers);
+    return await onProvenLeader(controllers, account, ask, { timeoutMs: ASK_MS, electionMs: ASK_MS });
+  } catch (error) {
+    return [findingOf(error)];
+  }
+}
+
+/** Gives the error about a node that has to run and does not. */
+export const mustRun = (alias: string): Finding =>
+  fault('SETUP-OFFLINE', { alias }, `${alias} is not running. Start it first`, `${alias} 未运行，请先启动`);
+
+/** Gives what would happen to the data on data nodes that are to go; `silent` are the hosts that do not answer. */
+export async function replicaFindings(
+  cluster: PlacedCluster,
+  wish: NodesWish,
+  silent: string[],
+): Promise<Finding[]> {
+  const leaving = leavingNodes(cluster.spec, wish).filter(({ role }) => role === 'datanode');
+  if (leaving.length === 0) return [];
+  const [all, away] = [aliasesOf(nodesOf(cluster.spec, 'datanode')), aliasesOf(leaving)];
+  const dead = aliasesOf(leaving.filter(({ host }) => silent.includes(host)));
+  const staying = all.filter((alias) => !away.includes(alias));
+  return foundOnLeader(cluster, async (session, runs) => {
+    const held = await loneChunks(session, away, []);
+    if (held.count === 0) return [];
+    const offline = staying.filter((alias) => !runs(alias));
+    if (offline.length > 0) return offline.map(mustRun);
+    // Who runs hands its replicas over, if there is somebody to take them.
+    const mute = away.filter((alias) => !dead.includes(alias) && !(runs(alias) && staying.length > 0));
+    const lone = await loneChunks(session, mute, all.filter(runs));
+    if (lone.count > 0)
+      return [
+        fault(
+          'SETUP-LAST-REPLICA',
+          { seen: lone.examples.join(', ') },
+          `The last replica of ${counted(lone.count, 'chunk')} is on ${mute.join(', ')}. It can be moved only while that node and another data node run`,
+          `${lone.count} 个 chunk 的最后一个副本位于 ${mute.join('、')}，须在该节点和另一个数据节点均运行时才能迁出`,
+        ),
+      ];
+    const lost = await loneChunks(session, dead, all);
+    return [
+      lost.count > 0
+        ? fault(
+            'SETUP-DATA-LOST',
+            { accept: 'answer', seen: lost.examples.join(', ') },
+            `I give up ${counted(lost.count, 'chunk')} whose last replica was on ${dead.join(', ')}: the server will not come back.`,
+            `该服务器无法恢复，确认放弃最后一个副本位于 ${dead.join('、')} 的 ${lost.count} 个 chunk。`,
+          )
+        : fault(
+            'SETUP-REPLICAS',
+            { severity: 'info' },
+            `${counted(held.count, 'chunk')} on ${away.join(', ')} will get a replica on another data node. A chunk cannot be written while it is copied`,
+            `${away.join('、')} 上的 ${held.count} 个 chunk 将在其他数据节点上建立副本，复制期间对应 chunk 不可写入`,
+          ),
+    ];
+  });
+}
+
+/** Gives every chunk as many replicas as the configuration asks for: after a server was lost, or the factor was raised. */
+export const restoreReplicas: Operation<{ clusterId: string }, Finding[]> = {
+  kind: 'restore-replicas',
+  contained: true,
+  input: z.object({ clusterId: z.string().max(64) }),
+  title: ({ cluster: { name } }) => ({
+    en: `Restore missing replicas of ${name}`,
+    zh: `补齐 ${name} 的副本`,
+  }),
+  look: (cluster) =>
+    foundOnLeader(cluster, async (session, runs) => {
+      const all = aliasesOf(nodesOf(cluster.spec, 'datanode'));
+      if (!all.every(runs)) return all.filter((alias) => !runs(alias)).map(mustRun);
+      const placement = placementOf(cluster.spec);
+      const { count } = await shortChunks(session, all, placement);
+      if (count === 0) return [fault('SETUP-NOTHING', {}, 'No replicas are missing.', '没有缺少的副本。')];
+      return [
+        fault(
+          'SETUP-REPLICAS',
+          { severity: 'info' },
+          `${counted(count, 'chunk')} will be brought to ${placement.copies} replicas. This takes disk space, and a chunk cannot be written while it is copied`,
+          `${count} 个 chunk 将补齐到 ${placement.copies} 个副本。需占用磁盘空间，复制期间对应 chunk 不可写入`,
+        ),
+      ];
+    }),
+  judge: ({ facts }) => facts,
+  plan: ({ cluster }) => [replicasStage(contextOf(cluster), placementOf(cluster.spec))],
+};

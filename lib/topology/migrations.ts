@@ -1,0 +1,56 @@
+import type { NewNode, NodesWish } from './change-nodes';
+import { nextAlias, suggestNodes } from './change-nodes-defaults';
+import { withMoves } from './change-nodes-moves';
+import type { Claims } from './claims';
+import { nodesOf, nodesOn } from './nodes';
+import type { ClusterSpec, HostSpec, NodeSpec } from './spec';
+
+/** The migrations of the vendor's tutorials, each as a change of nodes. */
+
+const joining = (spec: ClusterSpec, hosts: readonly HostSpec[]): NodesWish => ({
+  hosts: hosts.filter(({ address }) => !spec.hosts.some((host) => host.address === address)),
+  add: [],
+  remove: [],
+});
+
+/** Gives the controllers that share their host with an earlier one. */
+export function crowdedControllers(spec: ClusterSpec): NodeSpec[] {
+  const all = nodesOf(spec, 'controller');
+  return all.filter((node) => all.find(({ host }) => host === node.host) !== node);
+}
+
+/** Gives the change from pseudo-HA to real HA: each crowded controller goes to one of these hosts, and a host that joins gets its share of the data and compute nodes (seed 003). */
+export function spreadOut(spec: ClusterSpec, hosts: readonly HostSpec[]): NodesWish {
+  const aliases = crowdedControllers(spec).map(({ alias }) => alias);
+  const fresh = joining(spec, hosts).hosts;
+  const workers = (['datanode', 'computenode'] as const).flatMap((role) => {
+    const all = nodesOf(spec, role);
+    const share = Math.ceil(all.length / (new Set(all.map(({ host }) => host)).size + fresh.length));
+    return spec.hosts.flatMap(({ address }) => all.filter(({ host }) => host === address).slice(share));
+  });
+  const controllers = withMoves(spec, joining(spec, []), { aliases, hosts });
+  return withMoves(spec, controllers, { aliases: workers.map(({ alias }) => alias), hosts: fresh });
+}
+
+/** Gives the change that puts one more controller on each of these hosts; they need no agent (dolphindb-operations.md 13.3). */
+export function moreControllers(spec: ClusterSpec, hosts: readonly HostSpec[], claims: Claims): NodesWish {
+  const wish = { role: 'controller' as const, hosts: hosts.map(({ address }) => address), each: 1 };
+  return { ...joining(spec, hosts), add: suggestNodes(spec, wish, claims) };
+}
+
+/** Gives the change that moves everything from the host at `address` to a new one (dolphindb-operations.md 17). */
+export function retired(spec: ClusterSpec, address: string, to: HostSpec): NodesWish {
+  const aliases = nodesOn(spec, address).map(({ alias }) => alias);
+  return withMoves(spec, joining(spec, []), { aliases, hosts: [to] });
+}
+
+/** Gives the change that makes the nodes of a lost host anew on a new one. They get new aliases: the cluster would expect the old ones to have their data. */
+export function rebuilt(spec: ClusterSpec, address: string, to: HostSpec): NodesWish {
+  const lost = nodesOn(spec, address);
+  const add: NewNode[] = [];
+  for (const { settings: _, ...node } of lost) {
+    const alias = nextAlias({ ...spec, nodes: [...spec.nodes, ...add] }, node.role, node.computeGroup);
+    add.push({ ...node, alias, host: to.address });
+  }
+  return { hosts: [to], add, remove: lost.map(({ alias }) => alias) };
+}
