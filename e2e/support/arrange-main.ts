@@ -99,7 +99,9 @@ function withMemory(spec: ClusterSpec, gb: number): ClusterSpec {
 
 async function draft(wish: Input, found: Arranged, actor: Actor): Promise<string> {
   const { name = 'market-data', installDir, memory, parameters = [] } = wish.draft ?? {};
-  const id = await createDraft({ name, hostIds: Object.values(found.hostIds) }, actor);
+  const hostIds =
+    wish.draft?.hosts?.flatMap((each) => found.hostIds[each] ?? []) ?? Object.values(found.hostIds);
+  const id = await createDraft({ name, hostIds }, actor);
   const revision = await updateDraft(
     {
       id,

@@ -13,6 +13,7 @@ export interface CredentialWish {
   privateKey?: string;
   sudo?: 'none' | 'nopasswd' | 'password';
   sudoPassword?: string;
+  workAs?: string;
 }
 
 /** What is to be there before the test begins. Each level needs those above it and takes the sandbox's defaults. */
@@ -31,6 +32,8 @@ export interface Wish {
   draft?: {
     name?: string;
     installDir?: string;
+    /** Addresses, where the other hosts are to stay free. */
+    hosts?: string[];
     /** GB for each data and compute node, where the test adds some; the advice takes nearly all that the machine has free. */
     memory?: number;
     /** Further parameters, for all nodes that read the file. */

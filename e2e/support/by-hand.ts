@@ -29,6 +29,7 @@ function unpacked(dir: string): string {
   const zip = `DolphinDB_Linux64_V${sandbox('VERSION')}.zip`;
   const licence = readFileSync(`${sandbox('LICENCES')}/enterprise.lic`).toString('base64');
   return [
+    `mkdir -p ${dir}`,
     // Clusters are set up side by side, and each has its own download.
     `wget -q ${sandbox('DOWNLOADS')}${zip} -O ${dir}.zip`,
     `unzip -q ${dir}.zip -d ${dir}; rm ${dir}.zip`,
@@ -229,7 +230,10 @@ export function severalServers(hosts: string[], { dir = '/DolphinDB' } = {}): Ha
 }
 
 /** The tutorial of several controllers on one server, or on two: an installation for each controller, and one agent a server. */
-export function pseudoHighAvailability(hosts: string[], { dir = '/home/dolphindb' } = {}): HandMade {
+export function pseudoHighAvailability(
+  hosts: string[],
+  { dir = '/home/dolphindb', user = 'root' } = {},
+): HandMade {
   const [first = '', second] = hosts;
   // The second installation lies on the second server, where there is one.
   const hostOf = (number: number) => (number === 2 && second ? second : first);
@@ -256,6 +260,7 @@ export function pseudoHighAvailability(hosts: string[], { dir = '/home/dolphindb
       file(`${demo(n)}/config/cluster.nodes`, nodes),
       file(`${demo(n)}/config/cluster.cfg`, haNodes),
       file(`${demo(n)}/config/agent.cfg`, haAgent(agentSite(n), controllers)),
+      `chown -R ${user}: ${dir}_${n}`,
     ].join('\n');
   const on = (host: string, lines: (n: number) => string, of = numbers) => ({
     host,
@@ -270,8 +275,8 @@ export function pseudoHighAvailability(hosts: string[], { dir = '/home/dolphindb
     rounds: [
       hosts.map((host) => on(host, copy)),
       hosts.map((host) => on(host, configure)),
-      hosts.map((host) => on(host, (n) => inTerminal(demo(n), 'sh startController.sh'))),
-      hosts.map((host) => on(host, (n) => inTerminal(demo(n), 'sh startAgent.sh'), agents)),
+      hosts.map((host) => on(host, (n) => inTerminal(demo(n), 'sh startController.sh', user))),
+      hosts.map((host) => on(host, (n) => inTerminal(demo(n), 'sh startAgent.sh', user), agents)),
     ],
     controllers: controllers.map((each) => each.split(':').slice(0, 2).join(':')),
     agents: agents.map((n) => `agent${n}`),

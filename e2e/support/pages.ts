@@ -56,7 +56,8 @@ export async function runEnds(page: Page, status = 'succeeded'): Promise<void> {
       timeout: 10 * 60_000,
     },
   );
-  await expect(heading).toContainText(status);
+  const errors = await page.getByRole('alert').allTextContents();
+  await expect(heading, errors.join('\n')).toContainText(status);
 }
 
 /** The run as `GET /api/runs/ID` gives it, asked with the page's session. */

@@ -1,0 +1,54 @@
+import { expect, type Page } from '@playwright/test';
+import type { HandMade } from '../support/by-hand.ts';
+import { runEnds } from '../support/pages.ts';
+import { setUpByHand } from '../support/typing.ts';
+
+/** What somebody clicks to grow a cluster. */
+
+const NAME = 'market-data';
+
+/** Sets a cluster up by hand and takes it over; gives the address of its Nodes Setup. */
+export async function takenOver(page: Page, made: HandMade): Promise<string> {
+  await setUpByHand(made);
+  await page.goto('/clusters/take-over');
+  await page.getByRole('button', { name: 'Look for clusters' }).click();
+  await page.getByLabel('Name in Deck').fill(NAME);
+  await page.getByLabel('Password').fill('123456');
+  await page.getByRole('button', { name: 'Sign in and review' }).click();
+  const signedIn = page.locator('section').filter({ hasText: 'Signed in; version' });
+  await expect(signedIn).toBeVisible();
+  for (const question of await signedIn.getByRole('checkbox').all()) await question.check();
+  await page.getByRole('button', { name: 'Take over' }).click();
+  await page.waitForURL('**/runs/*');
+  await runEnds(page);
+  return `${await page.getByRole('link', { name: NAME, exact: true }).getAttribute('href')}/config/setup`;
+}
+
+/** Fills the editor by the button of a migration, and opens the review. */
+export async function choose(page: Page, button: string, hosts: string[], replaced?: string): Promise<void> {
+  await page.getByRole('button', { name: button }).click();
+  const dialog = page.getByRole('dialog');
+  if (replaced) await dialog.getByLabel('Server to replace').selectOption(replaced);
+  for (const host of hosts) await dialog.getByRole('checkbox', { name: host }).check();
+  await dialog.getByRole('button', { name: 'Add to pending changes' }).click();
+  await page.getByRole('button', { name: 'Review…' }).click();
+}
+
+/** Accepts all that the open review asks, and begins its run. */
+export async function accept(page: Page, verb = 'Apply this change'): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText('Compare with the hosts');
+  const questions = dialog.getByRole('group', { name: 'What Deck cannot check' }).getByRole('checkbox');
+  for (const box of await questions.or(dialog.getByLabel('I understand')).all()) await box.check();
+  for (const word of await dialog.getByLabel(`Type ${NAME} to confirm`).all()) await word.fill(NAME);
+  await dialog.getByRole('button', { name: verb, exact: true }).click();
+  await page.waitForURL('**/runs/*');
+}
+
+/** Runs one of the operations of Nodes Setup that change no nodes. */
+export async function upkeep(page: Page, setup: string, verb: string): Promise<void> {
+  await page.goto(setup);
+  await page.getByRole('button', { name: `${verb}…` }).click();
+  await accept(page, verb);
+  await runEnds(page);
+}
