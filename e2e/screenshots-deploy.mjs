@@ -16,7 +16,7 @@ async function prepareInventory({ page, button, both, signOut }) {
   await page.waitForURL('**/clusters');
   await page.goto(`${base}/hosts`);
   await button('Add hosts').first().click();
-  await page.getByLabel('Addresses').fill('10.0.0.[80-82]');
+  await page.getByLabel('Addresses').fill('10.0.0.[80-83]');
   await page.getByLabel('Credential name').fill('servers');
   await page.getByLabel('Password').fill(SANDBOX_ROOT_PASSWORD);
   await button('Add and fetch host keys').click();

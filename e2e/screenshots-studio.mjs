@@ -8,14 +8,16 @@ import { root } from '../scripts/prepare.mjs';
 
 const { SANDBOX_SH, SANDBOX_HOSTS } = process.env;
 if (!SANDBOX_SH)
-  throw new Error('not inside a sandbox: npm run sandbox -- with 3 -- node e2e/screenshots.mjs');
+  throw new Error('not inside a sandbox: npm run sandbox -- with 4 -- node e2e/screenshots.mjs');
 
 const target = path.join(root, 'docs/screenshots');
 const port = '3457';
 export const base = `http://127.0.0.1:${port}`;
 /** What the deployment gives the cluster's administrator. */
 export const clusterPassword = 'For-the-pictures';
-export const hosts = SANDBOX_HOSTS.split(' ');
+/** Those of the cluster, and one that could join it. */
+export const hosts = SANDBOX_HOSTS.split(' ').slice(0, 3);
+export const spare = SANDBOX_HOSTS.split(' ')[3];
 const viewport = { width: 1280, height: 800 };
 
 /** English and light last, so that what follows finds English words. */

@@ -1,5 +1,5 @@
 // Makes the pictures of docs/screenshots anew, each in English and light and in Chinese and dark.
-// usage: npm run sandbox -- with 3 -- node e2e/screenshots.mjs
+// usage: npm run sandbox -- with 4 -- node e2e/screenshots.mjs
 import { backups } from './screenshots-backup.mjs';
 import { containers } from './screenshots-containers.mjs';
 import { deploy } from './screenshots-deploy.mjs';
@@ -8,12 +8,14 @@ import { licence } from './screenshots-licence.mjs';
 import { liveConsole } from './screenshots-live.mjs';
 import { openStudio } from './screenshots-studio.mjs';
 import { takeOver } from './screenshots-take-over.mjs';
+import { topology } from './screenshots-topology.mjs';
 import { upgrade } from './screenshots-upgrade.mjs';
 
 const studio = await openStudio();
 try {
   const clusterId = await deploy(studio);
   await liveConsole(studio, clusterId);
+  await topology(studio, clusterId);
   await backups(studio, clusterId);
   await licence(studio, clusterId);
   await upgrade(studio, clusterId);
