@@ -6,6 +6,7 @@ const HARMLESS = [
   'upgrade-finalize',
   'upgrade-end',
   'move-finalize',
+  'restore-replicas',
 ];
 
 /** Kinds of runs that start and stop nodes, and change nothing else of a cluster. */
@@ -26,8 +27,8 @@ const GOES_ON = ['setup', 'configure', 'rolling-restart', 'take-over', 'restore-
 
 /** Gives the kinds of newer runs after which a run of this kind can still be resumed; a backup's own files may be gone after any of them. */
 export function harmlessAfter(kind: string): string[] {
-  if (kind === 'backup' || HARMLESS.includes(kind)) return [];
-  return GOES_ON.includes(kind) ? [...HARMLESS, ...STARTS_AND_STOPS] : HARMLESS;
+  if (GOES_ON.includes(kind)) return [...HARMLESS, ...STARTS_AND_STOPS];
+  return kind === 'backup' || HARMLESS.includes(kind) ? [] : HARMLESS;
 }
 
 /** Kinds of runs after which nodes may run that an older run had stopped, or the other way round. */

@@ -6,7 +6,7 @@ import { noClaims } from './claims';
 import { defaultHaSpec } from './defaults';
 import { moreControllers, rebuilt, retired, spreadOut } from './migrations';
 import { namesOf, nodesOn } from './nodes';
-import { destinationOf, placementOf } from './replicas';
+import { destinationOf, placementsOf } from './replicas';
 import type { ClusterSpec } from './spec';
 
 const three = defaultHaSpec(hosts(3));
@@ -47,7 +47,10 @@ test('the nodes of a retired server move; those of a lost one are new, so that n
   expect(movedNodes(three, anew)).toEqual([]);
 });
 
-const placement = placementOf(defaultHaSpec(hosts(3), { dataNodesPerHost: 2 }), ['datanode6']);
+const [placement = { copies: 0, groups: [] }] = placementsOf(
+  defaultHaSpec(hosts(3), { dataNodesPerHost: 2 }),
+  ['datanode6'],
+);
 const days = Array.from({ length: 30 }, (_, day) => `/prices/${day}`);
 const to = (path: string, full?: string[]) =>
   destinationOf({ path, holders: ['datanode1', 'datanode6'] }, placement, full);

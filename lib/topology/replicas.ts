@@ -6,16 +6,30 @@ const Holder = z.object({ alias: z.string(), host: z.string(), zone: z.string().
 type Holder = z.infer<typeof Holder>;
 
 /** Where replicas belong: every chunk in `copies` of the groups. The data nodes of a group fail together, so two replicas there count as one. */
-export const Placement = z.object({ copies: z.number().int(), groups: z.array(z.array(Holder)) });
+export const Placement = z.object({
+  copies: z.number().int(),
+  groups: z.array(z.array(Holder)),
+  zone: z.string().optional(),
+});
 export type Placement = z.infer<typeof Placement>;
 
-/** Gives where replicas belong among the data nodes of a spec, but for those of `without` (dfsReplicaReliabilityLevel in dolphindb-server-api.md). */
-export function placementOf(spec: ClusterSpec, without: readonly string[] = []): Placement {
-  const { dfsReplicationFactor, dfsReplicaReliabilityLevel: level } = spec.controllerSettings;
-  const factor = Number(dfsReplicationFactor) || 2;
+/** Gives where replicas belong among the data nodes of a spec, but for those of `without`: zone by zone where zones have factors of their own. */
+export function placementsOf(spec: ClusterSpec, without: readonly string[] = []): Placement[] {
+  const settings = spec.controllerSettings;
+  const level = settings.dfsReplicaReliabilityLevel;
   const nodes = nodesOf(spec, 'datanode')
     .filter(({ alias }) => !without.includes(alias))
     .map(({ alias, host, zone }) => ({ alias, host, ...(zone && { zone }) }));
+  const zoned = [...new Set(nodes.flatMap(({ zone }) => zone ?? []))].flatMap((zone) => {
+    const factor = Number(settings[`${zone}.dfsReplicationFactor`]);
+    const own = nodes.filter((node) => node.zone === zone);
+    return factor > 0 ? [{ ...among(own, factor, level), zone }] : [];
+  });
+  return zoned.length > 0 ? zoned : [among(nodes, Number(settings.dfsReplicationFactor) || 2, level)];
+}
+
+/** Level 1 demands different hosts, level 2 prefers them (dfsReplicaReliabilityLevel in dolphindb-server-api.md). */
+function among(nodes: Holder[], factor: number, level?: string): Placement {
   const hosts = [...new Set(nodes.map(({ host }) => host))];
   const byHost = level === '1' || (level === '2' && hosts.length >= factor);
   const groups = byHost

@@ -55,8 +55,9 @@ export type RemoveNodesArgs = z.infer<typeof RemoveNodesArgs>;
 /** Where replicas belong. */
 export const PlaceReplicasArgs = ControllersArgs.extend({
   placement: Placement,
-  /** Aliases of data nodes whose replicas move away; absent: missing ones are copied. */
-  leaving: z.array(z.string()).optional(),
+  /** Aliases of the data nodes that replicas come from. */
+  from: z.array(z.string()),
+  verb: z.enum(['moveReplicas', 'copyReplicas']),
 });
 export type PlaceReplicasArgs = z.infer<typeof PlaceReplicasArgs>;
 

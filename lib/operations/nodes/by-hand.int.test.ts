@@ -16,7 +16,7 @@ import type { NodesWish } from '@/lib/topology/change-nodes';
 import { suggestNode } from '@/lib/topology/change-nodes-defaults';
 import { withMoves } from '@/lib/topology/change-nodes-moves';
 import { rebuilt } from '@/lib/topology/migrations';
-import { review } from '../operation';
+import { forecast, review } from '../operation';
 import { finalizeMoves } from './finalize';
 import { nodes } from './operation';
 import { setupRecords } from './record';
@@ -115,6 +115,8 @@ test('a data node with the only replicas leaves in one run, but only while it ca
   await turn('stop', 'P2-NODE1');
   expect(rulesOf(await review(nodes, asked(wish)))).toEqual(['SETUP-LAST-REPLICA']);
   await turn('start', 'P2-NODE1');
+  const { steps } = (await forecast(nodes, asked(wish))).forecast;
+  expect(steps.filter(({ state }) => state === 'refused')).toEqual([]);
   await change(wish);
   expect(await onHost(2, 'pgrep -fc "[P]2-NODE1" || true')).toBe('0');
   expect(await ask(third, 'exec sum(v) from loadTable("dfs://kept", "pt")', 8970)).toBe(36);

@@ -72,8 +72,8 @@ function lacks(missing: string[]): AppError {
     {
       seen: missing.slice(0, 30).join('\n'),
       remedy: {
-        en: 'Resume to look again. Unless somebody deleted this meanwhile, go back to what ran before, which still has everything: in Nodes Setup, or for containers as docs/take-over.md says.',
-        zh: '请继续执行以重新核对。若并非期间有人删除，请回退到变更前的状态，原有数据均已保留：在“节点管理”中撤回变更；容器的回退方法见 docs/take-over.md。',
+        en: 'Resume to look again. Unless somebody deleted this meanwhile, go back in Nodes Setup: take the change back, or make the opposite one. Deck has deleted nothing. For containers that were taken over, see docs/take-over.md.',
+        zh: '请继续执行以重新核对。若并非期间有人删除，请在“节点管理”中撤回变更或执行相反的变更，Deck 未删除任何数据。接管的容器见 docs/take-over.md。',
       },
     },
   );

@@ -23,26 +23,35 @@ const KIND = 'move-finalize';
 
 const pathsLeft = (move: CarryNodeArgs) => handedOf(move).map((each) => asideOf(each, 'moved'));
 
-/** Gives the moves that have succeeded and are not finalized: their old hosts still have a copy. */
-export async function openMoves(clusterId: string): Promise<CarryNodeArgs[]> {
-  const where = { clusterId, status: 'succeeded' };
+interface OpenMove extends CarryNodeArgs {
+  /** Its run has also found the same contents afterwards. */
+  proven: boolean;
+}
+
+/** Gives the moves that are in force and not finalized: their old hosts still have a copy. */
+export async function openMoves(clusterId: string): Promise<OpenMove[]> {
   const last = await db().run.findFirst({
-    where: { ...where, kind: KIND },
+    where: { clusterId, kind: KIND, status: 'succeeded' },
     orderBy: { createdAt: 'desc' },
     select: { createdAt: true },
   });
+  const past = (stageKey: string) => ({
+    steps: { some: { stageKey, status: { in: ['succeeded', 'skipped'] } } },
+  });
   const runs = await db().run.findMany({
     where: {
-      ...where,
+      clusterId,
       kind: 'setup',
-      steps: { some: { stageKey: 'carry' } },
+      AND: [past('carry'), past('record')],
       ...(last && { createdAt: { gt: last.createdAt } }),
     },
-    select: { plan: true },
+    select: { plan: true, status: true },
   });
-  return runs
-    .flatMap(({ plan }) => planSteps(plan as unknown as Plan))
-    .flatMap(({ action, args }) => (action === 'carry-node' ? [CarryNodeArgs.parse(args)] : []));
+  return runs.flatMap(({ plan, status }) =>
+    planSteps(plan as unknown as Plan)
+      .filter(({ action }) => action === 'carry-node')
+      .map(({ args }) => ({ ...CarryNodeArgs.parse(args), proven: status === 'succeeded' })),
+  );
 }
 
 /** Deletes what a node has left on its old host. A step without a host only notes what stays there. */
@@ -72,7 +81,7 @@ export const deleteMoved: Action<CarryNodeArgs> = {
 };
 
 interface Facts {
-  moves: (CarryNodeArgs & { reached: boolean })[];
+  moves: (OpenMove & { reached: boolean })[];
   health: Finding[];
 }
 
@@ -82,6 +91,14 @@ const unreached = (move: CarryNodeArgs): Finding =>
     { severity: 'warning', accept: 'read', alias: move.alias, seen: pathsLeft(move).join('\n') },
     `Deck cannot reach ${move.from.address}. The old copy of ${move.alias} stays there until you delete it`,
     `Deck 无法连接 ${move.from.address}，${move.alias} 的旧数据将保留在该主机上，需手动删除`,
+  );
+
+const doubtful = (alias: string): Finding =>
+  fault(
+    'MOVE-LAST-COPY',
+    { accept: 'answer', alias },
+    `${alias} has left the cluster or its move was not verified, so its old copy may be the last one. I no longer need it.`,
+    `${alias} 已退出集群或其迁移未通过核对，旧数据可能是最后一份。我确认不再需要。`,
   );
 
 const incomplete = (count: number): Finding =>
@@ -120,6 +137,10 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
     const places = moves.flatMap((move) =>
       move.reached ? pathsLeft(move).map((path) => `${move.from.address}:${path}`) : [],
     );
+    const isIn = (alias: string) => cluster.spec.nodes.some((node) => node.alias === alias);
+    const unsure = new Set(
+      moves.flatMap(({ alias, reached, proven }) => (reached && !(proven && isIn(alias)) ? [alias] : [])),
+    );
     const harm = fault(
       'MOVE-FINALIZE',
       { severity: 'warning', accept: 'word', seen: places.join('\n'), remedy: typeName(cluster.name) },
@@ -128,12 +149,13 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
     );
     return [
       ...health,
+      ...[...unsure].map(doubtful),
       ...moves.filter(({ reached }) => !reached).map(unreached),
       ...(places.length > 0 ? [harm] : []),
     ];
   },
   plan({ facts }) {
-    const steps = facts.moves.map(({ reached, ...move }, at) => {
+    const steps = facts.moves.map(({ reached, proven: _, ...move }, at) => {
       const { alias, from } = move;
       const step = reached
         ? stepOn(

@@ -2,12 +2,14 @@ import { expect, test } from 'vitest';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { place } from '@/lib/clusters/placed';
 import { planSteps } from '@/lib/runs/plan-schema';
+import { caseOf } from '@/lib/testing/case';
 import { hosts } from '@/lib/testing/hosts';
 import { decideNodes } from '@/lib/testing/nodes';
 import { changedSpec, removedNodes } from '@/lib/topology/change-nodes';
 import { withMoves } from '@/lib/topology/change-nodes-moves';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 import type { CarryNodeArgs, ReturnNodeArgs } from './args';
+import { finalizeMoves } from './finalize';
 import type { WayHome } from './way-home';
 
 const [first, ...others] = hosts(3);
@@ -155,4 +157,14 @@ test('taken back, nodes get their own directories and metadata again, without th
 test('a change that moves nodes removes no others', () => {
   const { findings: found } = decideNodes(known, { ...wish, remove: [...wish.remove, 'node1'] });
   expect(found.map(({ rule }) => rule)).toContain('SETUP-MOVE-ALONE');
+});
+
+test('an old copy that may be the last one is deleted only when somebody says that it is not needed', () => {
+  const carried = steps.find(({ action }) => action === 'carry-node')?.args as CarryNodeArgs;
+  const proofs = Object.entries({ node2: true, node3: false, removed: true });
+  const moves = proofs.map(([alias, proven]) => ({ ...carried, alias, proven, reached: true }));
+  const asked = finalizeMoves
+    .judge(caseOf(known, {}, { moves, health: [] }))
+    .filter(({ accept }) => accept === 'answer');
+  expect(asked.map(({ alias }) => alias)).toEqual(['node3', 'removed']);
 });

@@ -1,4 +1,4 @@
-import type { ClusterContext } from '@/lib/clusters/layout';
+import { contextOf, type PlacedCluster } from '@/lib/clusters/placed';
 import { shell } from '@/lib/commands/quote';
 import { type HeldChunk, recoveryFailures, recoveryTasks, shortChunks } from '@/lib/dolphindb/chunks';
 import { type ClusterNode, clusterPerf } from '@/lib/dolphindb/perf';
@@ -8,8 +8,9 @@ import { patienceOf, poll } from '@/lib/installations/wait';
 import { knownOf } from '@/lib/rollout/steps';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { PlanStage } from '@/lib/runs/plan';
-import { clusterStage, MINUTE } from '@/lib/runs/steps';
-import { destinationOf, type Placement } from '@/lib/topology/replicas';
+import { clusterStep, MINUTE, stage } from '@/lib/runs/steps';
+import { nodesOf } from '@/lib/topology/nodes';
+import { destinationOf, placementsOf } from '@/lib/topology/replicas';
 import { PlaceReplicasArgs } from './args';
 import { ifAsked, onLeaderAgain } from './membership';
 
@@ -35,19 +36,17 @@ function stuck(seen: string[]): AppError {
   );
 }
 
-async function lookAt(session: DdbSession, { placement, leaving }: PlaceReplicasArgs) {
+async function lookAt(session: DdbSession, { placement, from, verb }: PlaceReplicasArgs) {
   const online = (await clusterPerf(session)).filter((node) => node.online);
   const runs = (alias: string) => online.some((node) => node.alias === alias);
   const staying = placement.groups.flat().map(({ alias }) => alias);
   return {
-    ...(await shortChunks(session, leaving?.filter(runs) ?? staying, placement)),
-    sources: (leaving ?? staying).filter(runs),
+    ...(await shortChunks(session, verb === 'moveReplicas' ? from.filter(runs) : from, placement)),
+    sources: from.filter(runs),
     offline: staying.filter((alias) => !runs(alias)),
     full: online.filter((node) => staying.includes(node.alias) && isFull(node)).map(({ alias }) => alias),
   };
 }
-
-const verbOf = ({ leaving }: PlaceReplicasArgs) => (leaving ? 'moveReplicas' : 'copyReplicas');
 
 async function send(
   ctx: ActionContext,
@@ -63,7 +62,7 @@ async function send(
     if (from && to) routes.set(key, { from, to, ids: [...(routes.get(key)?.ids ?? []), chunk.id] });
   }
   for (const [key, { from, to, ids }] of routes) {
-    await session.call(verbOf(args), [from, to, ids]);
+    await session.call(args.verb, [from, to, ids]);
     ctx.log({ en: `${key}: ${ids.length} chunks`, zh: `${key}：${ids.length} 个 chunk` });
   }
 }
@@ -74,7 +73,7 @@ export const placeReplicas: Action<PlaceReplicasArgs> = {
   args: PlaceReplicasArgs,
   describe: (args) => ({
     commands: [
-      shell`# on the leader, signed in: ${verbOf(args)}(from, to, chunks), waiting for getRecoveryTaskStatus()`,
+      shell`# on the leader, signed in: ${args.verb}(from, to, chunks), waiting for getRecoveryTaskStatus()`,
       shell`# until getClusterChunksStatus() shows ${String(args.placement.copies)} replicas of each chunk on the nodes that stay`,
     ],
   }),
@@ -107,11 +106,20 @@ export const placeReplicas: Action<PlaceReplicasArgs> = {
   },
 };
 
-/** Gives the stage that moves replicas off the nodes `leaving`, or without these copies what has too few. */
-export function replicasStage(context: ClusterContext, placement: Placement, leaving?: string[]): PlanStage {
-  const args: PlaceReplicasArgs = { ...knownOf(context), placement, ...(leaving && { leaving }) };
-  const title = leaving
-    ? { en: `Move replicas off ${leaving.join(', ')}`, zh: `迁出 ${leaving.join('、')} 上的副本` }
+/** Gives the stage that moves replicas off the nodes `emptied`, or else copies what has too few; the nodes of `without` get none. */
+export function replicasStage(cluster: PlacedCluster, without: string[] = [], emptied?: string[]): PlanStage {
+  const title = emptied
+    ? { en: `Move replicas off ${emptied.join(', ')}`, zh: `迁出 ${emptied.join('、')} 上的副本` }
     : { en: 'Restore missing replicas', zh: '补齐缺少的副本' };
-  return clusterStage('place-replicas', title, args, 24 * 60 * MINUTE, 'replicas');
+  const steps = placementsOf(cluster.spec, without).map((placement) => {
+    const { zone } = placement;
+    const from = nodesOf(cluster.spec, 'datanode')
+      .filter((node) => !emptied || (emptied.includes(node.alias) && (!zone || node.zone === zone)))
+      .map(({ alias }) => alias);
+    const verb = emptied ? 'moveReplicas' : 'copyReplicas';
+    const args: PlaceReplicasArgs = { ...knownOf(contextOf(cluster)), placement, from, verb };
+    const step = clusterStep('place-replicas', title, args, 24 * 60 * MINUTE);
+    return zone ? { ...step, key: `${step.key}@${zone}`, title: { en: zone, zh: zone } } : step;
+  });
+  return stage('replicas', title, steps, 1);
 }

@@ -38,6 +38,17 @@ const stagesOf = (wish: Partial<NodesWish>, more?: More, known = deployed) =>
 const stepsOf = (wish: Partial<NodesWish>, more?: More, known = deployed) =>
   planSteps(planOf(wish, more, known));
 
+const backedUp = [
+  'stop-nodes',
+  'stop-agents',
+  'stop-controllers',
+  'still',
+  'backup',
+  'record-backup',
+  'controllers',
+  'leader',
+].map((key) => `before-${key}`);
+
 const newHost = {
   hosts: [{ name: 'P4', address: '10.0.0.83' }],
   add: suggestHostNodes(ha, '10.0.0.83', { controller: 0, datanode: 1, computenode: 0 }),
@@ -121,13 +132,11 @@ describe('a change of nodes', () => {
       'licence',
       'configure',
       'note-contents',
+      ...backedUp,
       'save',
       'stop-nodes',
       'stop-agents',
       'stop-controllers',
-      'still',
-      'backup',
-      'record-backup',
       'files',
       'controllers',
       'leader',
@@ -144,25 +153,26 @@ describe('a change of nodes', () => {
     const files = replaced[0]?.args.files as { name: string; content: string }[];
     expect(files.map(({ name }) => name).sort()).toEqual(['agent.cfg', 'cluster.nodes']);
     expect(files.every(({ content }) => content.includes('10.0.0.84:8800:controller5'))).toBe(true);
-    expect(steps.filter(({ action }) => action === 'stop-controller')).toHaveLength(3);
-    expect(steps.filter(({ action }) => action === 'start-controller')).toHaveLength(5);
+    expect(steps.filter(({ key }) => key.startsWith('stop-controller'))).toHaveLength(3);
+    expect(steps.filter(({ key }) => key.startsWith('start-controller'))).toHaveLength(5);
   });
 
   it('removes a host with its controller: its nodes leave in safety before the rest is stopped', () => {
     const plan = planOf(shrinking, {}, five);
-    expect(plan.stages.map(({ key }) => key).slice(0, 10)).toEqual([
+    expect(plan.stages.map(({ key }) => key).slice(0, 10 + backedUp.length)).toEqual([
       'leave-replicas',
       'leave-stop-nodes',
       'leave-stop-agents',
       'leave-list',
       'leave-retire',
       'note-contents',
+      ...backedUp,
       'save',
       'stop-nodes',
       'stop-agents',
       'stop-controllers',
     ]);
-    expect(planSteps(plan).filter(({ action }) => action === 'start-controller')).toHaveLength(3);
+    expect(planSteps(plan).filter(({ key }) => key.startsWith('start-controller'))).toHaveLength(3);
   });
 
   it('leaves a host alone that is dead for good: nothing is stopped there, the leader lets its nodes go, and the record names it', () => {
@@ -180,8 +190,25 @@ describe('a change of nodes', () => {
   it('stops the others alone when a dead host loses its controller too', () => {
     const steps = stepsOf(shrinking, { facts: { silent: ['10.0.0.84'] } }, five);
     expect(steps.some(({ host }) => host === '10.0.0.84')).toBe(false);
-    expect(steps.filter(({ action }) => action === 'stop-controller')).toHaveLength(4);
+    expect(steps.filter(({ key }) => key.startsWith('stop-controller'))).toHaveLength(4);
     expect(JSON.stringify(steps.filter(({ action }) => action === 'stop-nodes'))).not.toContain('datanode5');
+  });
+
+  it('keeps the replicas of a zone with a factor of its own in that zone', () => {
+    const four = defaultHaSpec(hosts(4));
+    const nodes = four.nodes.map((node) =>
+      node.role.endsWith('node') ? { ...node, zone: node.host < '10.0.0.82' ? 'a' : 'b' } : node,
+    );
+    const controllerSettings = { 'a.dfsReplicationFactor': '2', 'b.dfsReplicationFactor': '1' };
+    const [moves] = planOf(
+      { remove: ['datanode4'] },
+      {},
+      like({ ...four, nodes, controllerSettings }),
+    ).stages;
+    expect(moves?.steps.map(({ args }) => args)).toMatchObject([
+      { from: [], placement: { copies: 2 } },
+      { from: ['datanode4'], placement: { copies: 1, groups: [[{ alias: 'datanode3' }]] } },
+    ]);
   });
 
   it('says in its title and in the record to which revision it reverts', () => {

@@ -12,7 +12,6 @@ import { stage, stageOf } from '@/lib/runs/steps';
 import { changeWay, controllersToRestart, leavingNodes, movedNodes } from '@/lib/topology/change-nodes';
 import { changedDocuments } from '@/lib/topology/change-nodes-files';
 import { isWorker } from '@/lib/topology/nodes';
-import { placementOf } from '@/lib/topology/replicas';
 import { backupStages } from '../backup/stages';
 import type { Case } from '../operation';
 import { changedCluster } from './changed';
@@ -122,7 +121,7 @@ const leavingData = ({ leaving }: Change, of: Pick<ClusterContext, 'installation
 function repairStages(change: Change, stopped: string[] = []): PlanStage[] {
   const { after, cluster } = change;
   if (leavingData(change, cluster).length === 0) return [];
-  return [replicasStage(contextOf(after), placementOf(after.spec, stopped))];
+  return [replicasStage(after, stopped)];
 }
 
 function leavingStages(change: Change): PlanStage[] {
@@ -133,9 +132,7 @@ function leavingStages(change: Change): PlanStage[] {
   const title = { en: 'Take the nodes out of the cluster', zh: '从集群中移除节点' };
   const emptied = leavingData(change, there);
   return [
-    ...(emptied.length > 0
-      ? [replicasStage(contextOf(cluster), placementOf(cluster.spec, [...leaving]), emptied)]
-      : []),
+    ...(emptied.length > 0 ? [replicasStage(cluster, [...leaving], emptied)] : []),
     ...stopStages(contextOf(cluster), [...ledOf(there), ...agentsOf(there)].filter(goes)),
     stage('list', title, [removeNodesStep(change)], 1),
     ...retireStage(change, ({ alias, role }) => role === 'agent' && leaving.has(alias)),
@@ -181,8 +178,11 @@ function runningStages(change: Change): PlanStage[] {
   ];
 }
 
-/** Stops the cluster and backs up the hosts that answer. */
-function backedUpStages(change: Change): PlanStage[] {
+/**
+ * Stops the cluster and backs up the hosts that answer, before the group hears of other controllers: it could not start with the old ones afterwards. It only learns
+ * of them while it runs, so it starts once more, alone.
+ */
+function asideStages(change: Change): PlanStage[] {
   const { id, cluster, documents, package: pkg, baseDir, wish } = change;
   const context = living(change);
   const targets = [...new Set(wish.add.map(({ host }) => host))];
@@ -194,18 +194,8 @@ function backedUpStages(change: Change): PlanStage[] {
       settings: { ha: cluster.spec.ha, documents, baseDir },
       note: targets.length > 0 ? `→ ${targets.join(', ')}` : `− ${wish.remove.join(', ')}`,
     }),
-  ];
-}
-
-/**
- * Stops the cluster for a move and backs it up as it is: the group only learns other places of its controllers while it runs, and could not start at the old ones
- * afterwards. So it starts once more, alone.
- */
-function asideStages(change: Change): PlanStage[] {
-  const context = contextOf(change.cluster);
-  return [...backedUpStages(change), ...startStages(context, controllersOf(context))].map((at) =>
-    keyed('before', at),
-  );
+    ...startStages(context, controllersOf(context)),
+  ].map((at) => keyed('before', at));
 }
 
 /** The record comes as soon as the leader holds the change again; before it, nothing but the plan knows of it. Of a move it comes last: until then the way back is open. */
@@ -220,14 +210,14 @@ function stoppedStages(change: Change): PlanStage[] {
     ...filesStages(change),
     ...leavingStages(change),
     ...note,
-    ...(moved.size > 0 ? asideStages(change) : []),
+    ...(takesBack ? [] : asideStages(change)),
     stage(
       'save',
       { en: 'Save the list of nodes through the leader', zh: '通过 leader 保存节点列表' },
       [saveRowsStep(change)],
       1,
     ),
-    ...(moved.size > 0 || takesBack ? stopStages(living(change)) : backedUpStages(change)),
+    ...stopStages(living(change)),
     ...retireStage(
       change,
       ({ alias, role }) => moved.has(alias) || (role === 'controller' && leaving.has(alias)),

@@ -109,7 +109,8 @@ export const removeNodes: Action<RemoveNodesArgs> = {
     const out = await ifAsked(ctx, () =>
       onLeaderAgain(ctx, args, async (session) => {
         if (args.settings.remove.length === 0 && (await isOut(session, args))) return true;
-        await requireCopies(session, args);
+        // In a dry run those that still run have yet to hand their replicas over.
+        if ((await onlineOf(session, args.nodes)).length === 0) await requireCopies(session, args);
         return false;
       }),
     );

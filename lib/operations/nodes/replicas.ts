@@ -2,7 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import { consoleAccount } from '@/lib/clusters/console-account';
 import { controllersOf } from '@/lib/clusters/layout';
-import { contextOf, type PlacedCluster } from '@/lib/clusters/placed';
+import type { PlacedCluster } from '@/lib/clusters/placed';
 import { loneChunks, shortChunks } from '@/lib/dolphindb/chunks';
 import { clusterPerf } from '@/lib/dolphindb/perf';
 import type { DdbSession } from '@/lib/dolphindb/session';
@@ -13,7 +13,7 @@ import { counted } from '@/lib/text';
 import { leavingNodes, type NodesWish } from '@/lib/topology/change-nodes';
 import { fault } from '@/lib/topology/change-nodes-controllers';
 import { nodesOf } from '@/lib/topology/nodes';
-import { placementOf } from '@/lib/topology/replicas';
+import { placementsOf } from '@/lib/topology/replicas';
 import type { NodeSpec } from '@/lib/topology/spec';
 import type { Operation } from '../operation';
 import { ASK_MS } from './findings';
@@ -103,18 +103,19 @@ export const restoreReplicas: Operation<{ clusterId: string }, Finding[]> = {
     foundOnLeader(cluster, async (session, runs) => {
       const all = aliasesOf(nodesOf(cluster.spec, 'datanode'));
       if (!all.every(runs)) return all.filter((alias) => !runs(alias)).map(mustRun);
-      const placement = placementOf(cluster.spec);
-      const { count } = await shortChunks(session, all, placement);
+      let count = 0;
+      for (const placement of placementsOf(cluster.spec))
+        count += (await shortChunks(session, all, placement)).count;
       if (count === 0) return [fault('SETUP-NOTHING', {}, 'No replicas are missing.', '没有缺少的副本。')];
       return [
         fault(
           'SETUP-REPLICAS',
           { severity: 'info' },
-          `${counted(count, 'chunk')} will be brought to ${placement.copies} replicas. This takes disk space, and a chunk cannot be written while it is copied`,
-          `${count} 个 chunk 将补齐到 ${placement.copies} 个副本。需占用磁盘空间，复制期间对应 chunk 不可写入`,
+          `${counted(count, 'chunk')} will be copied to reach the replication factor. This takes disk space, and a chunk cannot be written while it is copied`,
+          `${count} 个 chunk 将补齐到配置的副本数。需占用磁盘空间，复制期间对应 chunk 不可写入`,
         ),
       ];
     }),
   judge: ({ facts }) => facts,
-  plan: ({ cluster }) => [replicasStage(contextOf(cluster), placementOf(cluster.spec))],
+  plan: ({ cluster }) => [replicasStage(cluster)],
 };
