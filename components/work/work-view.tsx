@@ -107,6 +107,14 @@ export function WorkView({ clusterId, end, mayEnd }: Props) {
         button={button}
       />
       <SlowTable queries={having(data.slow, text)} />
+      {data.slowMissed.length > 0 ? (
+        <p className="text-muted">
+          {t({
+            en: `No slow queries could be read from ${data.slowMissed.join(', ')}: busy, or perfMonitoring is off.`,
+            zh: `无法读取 ${data.slowMissed.join('、')} 的慢查询：节点繁忙，或未启用 perfMonitoring。`,
+          })}
+        </p>
+      ) : null}
       <ScheduledTable jobs={having(data.scheduled, text)} now={now} />
       <JobsTable jobs={having(data.jobs, text)} now={now} />
       <SessionsTable sessions={having(data.sessions, text)} now={now} button={button} />

@@ -139,3 +139,7 @@ export async function fixHost(
   }
   await checkHost(host.id, input.planned);
 }
+
+/** Says whether Deck can sign in to a host now; never throws. */
+export const isReached = (hostId: string): Promise<boolean> =>
+  withHost(hostId, async () => true).catch(() => false);

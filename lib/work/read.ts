@@ -132,5 +132,5 @@ export function readWork(
     node,
     startedAt: time(row.startTime) ?? now,
   }));
-  return { running, slow, jobs, scheduled, sessions };
+  return { running, slow, slowMissed: told.slow ? [] : [node], jobs, scheduled, sessions };
 }

@@ -72,6 +72,8 @@ export interface Work {
   nodes: number;
   running: RunningQuery[];
   slow: SlowQuery[];
+  /** Nodes that told everything but their slow queries. */
+  slowMissed: string[];
   jobs: BatchJob[];
   scheduled: ScheduledJob[];
   sessions: ServerSession[];

@@ -40,7 +40,7 @@ async function workOn(
     }));
   } catch (error) {
     const missed = [{ node: node.alias, why: toAppError(error).text }];
-    return { running: [], slow: [], jobs: [], scheduled: [], sessions: [], missed };
+    return { running: [], slow: [], slowMissed: [], jobs: [], scheduled: [], sessions: [], missed };
   }
 }
 
@@ -57,6 +57,7 @@ export async function workOf(clusterId: string): Promise<Work> {
     nodes: asked.length,
     running: parts.flatMap(({ running }) => running).sort((a, b) => a.startedAt - b.startedAt),
     slow: parts.flatMap(({ slow }) => slow).sort((a, b) => b.tookMs - a.tookMs),
+    slowMissed: parts.flatMap(({ slowMissed }) => slowMissed),
     jobs: parts.flatMap(({ jobs }) => jobs).sort((a, b) => b.receivedAt - a.receivedAt),
     scheduled: parts.flatMap(({ scheduled }) => scheduled),
     sessions: parts.flatMap(({ sessions }) => sessions).sort((a, b) => b.memoryBytes - a.memoryBytes),

@@ -1,6 +1,7 @@
 import 'server-only';
 import { db } from '@/lib/db/client';
 import type { Finding } from '@/lib/finding';
+import { isReached } from '@/lib/hosts/check-hosts';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { activeStatuses } from '@/lib/runs/transitions';
@@ -32,9 +33,10 @@ export async function neededBy(id: string): Promise<Finding[]> {
   ];
 }
 
-/** Gives a backup with its copies as places, and without those on hosts that Deck no longer knows: nobody can delete anything there. */
+/** Gives a backup with the copies that can be reached as places, and without places on hosts that Deck no longer knows: nobody can delete anything there. */
 export async function onKnownHosts({ id, places: own }: ListedBackup): Promise<ListedBackup> {
-  const places = [...own, ...own.flatMap(({ copy }) => copy ?? [])];
+  const copies = own.flatMap(({ copy }) => copy ?? []);
+  const places = [...own, ...(copies[0] && (await isReached(copies[0].hostId)) ? copies : [])];
   const wanted = places.map(({ hostId }) => hostId);
   const hosts = await db().host.findMany({ where: { id: { in: wanted } }, select: { id: true } });
   const known = new Set(hosts.map((host) => host.id));

@@ -75,8 +75,9 @@ function takeStages(
     ...(stop ? [...stopStages(context), ...stillStages(context)] : []),
     ...backupStages(context, { ...known, id, kind, consistency, programs, note }),
     ...(stop ? startStages(context) : []),
-    ...(copyTo ? [copyStage(id, backupPlaces(context, { ...known, id }), copyTo)] : []),
     ...prune.flatMap((old) => deleteStages(cluster.id, old, `#${old.id.slice(-8)}`)),
+    // Last, so that a host for copies that is away or full does not let backups pile up on the cluster's own.
+    ...(copyTo ? [copyStage(id, backupPlaces(context, { ...known, id }), copyTo)] : []),
   ];
 }
 

@@ -207,3 +207,16 @@ test('with the cluster stopped for it, all is stopped in order, nodes that came 
   ]);
   expect(keys.at(-1)).toBe('nodes-ready');
 });
+
+test('a copy that fails does not keep older backups from being removed', () => {
+  const copyTo = { hostId: 'vault', address: '10.0.0.90', dir: '/vault' };
+  const facts = {
+    version: '',
+    settings: { ha: true, documents: [] },
+    prune: [{ id: 'old', places: [] }],
+    copyTo,
+  };
+  const wish = { mode: 'running' as const, programs: false, note: '' };
+  const { stages } = decide(backup('scheduled'), caseOf(input(), wish, facts)).plan;
+  expect(stages.slice(-2).map(({ key }) => key)).toEqual(['forget-backup#old', 'copy-backup']);
+});

@@ -29,6 +29,8 @@ interface Facts extends Pick<DeployInput, 'documents'> {
   findings: Finding[];
   /** The account that gets the password. */
   renewed?: string | undefined;
+  /** An earlier run may have set its password and never heard so: that one stays. */
+  pending?: boolean;
 }
 
 const missing = (en: string, zh: string): Finding => ({
@@ -36,6 +38,12 @@ const missing = (en: string, zh: string): Finding => ({
   severity: 'error',
   message: { en, zh },
 });
+
+const samePassword: Finding = {
+  rule: 'DEPLOY-PASSWORD',
+  severity: 'info',
+  message: { en: 'The password from the previous attempt still applies.', zh: '沿用上次部署时设置的密码。' },
+};
 
 /** What the rules find wrong with the configuration, once it is written, and whether the last step may sign in to the nodes: better said now than after everything else. */
 async function findingsOf({ id, spec }: PlacedCluster, until: Input['until']): Promise<Finding[]> {
@@ -62,8 +70,11 @@ export const deploy: Operation<Input, Facts, Pick<Facts, 'renewed'>> = {
       findingsOf(cluster, until),
     ]);
     const isNew = until === 'start' && !chosen.deployedAt && chosen.consoleAddresses === EVERYWHERE;
+    const tried = { key: 'set-password', attempt: { gt: 0 }, run: { clusterId: cluster.id } };
+    const pending = isNew && (await db().runStep.count({ where: tried })) > 0;
     return {
-      renewed: isNew && password ? chosen.consoleUser : undefined,
+      pending,
+      renewed: isNew && !pending && password ? chosen.consoleUser : undefined,
       package: chosen.package ? plannedPackage(chosen.package) : undefined,
       licence: chosen.licence,
       documents: revision?.documents,
@@ -78,6 +89,7 @@ export const deploy: Operation<Input, Facts, Pick<Facts, 'renewed'>> = {
       ? []
       : [missing('Choose a licence in the second step.', '请先在第二步选择授权许可文件。')]),
     ...facts.findings,
+    ...(facts.pending ? [samePassword] : []),
   ],
   plan({ cluster, input: { until }, facts }) {
     const { package: pack, licence, documents } = facts;
@@ -91,8 +103,8 @@ export const deploy: Operation<Input, Facts, Pick<Facts, 'renewed'>> = {
     };
     const last = wizardSteps.findIndex(({ slug }) => slug === until);
     const wanted = wizardSteps.slice(0, last + 1).flatMap(({ stages }) => stages);
-    return deployStages(all, cluster.installations, facts.renewed !== undefined).filter(({ key }) =>
-      wanted.includes(key),
+    return deployStages(all, cluster.installations, facts.pending || facts.renewed !== undefined).filter(
+      ({ key }) => wanted.includes(key),
     );
   },
   show: ({ facts: { renewed } }) => ({ renewed }),

@@ -281,3 +281,10 @@ test('the password of a new cluster is set before the proof, is in no plan, and 
   expect(JSON.stringify(plan)).not.toContain(asked.password);
   expect(deploy.input.safeParse({ ...asked, password: '123456' }).success).toBe(false);
 });
+
+test('a password that an earlier attempt may have set is settled by the next one', () => {
+  const it = caseOf(input(), { until: 'start' as const }, { ...input(), findings: [], pending: true });
+  const { plan, findings } = decide(deploy, it);
+  expect(plan.stages.map(({ key }) => key)).toContain('set-password');
+  expect(findings.map(({ rule }) => rule)).toEqual(['DEPLOY-PASSWORD']);
+});

@@ -5,7 +5,7 @@ import { quote, shell } from '@/lib/commands/quote';
 import { db } from '@/lib/db/client';
 import { chunkState } from '@/lib/dolphindb/chunks';
 import type { Finding } from '@/lib/finding';
-import { withHost } from '@/lib/hosts/check-hosts';
+import { isReached } from '@/lib/hosts/check-hosts';
 import { inspectDirectory } from '@/lib/installations/marker';
 import { hostOf } from '@/lib/installations/remote';
 import type { Action } from '@/lib/runs/action';
@@ -118,10 +118,11 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
   async look(cluster) {
     const open = await openMoves(cluster.id);
     if (open.length === 0) return { moves: [], health: [] };
-    const reach = ({ from }: CarryNodeArgs) => withHost(from.hostId, async () => true).catch(() => false);
     const moved = cluster.spec.nodes.filter(({ alias }) => open.some((move) => move.alias === alias));
     return {
-      moves: await Promise.all(open.map(async (move) => ({ ...move, reached: await reach(move) }))),
+      moves: await Promise.all(
+        open.map(async (move) => ({ ...move, reached: await isReached(move.from.hostId) })),
+      ),
       health: await foundOnLeader(cluster, async (session, runs) => {
         const { incomplete: count } = await chunkState(session);
         return [
