@@ -1,5 +1,8 @@
 'use client';
 
+import Link from 'next/link';
+import { usePathname } from 'next/navigation';
+import { useT } from '@/lib/i18n/client';
 import { shownNodes } from '@/lib/overview/rows';
 import type { DdbRole, NodeStatus } from '@/lib/status/types';
 import type { ClusterSpec } from '@/lib/topology/spec';
@@ -21,26 +24,33 @@ export default function LiveTopology({
   roles: DdbRole[];
   onOpen: (alias: string) => void;
 }) {
+  const t = useT();
+  const overview = usePathname();
   const byAlias = new Map(nodes.map((node) => [node.alias, node]));
   return (
-    <TopologyPicture
-      spec={spec}
-      shown={shownNodes(spec.nodes, nodes, rows, roles)}
-      mark={({ alias }) => {
-        const node = byAlias.get(alias);
-        if (!node) return undefined;
-        return (
-          <button
-            type="button"
-            aria-label={alias}
-            className="ml-auto flex items-center gap-1.5"
-            onClick={() => onOpen(alias)}
-          >
-            {node.isLeader ? <span className="font-semibold text-[12px]">leader</span> : null}
-            <NodeState node={node} />
-          </button>
-        );
-      }}
-    />
+    <>
+      <TopologyPicture
+        spec={spec}
+        shown={shownNodes(spec.nodes, nodes, rows, roles)}
+        mark={({ alias }) => {
+          const node = byAlias.get(alias);
+          if (!node) return undefined;
+          return (
+            <button
+              type="button"
+              aria-label={alias}
+              className="ml-auto flex items-center gap-1.5"
+              onClick={() => onOpen(alias)}
+            >
+              {node.isLeader ? <span className="font-semibold text-[12px]">leader</span> : null}
+              <NodeState node={node} />
+            </button>
+          );
+        }}
+      />
+      <Link className="inline-block px-4 py-2 text-accent underline" href={`${overview}/config/setup`}>
+        {t({ en: 'Grow, move or replace servers', zh: '扩容、迁移或替换服务器' })}
+      </Link>
+    </>
   );
 }

@@ -13,7 +13,7 @@ import type { SetupView } from '@/lib/operations/nodes/schemas';
 import { revertNote } from '@/lib/revisions/notes';
 import type { RoleName } from '@/lib/roles';
 import type { Text } from '@/lib/text';
-import type { ChangeWay, NodesWish } from '@/lib/topology/change-nodes';
+import { type ChangeWay, changeWay, type NodesWish } from '@/lib/topology/change-nodes';
 import { isWorker } from '@/lib/topology/nodes';
 import { BroughtBack } from './brought-back';
 
@@ -76,7 +76,7 @@ export default function ChangeDialog(props: Props) {
             </CheckboxField>
           ) : null}
           {leaving.length > 0 ? <LostTables clusterId={clusterId} nodes={leaving} /> : null}
-          {add.some(isWorker) ? (
+          {add.some(isWorker) && changeWay(view.spec, wish).way !== 'full-stop' ? (
             <CheckboxField checked={start} onChange={setStart}>
               {t({ en: 'Start the new data and compute nodes', zh: '启动新的数据节点和计算节点' })}
             </CheckboxField>

@@ -88,13 +88,10 @@ export function changeWay(spec: ClusterSpec, wish: NodesWish): { way: ChangeWay;
   const controllers = [...of(wish.add, 'controller'), ...of(removed, 'controller')].filter(
     (each) => !stays(each),
   );
-  const reasons: Text[] = moved.map(({ from, to }) => ({
-    en: `${to.alias}: moves from ${from.host} to ${to.host} with everything it keeps, while the whole cluster is stopped.`,
-    zh: `${to.alias}：整个集群停止后，连同其全部数据从 ${from.host} 迁移到 ${to.host}。`,
-  }));
+  const reasons: Text[] = [];
   if (wish.ha !== undefined) reasons.push(otherControllers(wish));
   else if (controllers.length > 0) reasons.push(fullStopReason(controllers));
-  if (reasons.length > 0) return { way: 'full-stop', reasons };
+  if (moved.length > 0 || reasons.length > 0) return { way: 'full-stop', reasons };
   const joining = of(wish.add, 'agent', 'datanode', 'computenode');
   if (joining.length > 0) {
     reasons.push({

@@ -28,7 +28,7 @@ function tolerance(after: number): Text[] {
   if (after < 3) return [];
   return [
     {
-      en: `With ${after} controllers the cluster goes on when ${Math.floor((after - 1) / 2)} of them fail.`,
+      en: `With ${after} controllers the cluster tolerates the loss of ${Math.floor((after - 1) / 2)}.`,
       zh: `${after} 个控制节点最多可容忍 ${Math.floor((after - 1) / 2)} 个故障。`,
     },
   ];
