@@ -102,6 +102,8 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
       `cd ${logDir}; ${awk} > old; cat datanode1.log >> old; cat old > datanode1.log; rm old`,
     );
     await open(page, clusterId, 'nodes=datanode1');
+    // Lines come once the page is live; what is typed before that is lost.
+    await expect(log(page)).toContainText('$(touch');
     await page.getByLabel('Time, in the clock of the node').fill('2020-02-03T13:45:07');
     await page.getByRole('button', { name: 'Go to time' }).click();
     await expect(log(page)).toContainText('2020-02-03 13:45:07.000');
