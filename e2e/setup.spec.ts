@@ -169,6 +169,7 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
       const now = await states();
       return ['agent3', 'datanode3', 'computenode3'].every((alias) => now.get(alias) !== 1);
     });
+    await expectContents(controller, 1);
     await page.goto(`/clusters/${id}/config/setup`);
     await page.getByLabel('Select agent3').check();
     await page.getByRole('button', { name: 'Remove…' }).click();

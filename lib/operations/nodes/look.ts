@@ -92,8 +92,9 @@ export async function look(known: PlacedCluster, input: SetupInput): Promise<Set
   const undoing = input.undoes === undefined ? undefined : await undoingOf(known, input.undoes);
   const cluster = undoing?.cluster ?? known;
   const { id, spec } = cluster;
-  const [{ documents }, live, candidates, claims, context] = await Promise.all([
-    configView(id, { fresh: true }),
+  // First, because it waits for an election: the host that was lost may have had the leader.
+  const { documents } = await configView(id, { fresh: true });
+  const [live, candidates, claims, context] = await Promise.all([
     askLeader(controllersOf(cluster), ASK_MS),
     joiningHosts(cluster),
     readClaims(id),
