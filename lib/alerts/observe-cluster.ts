@@ -173,7 +173,7 @@ export function observeDrift({ facts }: Scene): Observation[] {
       subject: '',
       state: names.length > 0 ? 'bad' : 'good',
       message: {
-        en: `${names.length} configuration entries differ from what Deck has stored.`,
+        en: `${names.length} configuration ${names.length === 1 ? 'entry differs' : 'entries differ'} from what Deck has stored.`,
         zh: `有 ${names.length} 项配置与 Deck 记录不一致。`,
       },
       seen: `${names.slice(0, listed).join(', ')}${more}`,
