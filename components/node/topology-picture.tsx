@@ -1,13 +1,13 @@
 'use client';
 
-import { Cpu, Crown, Database, Wrench } from 'lucide-react';
+import { Cpu, Database, Network, Wrench } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useT } from '@/lib/i18n/client';
 import type { ClusterSpec, NodeSpec, Role } from '@/lib/topology/spec';
 import { roleOrder, roleWords } from './role-words';
 
 const icons: Record<Role, typeof Cpu> = {
-  controller: Crown,
+  controller: Network,
   agent: Wrench,
   datanode: Database,
   computenode: Cpu,

@@ -35,5 +35,9 @@ export const copyBackup: Action<CopyBackupArgs> = {
       { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `copy to ${to.path}`, onBytes: () => {} },
     );
     await (await store()).noteCopy(args, ctx.runId);
+    ctx.log({
+      en: `${to.address}:${to.path}: copied and verified`,
+      zh: `${to.address}:${to.path}：已复制并校验`,
+    });
   },
 };
