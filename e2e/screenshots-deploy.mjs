@@ -67,7 +67,7 @@ async function runPlan({ page, both }) {
   await page.getByRole('heading', { name: /succeeded/ }).waitFor({ timeout: 240_000 });
   await both('07-run', undefined, () =>
     page
-      .getByText(/12 of 12/)
+      .getByText(/12 (of|\/) 12/)
       .first()
       .waitFor(),
   );

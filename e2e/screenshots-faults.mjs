@@ -113,6 +113,7 @@ export async function faults(studio, clusterId) {
     await Promise.all(eyes.map(({ page }) => page.context().close()));
     await mend(leader.alias);
   }
+  await until(studio, clusterId, 'everything runs', healthy);
 }
 
 async function alerts({ page, both }) {

@@ -14,7 +14,7 @@ async function overview({ page, both }, cluster) {
   await both('12-overview', cluster, () => wholeTable(page));
   await both('13-node', cluster, async () => {
     await wholeTable(page);
-    await page.getByRole('button', { name: 'datanode1', exact: true }).click();
+    await page.locator('[data-row]').getByRole('button', { name: 'datanode1', exact: true }).click();
     const drawer = page.getByRole('dialog');
     await drawer
       .getByRole('img', { name: /^(Memory|内存)/ })
@@ -132,16 +132,13 @@ async function rollingRestart({ page, both }, cluster) {
   await page.getByRole('dialog').getByRole('button', { name: 'Rolling restart', exact: true }).click();
   await page.waitForURL('**/runs/*');
   await page.getByRole('heading', { name: /succeeded/ }).waitFor({ timeout: 400_000 });
-  await both('25-rolling-restart', undefined, async () => {
-    await page
-      .getByText(/gate open: datanode3/)
+  await both('25-rolling-restart', undefined, () =>
+    page
+      .getByRole('log')
+      .getByText(/datanode2/)
       .first()
-      .waitFor();
-    await page
-      .getByText(/gate open: datanode2/)
-      .first()
-      .scrollIntoViewIfNeeded();
-  });
+      .scrollIntoViewIfNeeded(),
+  );
   for (const host of hosts) await onHost(host, 'rm /opt/dolphindb/server/standin-recovery-ms');
 }
 
@@ -154,6 +151,12 @@ async function data({ page, both }, cluster) {
     await page.getByRole('button', { name: either('Run', '执行'), exact: true }).click();
     await page.getByText(/1–100/).waitFor();
   });
+  await both('32-work', `${cluster}/work`, () =>
+    page
+      .getByText(/loadTable/)
+      .first()
+      .waitFor(),
+  );
   await both('31-accounts', `${cluster}/accounts`, () =>
     page.getByText(/only the first administrator|目前只有初始/).waitFor(),
   );

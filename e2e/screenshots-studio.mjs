@@ -93,8 +93,14 @@ export async function openStudio() {
         await page.goto(address ?? page.url());
         await page.locator('main :is(h1, h2, p)').first().waitFor();
         await page.locator('main span.animate-spin').first().waitFor({ state: 'hidden' });
-        await ready(look);
-        await take(page, picture, look);
+        try {
+          await ready(look);
+          await take(page, picture, look);
+        } catch (error) {
+          // The other pictures are still worth the minutes that led here.
+          console.error(`${picture}.${look.locale} was not taken:`, error);
+          process.exitCode = 1;
+        }
       }
     },
     /** One page in each look beside the first, both open on an address, signed in as it is. */

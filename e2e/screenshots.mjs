@@ -18,8 +18,8 @@ try {
   await topology(studio, clusterId);
   await backups(studio, clusterId);
   await licence(studio, clusterId);
-  await upgrade(studio, clusterId);
   await faults(studio, clusterId);
+  await upgrade(studio, clusterId);
   await takeOver(studio, clusterId);
   await containers(studio);
 } catch (error) {
