@@ -86,11 +86,11 @@ async function isUntouched(clusterId: string): Promise<boolean> {
   const runs = await db().run.findMany({
     where: { clusterId, kind: 'setup' },
     orderBy: { createdAt: 'desc' },
-    select: { steps: { where: { attempt: { gt: 0 } }, select: { key: true, status: true } } },
+    select: { steps: { where: { attempt: { gt: 0 } }, select: { key: true, stageKey: true, status: true } } },
   });
   for (const { steps } of runs) {
     if (steps.some(({ key, status }) => key === 'record-setup' && isDone(status))) break;
-    if (!steps.every(({ key }) => PREPARES.test(key))) return false;
+    if (!steps.every(({ key, stageKey }) => PREPARES.test(key) && stageKey !== 'new-files')) return false;
   }
   return true;
 }

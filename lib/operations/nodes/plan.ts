@@ -91,11 +91,10 @@ function projectStages(change: Change): PlanStage[] {
   );
 }
 
-/** The same, and the files of new controllers and agents in the others. */
+/** The files of new controllers and agents in installations that are there; they may replace those of one that leaves, which cannot start afterwards. */
 function filesStages(change: Change): PlanStage[] {
   const title = { en: 'Write the files of the new nodes', zh: '写入新节点的配置文件' };
   return [
-    ...programStages(change),
     ...stageOf(
       'new-files',
       title,
@@ -166,6 +165,7 @@ function runningStages(change: Change): PlanStage[] {
   const context = contextOf(after);
   const added = ledOf(after).filter(({ alias }) => fresh.has(alias));
   return [
+    ...programStages(change),
     ...filesStages(change),
     ...leavingStages(change),
     ...arrivingStages(change),
@@ -207,10 +207,11 @@ function stoppedStages(change: Change): PlanStage[] {
   const takesBack = change.input.undoes !== undefined;
   const [note = [], compare = []] = takesBack ? [] : proofStages(change, living(change));
   return [
-    ...filesStages(change),
+    ...programStages(change),
     ...leavingStages(change),
     ...note,
     ...(takesBack ? [] : asideStages(change)),
+    ...filesStages(change),
     stage(
       'save',
       { en: 'Save the list of nodes through the leader', zh: '通过 leader 保存节点列表' },
