@@ -25,6 +25,7 @@ test('a cluster that another user than root runs on two servers grows to three b
   expect(await findings(page)).toEqual([]);
   await accept(page);
   await runEnds(page);
+  await expect(page.getByRole('link', { name: 'Go to Nodes Setup' })).toHaveAttribute('href', setup);
   expect(await onHost(third, 'find /home/ops/dolphindb ! -user ops')).toBe('');
 
   await test.step('the old host keeps its copies until the move is finalized', async () => {

@@ -47,7 +47,9 @@ export function FindingList({
             <div className="min-w-0 flex-1">
               <p className="break-words">{t(finding.message)}</p>
               {finding.seen ? (
-                <p className="break-all font-mono text-[12px] text-muted">{finding.seen}</p>
+                <p className="whitespace-pre-line break-all font-mono text-[12px] text-muted">
+                  {finding.seen}
+                </p>
               ) : null}
               {finding.why ? <p className="text-[13px] text-muted">{t(finding.why)}</p> : null}
               {finding.remedy ? <p className="text-[13px]">→ {t(finding.remedy)}</p> : null}

@@ -145,8 +145,8 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
     const harm = fault(
       'MOVE-FINALIZE',
       { severity: 'warning', accept: 'word', seen: places.join('\n'), remedy: typeName(cluster.name) },
-      'These old copies will be deleted permanently.',
-      '以下旧数据将被永久删除。',
+      'These old copies will be deleted permanently. Programs, licence, configuration, logs and backups stay on the old host.',
+      '以下旧数据将被永久删除。程序、授权许可、配置、日志和备份仍保留在原主机上。',
     );
     return [
       ...health,

@@ -39,6 +39,26 @@ async function UpgradeLink({ clusterId }: { clusterId: string }) {
   );
 }
 
+/** Neither is a move: it waits to be finalized. */
+async function AfterSetup({ clusterId, moved }: { clusterId: string; moved: boolean }) {
+  const t = await getT();
+  const kept = {
+    en: 'Done. Old copies are kept until you finalize the move.',
+    zh: '已完成。旧数据将保留到确认完成迁移为止。',
+  };
+  return (
+    <Notice
+      kind="ok"
+      title={t(moved ? kept : { en: 'Done.', zh: '已完成。' })}
+      action={
+        <Link className={buttonClass('primary', true)} href={`/clusters/${clusterId}/config/setup`}>
+          {t({ en: 'Go to Nodes Setup', zh: '前往节点管理' })}
+        </Link>
+      }
+    />
+  );
+}
+
 /** The way on from the wizard's runs: to the next step, and from the last one to the first query. */
 async function AfterDeploy({ clusterId, step }: { clusterId: string; step: WizardStep }) {
   const [t, cluster] = await Promise.all([getT(), shownCluster(clusterId)]);
@@ -75,13 +95,15 @@ export default async function RunRoute({ params }: { params: Promise<{ runId: st
   const run = await viewOr404(runId);
   const step = run.kind === 'deploy' ? wizardStepAfter(run.stages.map((s) => s.key)) : undefined;
   const next = step ? <AfterDeploy clusterId={run.clusterId} step={step} /> : undefined;
+  const moved = run.stages.some(({ key }) => key === 'carry');
+  const setup = run.kind === 'setup' ? <AfterSetup clusterId={run.clusterId} moved={moved} /> : undefined;
   const about = run.kind.startsWith('upgrade') ? <UpgradeLink clusterId={run.clusterId} /> : undefined;
   return (
     <RunPage
       initial={run}
       mayOperate={hasRole(user.role, 'operator')}
       deeds={{ cancel: cancelRunAction, resume: resumeRunAction, wish: wishRunAction }}
-      next={next ?? about}
+      next={next ?? setup ?? about}
       otherwise={about}
     />
   );
