@@ -54,6 +54,9 @@ describe('a data node that was away while others wrote', () => {
       (await tasks()).some(({ Dest, Status }) => Dest === 'datanode2' && Status !== 'Finished'),
     );
     await until('all chunks complete', async () => !(await states()).has('RECOVERING'));
+    await until('the end of the tasks', async () =>
+      (await tasks()).every(({ Status }) => Status !== 'In-Progress'),
+    );
     expect(new Set((await tasks()).map(({ Status }) => Status))).toEqual(new Set(['Finished']));
     for (const { replicas } of await chunks()) expect(replicas).toMatch(/^\w+:2:.*,\w+:2:/);
 
