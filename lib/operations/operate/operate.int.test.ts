@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { wholeCluster } from '@/e2e/faults/cluster';
 import { controllersOf } from '@/lib/clusters/layout';
 import { openSession } from '@/lib/dolphindb/session';
 import { operateFacts } from '@/lib/rollout/away';
@@ -68,6 +69,8 @@ describe('refused with its reason', () => {
     ]);
     expect(await identity(0, rolePattern('controller'))).toBe(process);
     expect((await run({ operation: 'start', aliases: ['controller2'] })).errors).toEqual([]);
+    // It may have been the leader, whom the next tests ask.
+    await wholeCluster();
   });
 
   test('the last replica, until that is accepted', async () => {
