@@ -14,7 +14,7 @@ import { revertNote } from '@/lib/revisions/notes';
 import type { RoleName } from '@/lib/roles';
 import type { Text } from '@/lib/text';
 import { type ChangeWay, changeWay, type NodesWish } from '@/lib/topology/change-nodes';
-import { isWorker } from '@/lib/topology/nodes';
+import { isWorker, nodesOf } from '@/lib/topology/nodes';
 import { BroughtBack } from './brought-back';
 
 /** What leads back: to the nodes of an earlier revision, or to those before a change that was cut off. */
@@ -46,9 +46,12 @@ export default function ChangeDialog(props: Props) {
   const { clusterId } = view;
   const { hosts, add, remove, ha } = wish;
   // A node that runs hands its replicas over before it leaves.
-  const leaving = remove.filter(
-    (alias) => !add.some((node) => node.alias === alias) && !view.online?.includes(alias),
-  );
+  const leaving = nodesOf(view.spec, 'datanode')
+    .map(({ alias }) => alias)
+    .filter(
+      (alias) =>
+        remove.includes(alias) && !add.some((node) => node.alias === alias) && !view.online?.includes(alias),
+    );
   const [rehearse, setRehearse] = useState(ha);
   const [start, setStart] = useState(true);
   const [restart, setRestart] = useState<InputOf<'setup'>['restart']>('later');
