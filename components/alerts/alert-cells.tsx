@@ -1,7 +1,7 @@
 'use client';
 
-import Link from 'next/link';
 import { Badge } from '@/components/ui/badge';
+import { Link } from '@/components/ui/link';
 import { kinds } from '@/lib/alerts/kinds';
 import type { AlertRow } from '@/lib/alerts/view';
 import { severityNames } from '@/lib/alerts/words';

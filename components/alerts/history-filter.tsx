@@ -1,7 +1,7 @@
 import Form from 'next/form';
-import Link from 'next/link';
 import { Button, buttonClass } from '@/components/ui/button';
 import { SelectField } from '@/components/ui/field';
+import { Link } from '@/components/ui/link';
 import { kinds } from '@/lib/alerts/kinds';
 import { alertKinds, severities } from '@/lib/alerts/types';
 import type { HistoryFilter } from '@/lib/alerts/view';

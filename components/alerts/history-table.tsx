@@ -1,7 +1,7 @@
 'use client';
 
-import Link from 'next/link';
 import { buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { EmptyState } from '@/components/ui/panel';
 import { Table, TableHead, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';

@@ -1,6 +1,6 @@
-import Link from 'next/link';
 import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { EmptyState } from '@/components/ui/panel';
 import { Table, TableHead, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';

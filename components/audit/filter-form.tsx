@@ -1,7 +1,7 @@
 import Form from 'next/form';
-import Link from 'next/link';
 import { Button, buttonClass } from '@/components/ui/button';
 import { SelectField, TextField } from '@/components/ui/field';
+import { Link } from '@/components/ui/link';
 import { outcomeWords } from '@/lib/audit/outcomes';
 import type { AuditFilter } from '@/lib/audit/queries';
 import { auditSentence } from '@/lib/audit/sentences';

@@ -1,12 +1,12 @@
 'use client';
 
 import { Crown } from 'lucide-react';
-import Link from 'next/link';
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import { PictureAge } from '@/components/live/picture-age';
 import { useLiveCluster, useLiveGlance, useRunNudge } from '@/components/live/use-live';
 import { ConsoleLink } from '@/components/node/node-links';
 import { Badge } from '@/components/ui/badge';
+import { Link } from '@/components/ui/link';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/i18n/client';
 import { isPlanned, leadership, nodesState, quorumState } from '@/lib/overview/picture';
@@ -102,7 +102,7 @@ function AttentionFacts({ clusterId, attention }: { clusterId: string; attention
   return (
     <>
       <Fact name={t({ en: 'Findings', zh: '检查结果' })}>
-        <Link href={findings.onHosts && all > 0 ? '/hosts' : `${config}/controller`} prefetch={false}>
+        <Link href={findings.onHosts && all > 0 ? '/hosts' : `${config}/controller`}>
           <Badge tone={findings.errors > 0 ? 'failed' : all > 0 ? 'attention' : 'plain'}>
             {all === 0
               ? t({ en: 'none', zh: '无' })
@@ -115,7 +115,7 @@ function AttentionFacts({ clusterId, attention }: { clusterId: string; attention
       </Fact>
       <Fact name={t({ en: 'Drift', zh: '配置漂移' })}>
         {drift ? (
-          <Link href={`${config}/drift`} prefetch={false}>
+          <Link href={`${config}/drift`}>
             <Badge tone={drift.count > 0 ? 'attention' : 'plain'}>
               {drift.count === 0
                 ? t({ en: 'none', zh: '无' })
@@ -138,7 +138,7 @@ function UpgradeFact({ clusterId, upgrade }: { clusterId: string; upgrade: Clust
   if (!upgrade) return null;
   return (
     <Fact name={t({ en: 'Upgrade', zh: '升级' })}>
-      <Link href={`/clusters/${clusterId}/upgrade`} prefetch={false}>
+      <Link href={`/clusters/${clusterId}/upgrade`}>
         <Badge tone={upgrade.waiting ? 'attention' : 'failed'}>
           {upgrade.waiting
             ? t({ en: `${upgrade.to} not finalized`, zh: `${upgrade.to} 待确认` })
@@ -181,7 +181,7 @@ function NodesBadge({
   const well = alerts === 0 && isWell(status, attention);
   const tone = { missing: 'failed', moving: 'starting', complete: well ? 'running' : 'plain' } as const;
   return (
-    <Link href={`/clusters/${clusterId}`} prefetch={false} className="self-center">
+    <Link href={`/clusters/${clusterId}`} className="self-center">
       <Badge tone={tone[isPlanned(status.nodes, activeRun) ? 'moving' : state]}>
         {state === 'complete'
           ? t({ en: `all ${total} nodes running`, zh: `${total} 个节点全部运行中` })
@@ -228,7 +228,7 @@ export function ClusterHeader({ clusterId, name, installDir, https, attention: f
         {run ? null : <UpgradeFact clusterId={clusterId} upgrade={attention.upgrade} />}
         {restart > 0 ? (
           <Fact name={t({ en: 'Restart needed', zh: '需要重启' })}>
-            <Link href={`/clusters/${clusterId}/config/revisions`} prefetch={false}>
+            <Link href={`/clusters/${clusterId}/config/revisions`}>
               <Badge tone="attention">{t({ en: counted(restart, 'node'), zh: `${restart} 个节点` })}</Badge>
             </Link>
           </Fact>

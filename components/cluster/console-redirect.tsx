@@ -1,10 +1,10 @@
 'use client';
 
-import Link from 'next/link';
 import { useEffect, useState } from 'react';
 import { useLiveCluster } from '@/components/live/use-live';
 import { consolePath, useViewerHost } from '@/components/node/node-links';
 import { Button, buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/i18n/client';
 import type { NodeStatus } from '@/lib/status/types';

@@ -1,5 +1,5 @@
-import Link from 'next/link';
 import { CopyButton } from '@/components/ui/copy-button';
+import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { getT } from '@/lib/i18n/locale';
 

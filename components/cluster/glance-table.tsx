@@ -1,9 +1,9 @@
 'use client';
 
-import Link from 'next/link';
 import { useAlertCounts, useLiveGlances } from '@/components/live/use-live';
 import { nodeRoleWords } from '@/components/node/words';
 import { Badge, type Tone } from '@/components/ui/badge';
+import { Link } from '@/components/ui/link';
 import { Table, TableHead, Td } from '@/components/ui/table';
 import type { ClusterSummary } from '@/lib/clusters/schemas';
 import { useT } from '@/lib/i18n/client';

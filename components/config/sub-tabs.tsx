@@ -1,8 +1,8 @@
 'use client';
 
-import Link from 'next/link';
 import { usePathname } from 'next/navigation';
 import { cx } from '@/components/ui/cx';
+import { Link } from '@/components/ui/link';
 import { useT } from '@/lib/i18n/client';
 import type { Text } from '@/lib/text';
 import { useConfig } from './config-provider';

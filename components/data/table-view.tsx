@@ -1,10 +1,10 @@
 'use client';
 
 import { useQuery } from '@tanstack/react-query';
-import Link from 'next/link';
 import { readShown, shownError } from '@/components/config/requests';
 import { useLiveCluster } from '@/components/live/use-live';
 import { ErrorNotice } from '@/components/ui/error-notice';
+import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
 import { Table, TableHead, Td, Th } from '@/components/ui/table';

@@ -1,7 +1,7 @@
 'use client';
 
-import Link from 'next/link';
 import { Button } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { Table, TableHead, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { formatBytes } from '@/lib/format/units';

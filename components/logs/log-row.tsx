@@ -1,11 +1,11 @@
 'use client';
 
 import { Lightbulb } from 'lucide-react';
-import Link from 'next/link';
 import { type ReactNode, useMemo } from 'react';
 import { Button } from '@/components/ui/button';
 import { CopyButton } from '@/components/ui/copy-button';
 import { cx } from '@/components/ui/cx';
+import { Link } from '@/components/ui/link';
 import { useT } from '@/lib/i18n/client';
 import { messageOf } from '@/lib/logs/format';
 import type { ShownEntry } from './log-state';

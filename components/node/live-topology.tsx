@@ -1,7 +1,7 @@
 'use client';
 
-import Link from 'next/link';
 import { usePathname } from 'next/navigation';
+import { Link } from '@/components/ui/link';
 import { useT } from '@/lib/i18n/client';
 import { shownNodes } from '@/lib/overview/rows';
 import type { DdbRole, NodeStatus } from '@/lib/status/types';

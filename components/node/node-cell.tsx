@@ -1,8 +1,8 @@
 'use client';
 
 import { Crown } from 'lucide-react';
-import Link from 'next/link';
 import type { ReactNode } from 'react';
+import { Link } from '@/components/ui/link';
 import { type FigureColumn, figureOf, type NodeColumn } from '@/lib/overview/columns';
 import type { NodeStatus } from '@/lib/status/types';
 import type { Text } from '@/lib/text';
@@ -67,7 +67,6 @@ export function nodeCell(
       return (
         <Link
           tabIndex={-1}
-          prefetch={false}
           href={`/clusters/${clusterId}/logs?node=${encodeURIComponent(node.alias)}`}
           className="text-accent hover:underline"
         >

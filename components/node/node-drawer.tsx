@@ -1,10 +1,10 @@
 'use client';
 
-import Link from 'next/link';
 import { useShownNodes } from '@/components/live/use-live';
 import { NodeActions } from '@/components/operate/node-actions';
 import { Drawer } from '@/components/ui/drawer';
 import { lazily } from '@/components/ui/lazily';
+import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/i18n/client';

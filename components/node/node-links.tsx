@@ -1,8 +1,8 @@
 'use client';
 
 import { ExternalLink } from 'lucide-react';
-import Link from 'next/link';
 import { useSyncExternalStore } from 'react';
+import { Link } from '@/components/ui/link';
 import { useT } from '@/lib/i18n/client';
 import type { NodeStatus } from '@/lib/status/types';
 import { vendorConsoleUrl } from '@/lib/status/vendor-link';
@@ -39,7 +39,7 @@ export function ConsoleLink({
   if (node.health === 'stopped') return null;
   if (node.isLeader === false || node.throughSsh)
     return (
-      <Link prefetch={false} target="_blank" className={linkClass} href={consolePath(clusterId, node.alias)}>
+      <Link target="_blank" className={linkClass} href={consolePath(clusterId, node.alias)}>
         {words}
         {icon}
       </Link>

@@ -1,11 +1,11 @@
 'use client';
 
 import { AlertTriangle, Play, XCircle } from 'lucide-react';
-import Link from 'next/link';
 import { type ReactNode, useState } from 'react';
 import { useLiveGlance } from '@/components/live/use-live';
 import { OperateDialog } from '@/components/operate/operate-dialog';
 import { Button, buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { Spinner } from '@/components/ui/spinner';
 import { useWhen } from '@/components/ui/time';
 import type { AlertRow } from '@/lib/alerts/view';

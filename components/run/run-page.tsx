@@ -1,11 +1,11 @@
 'use client';
 
 import { Download } from 'lucide-react';
-import Link from 'next/link';
 import { type ReactNode, useState } from 'react';
 import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
+import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { PageHeader, Panel } from '@/components/ui/panel';
 import { Progress } from '@/components/ui/progress';

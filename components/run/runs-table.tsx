@@ -1,5 +1,5 @@
-import Link from 'next/link';
 import { Badge } from '@/components/ui/badge';
+import { Link } from '@/components/ui/link';
 import { Table, TableHead, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { formatDuration } from '@/lib/format/units';

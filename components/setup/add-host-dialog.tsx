@@ -1,6 +1,5 @@
 'use client';
 
-import Link from 'next/link';
 import { useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
@@ -8,6 +7,7 @@ import { DialogFooter } from '@/components/ui/dialog-footer';
 import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
+import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/i18n/client';
 import type { SetupView } from '@/lib/operations/nodes/schemas';

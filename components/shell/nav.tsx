@@ -1,10 +1,10 @@
 'use client';
 
 import { Bell, Boxes, Database, History, ListChecks, Server, Settings } from 'lucide-react';
-import Link from 'next/link';
 import { usePathname } from 'next/navigation';
 import { useAlertCounts } from '@/components/live/use-live';
 import { cx } from '@/components/ui/cx';
+import { Link } from '@/components/ui/link';
 import { useT } from '@/lib/i18n/client';
 
 const entries = [

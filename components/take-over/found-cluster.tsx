@@ -1,6 +1,5 @@
 'use client';
 
-import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { useId, useState } from 'react';
 import { useAction } from '@/components/form/use-action';
@@ -11,6 +10,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
+import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { forbids, keyOf } from '@/lib/finding';
 import { useT } from '@/lib/i18n/client';

@@ -1,7 +1,7 @@
 'use client';
 
-import Link from 'next/link';
 import { Badge } from '@/components/ui/badge';
+import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { Table, TableHead, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';

@@ -1,6 +1,5 @@
 'use client';
 
-import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { type Action, useAction } from '@/components/form/use-action';
@@ -8,6 +7,7 @@ import { OperationDialog } from '@/components/operation/operation-dialog';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
+import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/i18n/client';
 import type { UpgradePage, UpgradeView } from '@/lib/operations/upgrade/view';

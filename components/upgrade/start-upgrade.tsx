@@ -1,12 +1,12 @@
 'use client';
 
-import Link from 'next/link';
 import { type ComponentProps, useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
 import { Button, buttonClass } from '@/components/ui/button';
 import type { Dialog } from '@/components/ui/dialog';
 import { SelectField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
+import { Link } from '@/components/ui/link';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/i18n/client';
 import type { UpgradeMethod } from '@/lib/operations/upgrade/schemas';

@@ -1,10 +1,10 @@
 'use client';
 
-import Link from 'next/link';
 import { useState } from 'react';
 import { Badge } from '@/components/ui/badge';
 import { Button, buttonClass } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
+import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/i18n/client';
 import { type WizardSlug, wizardSteps } from '@/lib/operations/deploy/wizard-steps';

@@ -1,6 +1,6 @@
 import { Check } from 'lucide-react';
-import Link from 'next/link';
 import { cx } from '@/components/ui/cx';
+import { Link } from '@/components/ui/link';
 import { getT } from '@/lib/i18n/locale';
 import { type WizardSlug, wizardSteps } from '@/lib/operations/deploy/wizard-steps';
 import { UnsavedMark } from './unsaved';

@@ -1,9 +1,9 @@
 import { Plus } from 'lucide-react';
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { DraftTable } from '@/components/cluster/draft-table';
 import { GlanceTable } from '@/components/cluster/glance-table';
 import { buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';
 import { pageUser } from '@/lib/auth/session';
 import { listClusters } from '@/lib/clusters/queries';
