@@ -21,10 +21,18 @@ const config = {
     'libsql',
     '@libsql/client',
     '@prisma/adapter-libsql',
-    'better-auth',
     'pino',
   ],
-  experimental: { optimizePackageImports: ['lucide-react'] },
+  experimental: {
+    optimizePackageImports: ['lucide-react'],
+    // Deck is built once for each version, by whoever starts it: a cache would be written and never read.
+    turbopackFileSystemCacheForBuild: false,
+    // Server code that is not minified needs no maps to be read in a stack trace.
+    turbopackMinify: { server: false },
+    turbopackSourceMaps: false,
+    // Loading every page at the start takes seconds in which Deck should be resuming its watch.
+    preloadEntriesOnStart: false,
+  },
 };
 
 export default config;
