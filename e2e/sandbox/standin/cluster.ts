@@ -33,9 +33,11 @@ export interface HeartbeatAnswer {
   refused?: string;
 }
 
-const FRESH_MS = 4000;
+const FRESH_MS = 5500;
 const LEADER_WAIT_MS = 5000;
 const BEAT_MS = 500;
+/** Between heartbeats while all is well: a check keeps dozens of nodes alive on two cores. */
+const CALM_MS = 1750;
 const AGAIN_MS = 150;
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
@@ -66,7 +68,10 @@ export class RemoteCluster implements Cluster {
   /** Begins to report; `sample` is asked for every heartbeat. */
   start(sample: () => Heartbeat): void {
     const beat = (): void => {
-      for (const controller of this.controllers) void this.report(controller, sample());
+      const leader = this.leader();
+      const isLed = leader !== undefined && this.isCalm(leader, leader);
+      for (const controller of this.controllers)
+        if (!isLed || !this.isCalm(controller, leader)) void this.report(controller, sample());
     };
     beat();
     this.timer = setInterval(beat, BEAT_MS);
@@ -81,6 +86,13 @@ export class RemoteCluster implements Cluster {
   }
   onAccepted(listener: () => void): void {
     this.acceptances.push(listener);
+  }
+
+  /** Whether this controller has lately accepted the node and named this leader, and is still connected. */
+  private isCalm(controller: Site, leader: Site): boolean {
+    const last = this.answers.get(controller.alias);
+    if (!last || last.answer.refused || last.answer.leader !== siteText(leader)) return false;
+    return Date.now() - last.at < CALM_MS && this.peers.isConnected(controller, HEARTBEAT_CHANNEL);
   }
 
   private async report(controller: Site, beat: Heartbeat): Promise<void> {

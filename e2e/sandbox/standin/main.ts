@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
 import { parseArgs } from './args.ts';
 import { bootNode, openCommandLog } from './boot.ts';
 import { StartRefused } from './errors.ts';
@@ -73,4 +74,6 @@ async function main(): Promise<void> {
   }
 }
 
+// Most of these processes live for seconds: optimizing what is merely warm costs more than it saves.
+if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=3000000');
 void main();

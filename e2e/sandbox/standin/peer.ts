@@ -55,6 +55,10 @@ class Link {
     private readonly from: string,
   ) {}
 
+  get isOpen(): boolean {
+    return this.socket !== undefined;
+  }
+
   private open(): Promise<WebSocket> {
     if (this.socket) return Promise.resolve(this.socket);
     this.opening ??= new Promise<WebSocket>((resolve, reject) => {
@@ -132,6 +136,10 @@ export class Peers {
   /** Calls back when the connection that carries a node's heartbeats ends. */
   onLost(listener: (alias: string) => void): void {
     this.lost.push(listener);
+  }
+
+  isConnected(site: { host: string; port: number }, channel: string): boolean {
+    return this.links.get(`${site.host}:${site.port}/${channel}`)?.isOpen ?? false;
   }
 
   /** Sends to a node; `channel` keeps long transfers off the connection of the heartbeats. */

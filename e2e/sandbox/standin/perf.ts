@@ -42,7 +42,7 @@ interface Counters {
   received: number;
 }
 
-const KEEP = 61;
+const MINUTE_MS = 60_000;
 
 function diskCounters(): { read: number; written: number } {
   try {
@@ -88,7 +88,6 @@ export class Meter {
     private readonly volume: string | undefined,
   ) {
     this.tick();
-    setInterval(() => this.tick(), 1000).unref();
   }
 
   /** Runs a request and counts it as a job. */
@@ -116,11 +115,12 @@ export class Meter {
       sent: this.sent,
       received: this.received,
     });
-    if (this.history.length > KEEP) this.history.shift();
+    while ((this.history[0] as Counters).at < performance.now() - MINUTE_MS) this.history.shift();
     this.last = undefined;
   }
 
   sample(): PerfSample {
+    if (performance.now() - (this.history.at(-1) as Counters).at >= 1000) this.tick();
     this.last ??= this.measure();
     return { ...this.last, connectionNum: this.connections(), runningJobs: this.running.size };
   }

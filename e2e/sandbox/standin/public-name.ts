@@ -7,6 +7,8 @@ function addresses(): string | undefined {
   return outside.length ? outside.join(';') : undefined;
 }
 
+const own = addresses();
+
 /** Configured publicName, else the addresses of this machine. */
 export const publicNameOf = (node: Pick<Node, 'config' | 'self'>): string =>
-  node.config.get('publicName') ?? node.config.get('PublicName') ?? addresses() ?? node.self.host;
+  node.config.get('publicName') ?? node.config.get('PublicName') ?? own ?? node.self.host;

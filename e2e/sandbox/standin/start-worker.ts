@@ -77,9 +77,9 @@ export async function startAgent(
   const unknown = giveUpWhenUnknown(node, cluster);
   unknown.catch(onRefused);
   report(node, cluster);
-  if (!(await accepted(cluster, FIRST_CONTACT_MS)))
-    node.log.warn('<ControllerNotAvail>No controller has accepted this agent yet.');
-  if (cluster.leader() === undefined || (await accepted(cluster)))
+  const isKnown = await accepted(cluster, FIRST_CONTACT_MS);
+  if (!isKnown) node.log.warn('<ControllerNotAvail>No controller has accepted this agent yet.');
+  if (isKnown || cluster.leader() === undefined || (await accepted(cluster)))
     node.log.info('Job scheduler initialization completed.');
   return () => {
     cluster.stop();
