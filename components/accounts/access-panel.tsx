@@ -3,7 +3,7 @@
 import { useId, useState } from 'react';
 import { TextField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { rights } from '@/lib/accounts/rights';
 import { deeds, tableAccess } from '@/lib/accounts/table-access';
 import type { ClusterAccounts } from '@/lib/accounts/types';
@@ -16,6 +16,7 @@ export function AccessPanel({ clusterId, accounts, groups }: ClusterAccounts & {
   const list = useId();
   const tables = useObjects(clusterId).table;
   const [table, setTable] = useState('');
+  const heads = [{ en: 'Account', zh: '账户' }, ...deeds.map((deed) => rights[`TABLE_${deed}`].text)];
   const title = t({ en: 'Access by table', zh: '按数据表查看权限' });
   return (
     <Panel title={title}>
@@ -38,30 +39,23 @@ export function AccessPanel({ clusterId, accounts, groups }: ClusterAccounts & {
         ))}
       </datalist>
       {table ? (
-        <Table label={title}>
-          <TableHead
-            heads={[{ en: 'Account', zh: '账户' }, ...deeds.map((deed) => rights[`TABLE_${deed}`].text)].map(
-              t,
-            )}
-          />
-          <tbody>
-            {accounts.map((account) => (
-              <tr key={account.name}>
-                <Td>{account.name}</Td>
-                {deeds.map((deed) => {
-                  const found = tableAccess(account, groups, deed, table);
-                  return (
-                    <Td key={deed} className="text-muted">
-                      {found ? <Verdict allowed={found.allowed} /> : t({ en: 'not granted', zh: '未授权' })}
-                      {found && found.from !== account.name
-                        ? t({ en: ` via ${found.from}`, zh: ` 来自 ${found.from}` })
-                        : null}
-                    </Td>
-                  );
-                })}
-              </tr>
-            ))}
-          </tbody>
+        <Table label={title} heads={heads.map(t)}>
+          {accounts.map((account) => (
+            <tr key={account.name}>
+              <Td>{account.name}</Td>
+              {deeds.map((deed) => {
+                const found = tableAccess(account, groups, deed, table);
+                return (
+                  <Td key={deed} className="text-muted">
+                    {found ? <Verdict allowed={found.allowed} /> : t({ en: 'not granted', zh: '未授权' })}
+                    {found && found.from !== account.name
+                      ? t({ en: ` via ${found.from}`, zh: ` 来自 ${found.from}` })
+                      : null}
+                  </Td>
+                );
+              })}
+            </tr>
+          ))}
         </Table>
       ) : null}
     </Panel>

@@ -1,11 +1,11 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
-import { Button } from '@/components/ui/button';
-import { ErrorNotice } from '@/components/ui/error-notice';
+import { ActionForm } from '@/components/form/action-form';
+import type { Action } from '@/components/form/use-action';
 import { CheckboxField, TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
+import { NewPasswordField } from '@/components/ui/new-password-field';
+import { toggled } from '@/components/ui/toggled';
 import type { NewAccount, NewPassword } from '@/lib/accounts/types';
 import { useT } from '@/lib/i18n/client';
 
@@ -17,11 +17,9 @@ const passwordHelp = {
 function PasswordField({ value, onChange }: { value: string; onChange: (value: string) => void }) {
   const t = useT();
   return (
-    <TextField
+    <NewPasswordField
       label={t({ en: 'Password', zh: '密码' })}
-      type="password"
       required
-      autoComplete="new-password"
       value={value}
       onChange={(e) => onChange(e.target.value)}
       help={t(passwordHelp)}
@@ -39,12 +37,13 @@ export function AddAccount(props: {
   const { clusterId, groups, create, done } = props;
   const t = useT();
   const [input, setInput] = useState({ name: '', password: '', isAdmin: false, groups: [] as string[] });
-  const { run, busy, error } = useAction(create, {
-    done,
-    success: { en: 'Account added.', zh: '已添加账户。' },
-  });
   return (
-    <Form onSubmit={() => run({ clusterId, ...input })}>
+    <ActionForm
+      send={() => create({ clusterId, ...input })}
+      done={done}
+      success={{ en: 'Account added.', zh: '已添加账户。' }}
+      verb={{ en: 'Add account', zh: '添加账户' }}
+    >
       <TextField
         label={t({ en: 'Name', zh: '用户名' })}
         required
@@ -64,21 +63,12 @@ export function AddAccount(props: {
         <CheckboxField
           key={group}
           checked={input.groups.includes(group)}
-          onChange={(member) =>
-            setInput({
-              ...input,
-              groups: member ? [...input.groups, group] : input.groups.filter((other) => other !== group),
-            })
-          }
+          onChange={() => setInput({ ...input, groups: toggled(input.groups, group) })}
         >
           {t({ en: `Member of ${group}`, zh: `加入用户组 ${group}` })}
         </CheckboxField>
       ))}
-      {error ? <ErrorNotice error={error} /> : null}
-      <Button type="submit" kind="primary" busy={busy}>
-        {t({ en: 'Add account', zh: '添加账户' })}
-      </Button>
-    </Form>
+    </ActionForm>
   );
 }
 
@@ -92,12 +82,13 @@ export function ResetPassword(props: {
   const { clusterId, name, reset, done } = props;
   const t = useT();
   const [password, setPassword] = useState('');
-  const { run, busy, error } = useAction(reset, {
-    done,
-    success: { en: 'Password changed.', zh: '密码已修改。' },
-  });
   return (
-    <Form onSubmit={() => run({ clusterId, name, password })}>
+    <ActionForm
+      send={() => reset({ clusterId, name, password })}
+      done={done}
+      success={{ en: 'Password changed.', zh: '密码已修改。' }}
+      verb={{ en: 'Change password', zh: '修改密码' }}
+    >
       <p>
         {t({
           en: `Programs that sign in as ${name} need the new password at once.`,
@@ -105,10 +96,6 @@ export function ResetPassword(props: {
         })}
       </p>
       <PasswordField value={password} onChange={setPassword} />
-      {error ? <ErrorNotice error={error} /> : null}
-      <Button type="submit" kind="primary" busy={busy}>
-        {t({ en: 'Change password', zh: '修改密码' })}
-      </Button>
-    </Form>
+    </ActionForm>
   );
 }

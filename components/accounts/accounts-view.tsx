@@ -1,17 +1,15 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
 import { UserPlus } from 'lucide-react';
 import { useState } from 'react';
-import { readShown, shownError } from '@/components/config/requests';
+import { Pending } from '@/components/config/pending';
+import { useRead } from '@/components/config/requests';
 import type { Action } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
-import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
-import { Spinner } from '@/components/ui/spinner';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import type {
   AccountRef,
   ClusterAccount,
@@ -139,20 +137,17 @@ function AccountsTable(props: {
           })}
         </p>
       ) : (
-        <Table label={t({ en: 'Accounts of the cluster', zh: '集群账户' })}>
-          <TableHead heads={heads} />
-          <tbody>
-            {accounts.map((account) => (
-              <AccountLine
-                key={account.name}
-                account={account}
-                mayChange={mayChange}
-                onRights={() => onRights(account.name)}
-                onReset={() => onReset(account.name)}
-                onEnd={onEnd}
-              />
-            ))}
-          </tbody>
+        <Table label={t({ en: 'Accounts of the cluster', zh: '集群账户' })} heads={heads}>
+          {accounts.map((account) => (
+            <AccountLine
+              key={account.name}
+              account={account}
+              mayChange={mayChange}
+              onRights={() => onRights(account.name)}
+              onReset={() => onReset(account.name)}
+              onEnd={onEnd}
+            />
+          ))}
         </Table>
       )}
     </Panel>
@@ -167,16 +162,11 @@ export function AccountsView(props: Props) {
   const [resetting, setResetting] = useState<string>();
   const [ending, setEnding] = useState<Ending>();
   const [entitling, setEntitling] = useState<string>();
-  const { data, error, refetch } = useQuery({
-    queryKey: ['accounts', clusterId],
-    queryFn: () => readShown<ClusterAccounts>(`/api/clusters/${clusterId}/accounts`),
-  });
-  if (!data)
-    return error ? (
-      <ErrorNotice error={shownError(error)} />
-    ) : (
-      <Spinner label={t({ en: 'asking the leader…', zh: '正在查询 leader…' })} />
-    );
+  const { data, error, refetch } = useRead<ClusterAccounts>(
+    ['accounts', clusterId],
+    `/api/clusters/${clusterId}/accounts`,
+  );
+  if (!data) return <Pending error={error} label={{ en: 'asking the leader…', zh: '正在查询 leader…' }} />;
   const entitled = [...data.accounts, ...data.groups].find(({ name }) => name === entitling);
   const close = () => {
     setAdding(false);

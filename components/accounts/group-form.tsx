@@ -1,11 +1,10 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
-import { Button } from '@/components/ui/button';
-import { ErrorNotice } from '@/components/ui/error-notice';
+import { ActionForm } from '@/components/form/action-form';
+import type { Action } from '@/components/form/use-action';
 import { CheckboxField, TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
+import { toggled } from '@/components/ui/toggled';
 import type { ClusterAccounts, GroupInput } from '@/lib/accounts/types';
 import { useT } from '@/lib/i18n/client';
 
@@ -23,14 +22,14 @@ export function GroupForm({ clusterId, accounts, group, save, done }: Props) {
   const t = useT();
   const [name, setName] = useState(group?.name ?? '');
   const [members, setMembers] = useState(group?.members ?? []);
-  const { run, busy, error } = useAction(save, {
-    done,
-    success: { en: 'Group saved.', zh: '用户组已保存。' },
-  });
   // Deck leaves the account alone that it uses itself.
   const offered = accounts.filter(({ own }) => !own);
   return (
-    <Form onSubmit={() => run({ clusterId, name, members })}>
+    <ActionForm
+      send={() => save({ clusterId, name, members })}
+      done={done}
+      success={{ en: 'Group saved.', zh: '用户组已保存。' }}
+    >
       {group ? null : (
         <TextField
           label={t({ en: 'Group name', zh: '用户组名称' })}
@@ -56,11 +55,7 @@ export function GroupForm({ clusterId, accounts, group, save, done }: Props) {
               <CheckboxField
                 key={account.name}
                 checked={members.includes(account.name)}
-                onChange={(isIn) =>
-                  setMembers(
-                    isIn ? [...members, account.name] : members.filter((each) => each !== account.name),
-                  )
-                }
+                onChange={() => setMembers(toggled(members, account.name))}
               >
                 {account.name}
               </CheckboxField>
@@ -68,10 +63,6 @@ export function GroupForm({ clusterId, accounts, group, save, done }: Props) {
           </div>
         )}
       </fieldset>
-      {error ? <ErrorNotice error={error} /> : null}
-      <Button type="submit" kind="primary" busy={busy}>
-        {t({ en: 'Save', zh: '保存' })}
-      </Button>
-    </Form>
+    </ActionForm>
   );
 }

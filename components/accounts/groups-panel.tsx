@@ -7,7 +7,7 @@ import type { Action } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { Panel } from '@/components/ui/panel';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import type { AccountRef, ClusterAccounts, GroupInput } from '@/lib/accounts/types';
 import { useT } from '@/lib/i18n/client';
 import { GroupForm } from './group-form';
@@ -43,6 +43,12 @@ export function GroupsPanel({ clusterId, accounts, groups, mayChange, actions, o
       {t({ en: 'Add group…', zh: '添加用户组…' })}
     </Button>
   ) : undefined;
+  const heads = [
+    t({ en: 'Group', zh: '用户组' }),
+    t({ en: 'Members', zh: '成员' }),
+    t({ en: 'Rights', zh: '权限' }),
+    '',
+  ];
   return (
     <Panel title={title} actions={add}>
       {groups.length === 0 ? (
@@ -53,36 +59,26 @@ export function GroupsPanel({ clusterId, accounts, groups, mayChange, actions, o
           })}
         </p>
       ) : (
-        <Table label={title}>
-          <TableHead
-            heads={[
-              t({ en: 'Group', zh: '用户组' }),
-              t({ en: 'Members', zh: '成员' }),
-              t({ en: 'Rights', zh: '权限' }),
-              '',
-            ]}
-          />
-          <tbody>
-            {groups.map((group) => (
-              <tr key={group.name}>
-                <Td>{group.name}</Td>
-                <Td>{group.members.join(', ') || '—'}</Td>
-                <Td className="w-1/2">
-                  <Rights rights={group.rights} />
-                </Td>
-                <Td className="text-right">
-                  {mayChange ? (
-                    <GroupButtons
-                      name={group.name}
-                      onMembers={() => setEditing(group)}
-                      onRights={() => onRights(group.name)}
-                      onRemove={() => setRemoving(group.name)}
-                    />
-                  ) : null}
-                </Td>
-              </tr>
-            ))}
-          </tbody>
+        <Table label={title} heads={heads}>
+          {groups.map((group) => (
+            <tr key={group.name}>
+              <Td>{group.name}</Td>
+              <Td>{group.members.join(', ') || '—'}</Td>
+              <Td className="w-1/2">
+                <Rights rights={group.rights} />
+              </Td>
+              <Td className="text-right">
+                {mayChange ? (
+                  <GroupButtons
+                    name={group.name}
+                    onMembers={() => setEditing(group)}
+                    onRights={() => onRights(group.name)}
+                    onRemove={() => setRemoving(group.name)}
+                  />
+                ) : null}
+              </Td>
+            </tr>
+          ))}
         </Table>
       )}
       <Dialog

@@ -1,8 +1,7 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
 import { useId, useState } from 'react';
-import { readShown } from '@/components/config/requests';
+import { useRead } from '@/components/config/requests';
 import { type Action, useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
@@ -71,11 +70,7 @@ const scopes: { scope: 'table' | 'database' | 'cluster'; text: Text }[] = [
 
 /** What rights can be about, as far as the cluster tells. */
 export function useObjects(clusterId: string) {
-  const { data } = useQuery({
-    queryKey: ['data', clusterId],
-    queryFn: () => readShown<DataList>(`/api/clusters/${clusterId}/data`),
-    retry: 0,
-  });
+  const { data } = useRead<DataList>(['data', clusterId], `/api/clusters/${clusterId}/data`, { retry: 0 });
   const tables = data?.tables ?? [];
   return {
     table: tables.map(({ database, name }) => `${database}/${name}`),
@@ -141,7 +136,7 @@ function AddRight({ clusterId, name, change, changed }: Omit<Props, 'rights'>) {
           </datalist>
         </>
       )}
-      {error ? <ErrorNotice error={error} /> : null}
+      <ErrorNotice error={error} />
       <div className="flex gap-2">
         <Button type="submit" kind="primary" busy={busy}>
           {t({ en: 'Allow', zh: '允许' })}
@@ -201,7 +196,7 @@ export function ChangeRights({ rights, ...props }: Props) {
           })}
         </ul>
       )}
-      {error ? <ErrorNotice error={error} /> : null}
+      <ErrorNotice error={error} />
       <AddRight {...props} />
     </div>
   );

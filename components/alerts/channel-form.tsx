@@ -1,15 +1,13 @@
 'use client';
 
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
-import { Button } from '@/components/ui/button';
-import { ErrorNotice } from '@/components/ui/error-notice';
-import { SelectField, TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
+import { ActionForm } from '@/components/form/action-form';
+import { fieldsOf } from '@/components/form/fields-of';
+import type { Action } from '@/components/form/use-action';
+import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
 import type { ChannelInput, ChannelRow } from '@/lib/alerts/channel-schemas';
 import { severities } from '@/lib/alerts/types';
-import type { ActionResult } from '@/lib/auth/action';
 import { useLocale, useT } from '@/lib/i18n/client';
 import { type ChannelDraft, draftOf, inputOf } from './channel-draft';
 import { EmailFields } from './email-fields';
@@ -18,34 +16,30 @@ import { languageNames, leastNames } from './words';
 
 interface Props<T> {
   row?: ChannelRow;
-  submit: (input: ChannelInput) => Promise<ActionResult<T>>;
+  submit: Action<ChannelInput, T>;
   done: () => void;
 }
 
 export function ChannelForm<T>({ row, submit, done }: Props<T>) {
   const t = useT();
   const [draft, setDraft] = useState(draftOf(row, useLocale()));
-  const { run, busy, error } = useAction(submit, {
-    done,
-    success: { en: 'Channel saved.', zh: '渠道已保存。' },
-  });
   const set = (change: Partial<ChannelDraft>) => setDraft({ ...draft, ...change });
+  const field = fieldsOf(draft, set);
   return (
-    <Form onSubmit={() => run(inputOf(draft))}>
+    <ActionForm
+      send={() => submit(inputOf(draft))}
+      done={done}
+      success={{ en: 'Channel saved.', zh: '渠道已保存。' }}
+    >
       <TextField
         label={t({ en: 'Name', zh: '名称' })}
         required
         maxLength={60}
-        value={draft.name}
-        onChange={(e) => set({ name: e.target.value })}
+        {...field('name')}
         autoComplete="off"
       />
       {row ? null : (
-        <SelectField
-          label={t({ en: 'Type', zh: '类型' })}
-          value={draft.kind}
-          onChange={(e) => set({ kind: e.target.value as ChannelDraft['kind'] })}
-        >
+        <SelectField label={t({ en: 'Type', zh: '类型' })} {...field('kind')}>
           <option value="webhook">Webhook</option>
           <option value="email">{t({ en: 'E-mail', zh: '电子邮件' })}</option>
         </SelectField>
@@ -56,29 +50,16 @@ export function ChannelForm<T>({ row, submit, done }: Props<T>) {
         <EmailFields draft={draft} set={set} row={row} />
       )}
       <div className="grid grid-cols-2 gap-3">
-        <SelectField
-          label={t({ en: 'Send', zh: '发送级别' })}
-          value={draft.severity}
-          onChange={(e) => set({ severity: e.target.value as ChannelDraft['severity'] })}
-        >
+        <SelectField label={t({ en: 'Send', zh: '发送级别' })} {...field('severity')}>
           <WordOptions words={leastNames} of={severities} />
         </SelectField>
-        <SelectField
-          label={t({ en: 'Language', zh: '语言' })}
-          value={draft.language}
-          onChange={(e) => set({ language: e.target.value as ChannelDraft['language'] })}
-        >
+        <SelectField label={t({ en: 'Language', zh: '语言' })} {...field('language')}>
           <WordOptions words={languageNames} />
         </SelectField>
       </div>
-      <label className="flex items-center gap-2">
-        <input type="checkbox" checked={draft.enabled} onChange={(e) => set({ enabled: e.target.checked })} />
+      <CheckboxField small checked={draft.enabled} onChange={(enabled) => set({ enabled })}>
         {t({ en: 'Enabled', zh: '启用' })}
-      </label>
-      {error ? <ErrorNotice error={error} /> : null}
-      <Button type="submit" kind="primary" busy={busy}>
-        {t({ en: 'Save', zh: '保存' })}
-      </Button>
-    </Form>
+      </CheckboxField>
+    </ActionForm>
   );
 }

@@ -2,7 +2,7 @@
 
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
 import type { ChannelRow } from '@/lib/alerts/channel-schemas';
 import type { Severity } from '@/lib/alerts/types';
@@ -29,43 +29,40 @@ export function ChannelTable({ rows, actions }: { rows: ChannelRow[]; actions?: 
     ...(actions ? [{ en: 'Actions', zh: '操作' }] : []),
   ];
   return (
-    <Table label={t({ en: 'Channels', zh: '通知渠道' })}>
-      <TableHead heads={heads.map(t)} />
-      <tbody>
-        {rows.map((row) => (
-          <tr key={row.id}>
-            <Td>{row.name}</Td>
-            <Td className="whitespace-nowrap">
-              {row.kind === 'email'
-                ? t({ en: 'E-mail', zh: '电子邮件' })
-                : `Webhook (${t(presetNames[row.config.preset])})`}
+    <Table label={t({ en: 'Channels', zh: '通知渠道' })} heads={heads.map(t)}>
+      {rows.map((row) => (
+        <tr key={row.id}>
+          <Td>{row.name}</Td>
+          <Td className="whitespace-nowrap">
+            {row.kind === 'email'
+              ? t({ en: 'E-mail', zh: '电子邮件' })
+              : `Webhook (${t(presetNames[row.config.preset])})`}
+          </Td>
+          <Td className="max-w-56 break-all font-mono text-[13px]">
+            {row.kind === 'email' ? row.config.to.join(', ') : `${row.config.origin}/…`}
+          </Td>
+          <Td>{t(leastNames[row.severity as Severity])}</Td>
+          <Td>{t(languageNames[row.language as 'en' | 'zh'])}</Td>
+          <Td className="max-w-64">
+            <ChannelState row={row} />
+          </Td>
+          {actions ? (
+            <Td>
+              <div className="flex gap-2">
+                <Button small busy={actions.testing === row.name} onClick={() => actions.test(row)}>
+                  {t({ en: 'Test', zh: '测试' })}
+                </Button>
+                <Button small onClick={() => actions.edit(row)}>
+                  {t({ en: 'Edit', zh: '编辑' })}
+                </Button>
+                <Button small kind="danger" onClick={() => actions.remove(row)}>
+                  {t({ en: 'Remove', zh: '删除' })}
+                </Button>
+              </div>
             </Td>
-            <Td className="max-w-56 break-all font-mono text-[13px]">
-              {row.kind === 'email' ? row.config.to.join(', ') : `${row.config.origin}/…`}
-            </Td>
-            <Td>{t(leastNames[row.severity as Severity])}</Td>
-            <Td>{t(languageNames[row.language as 'en' | 'zh'])}</Td>
-            <Td className="max-w-64">
-              <ChannelState row={row} />
-            </Td>
-            {actions ? (
-              <Td>
-                <div className="flex gap-2">
-                  <Button small busy={actions.testing === row.name} onClick={() => actions.test(row)}>
-                    {t({ en: 'Test', zh: '测试' })}
-                  </Button>
-                  <Button small onClick={() => actions.edit(row)}>
-                    {t({ en: 'Edit', zh: '编辑' })}
-                  </Button>
-                  <Button small kind="danger" onClick={() => actions.remove(row)}>
-                    {t({ en: 'Remove', zh: '删除' })}
-                  </Button>
-                </div>
-              </Td>
-            ) : null}
-          </tr>
-        ))}
-      </tbody>
+          ) : null}
+        </tr>
+      ))}
     </Table>
   );
 }

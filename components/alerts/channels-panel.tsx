@@ -3,14 +3,13 @@
 import { Send } from 'lucide-react';
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { useAction } from '@/components/form/use-action';
+import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import type { ChannelInput, ChannelRow, Outcome } from '@/lib/alerts/channel-schemas';
-import type { ActionResult } from '@/lib/auth/action';
 import { useT } from '@/lib/i18n/client';
 import { ChannelForm } from './channel-form';
 import { ChannelTable } from './channel-table';
@@ -18,10 +17,10 @@ import { ChannelTable } from './channel-table';
 interface Props {
   rows: ChannelRow[];
   mayEdit: boolean;
-  create: (input: ChannelInput) => Promise<ActionResult<string>>;
-  update: (input: { id: string; channel: ChannelInput }) => Promise<ActionResult<void>>;
-  remove: (input: { id: string }) => Promise<ActionResult<void>>;
-  test: (input: { id: string }) => Promise<ActionResult<Outcome>>;
+  create: Action<ChannelInput, string>;
+  update: Action<{ id: string; channel: ChannelInput }, void>;
+  remove: Action<{ id: string }, void>;
+  test: Action<{ id: string }, Outcome>;
 }
 
 export function ChannelsPanel({ rows, mayEdit, create, update, remove, test }: Props) {
@@ -45,7 +44,7 @@ export function ChannelsPanel({ rows, mayEdit, create, update, remove, test }: P
   return (
     <div className="flex flex-col gap-3">
       {tested?.outcome ? <TestNotice name={tested.name} outcome={tested.outcome} /> : null}
-      {trial.error ? <ErrorNotice error={trial.error} /> : null}
+      <ErrorNotice error={trial.error} />
       <Panel title={title} actions={mayEdit ? add : undefined}>
         {rows.length === 0 ? (
           <EmptyState

@@ -1,5 +1,6 @@
 'use client';
 
+import { fieldsOf } from '@/components/form/fields-of';
 import { SelectField, TextAreaField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/i18n/client';
@@ -13,6 +14,7 @@ export function EmailFields({ draft, set, row }: PartProps) {
   const t = useT();
   const chooseTls = (tls: ChannelDraft['tls']) =>
     set({ tls, ...(draft.port === usualPorts[draft.tls] ? { port: usualPorts[tls] } : {}) });
+  const field = fieldsOf(draft, set);
   return (
     <>
       <div className="grid grid-cols-[1fr_7rem] gap-3">
@@ -20,8 +22,7 @@ export function EmailFields({ draft, set, row }: PartProps) {
           label={t({ en: 'Mail server (SMTP)', zh: '邮件服务器（SMTP）' })}
           required
           mono
-          value={draft.host}
-          onChange={(e) => set({ host: e.target.value })}
+          {...field('host')}
         />
         <TextField
           label={t({ en: 'Port', zh: '端口' })}
@@ -43,8 +44,7 @@ export function EmailFields({ draft, set, row }: PartProps) {
       <TextField
         label={t({ en: 'User', zh: '用户名' })}
         help={t({ en: 'Leave empty for no authentication.', zh: '留空则不登录。' })}
-        value={draft.user}
-        onChange={(e) => set({ user: e.target.value })}
+        {...field('user')}
         autoComplete="off"
       />
       {draft.user ? (
@@ -57,20 +57,13 @@ export function EmailFields({ draft, set, row }: PartProps) {
           onDrop={(dropSecret) => set({ dropSecret })}
         />
       ) : null}
-      <TextField
-        label={t({ en: 'From', zh: '发件人' })}
-        type="email"
-        required
-        value={draft.from}
-        onChange={(e) => set({ from: e.target.value })}
-      />
+      <TextField label={t({ en: 'From', zh: '发件人' })} type="email" required {...field('from')} />
       <TextAreaField
         label={t({ en: 'To', zh: '收件人' })}
         required
         rows={2}
         help={t({ en: 'Separate addresses with commas.', zh: '多个地址用逗号分隔。' })}
-        value={draft.to}
-        onChange={(e) => set({ to: e.target.value })}
+        {...field('to')}
       />
     </>
   );

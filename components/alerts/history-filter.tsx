@@ -1,6 +1,6 @@
 import Form from 'next/form';
 import { Button, buttonClass } from '@/components/ui/button';
-import { SelectField } from '@/components/ui/field';
+import { NamedOptions, SelectField } from '@/components/ui/field';
 import { Link } from '@/components/ui/link';
 import { kinds } from '@/lib/alerts/kinds';
 import { alertKinds, severities } from '@/lib/alerts/types';
@@ -20,17 +20,17 @@ export async function HistoryFilterForm({ filter, clusters }: Props) {
     {
       name: 'cluster' as const,
       label: { en: 'Cluster', zh: '集群' },
-      options: clusters.map(({ id, name }) => ({ value: id, text: name })),
+      options: clusters,
     },
     {
       name: 'rule' as const,
       label: { en: 'Rule', zh: '规则' },
-      options: alertKinds.map((kind) => ({ value: kind, text: t(kinds[kind].name) })),
+      options: alertKinds.map((kind) => ({ id: kind, name: t(kinds[kind].name) })),
     },
     {
       name: 'severity' as const,
       label: { en: 'Severity', zh: '级别' },
-      options: severities.map((value) => ({ value, text: t(severityNames[value]) })),
+      options: severities.map((id) => ({ id, name: t(severityNames[id]) })),
     },
   ];
   return (
@@ -44,11 +44,7 @@ export async function HistoryFilterForm({ filter, clusters }: Props) {
           defaultValue={filter[name] ?? ''}
         >
           <option value="">{t({ en: 'All', zh: '全部' })}</option>
-          {options.map(({ value, text }) => (
-            <option key={value} value={value}>
-              {text}
-            </option>
-          ))}
+          <NamedOptions of={options} />
         </SelectField>
       ))}
       <Button type="submit" kind="primary">

@@ -3,7 +3,7 @@
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { EmptyState } from '@/components/ui/panel';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import type { AlertRow } from '@/lib/alerts/view';
 import { span } from '@/lib/format/when';
@@ -29,31 +29,28 @@ export function HistoryTable({ rows, older }: { rows: AlertRow[]; older?: string
   ];
   return (
     <>
-      <Table label={t({ en: 'Past alerts', zh: '历史告警' })}>
-        <TableHead heads={heads.map(t)} />
-        <tbody>
-          {rows.map((row) => (
-            <tr key={row.id}>
-              <Td>
-                <Time at={row.raisedAt} />
-              </Td>
-              <Td className="whitespace-nowrap">{t(lasted(row))}</Td>
-              <Td>
-                <SeverityBadge severity={row.severity} />
-              </Td>
-              <Td>
-                <ClusterLink cluster={row.cluster} />
-              </Td>
-              <Td>
-                <SubjectLink alert={row} />
-              </Td>
-              <Td className="max-w-md">
-                <AlertWords alert={row} />
-              </Td>
-              <Td>{row.acknowledgedBy ?? '–'}</Td>
-            </tr>
-          ))}
-        </tbody>
+      <Table label={t({ en: 'Past alerts', zh: '历史告警' })} heads={heads.map(t)}>
+        {rows.map((row) => (
+          <tr key={row.id}>
+            <Td>
+              <Time at={row.raisedAt} />
+            </Td>
+            <Td className="whitespace-nowrap">{t(lasted(row))}</Td>
+            <Td>
+              <SeverityBadge severity={row.severity} />
+            </Td>
+            <Td>
+              <ClusterLink cluster={row.cluster} />
+            </Td>
+            <Td>
+              <SubjectLink alert={row} />
+            </Td>
+            <Td className="max-w-md">
+              <AlertWords alert={row} />
+            </Td>
+            <Td>{row.acknowledgedBy ?? '–'}</Td>
+          </tr>
+        ))}
       </Table>
       {older ? (
         <p className="p-3">

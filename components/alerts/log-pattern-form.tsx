@@ -1,14 +1,14 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
-import { Button } from '@/components/ui/button';
-import { ErrorNotice } from '@/components/ui/error-notice';
-import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
+import { ActionForm } from '@/components/form/action-form';
+import { fieldsOf } from '@/components/form/fields-of';
+import type { Action } from '@/components/form/use-action';
+import { CheckboxField, NamedOptions, SelectField, TextField } from '@/components/ui/field';
+import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
 import type { LogPattern, PatternInput } from '@/lib/alerts/log-patterns';
-import { type Severity, severities } from '@/lib/alerts/types';
+import { severities } from '@/lib/alerts/types';
 import { severityNames } from '@/lib/alerts/words';
 import { useT } from '@/lib/i18n/client';
 
@@ -45,17 +45,16 @@ export function LogPatternForm({ pattern, clusters, save, done }: Props) {
     return { id, name: t(name), text, isRegex, severity, enabled, clusterId, nodes };
   });
   const set = (change: Partial<PatternInput>) => setDraft({ ...draft, ...change });
-  const { run, busy, error } = useAction(save, { done, success: { en: 'Saved.', zh: '已保存。' } });
   const cluster = clusters.find(({ id }) => id === draft.clusterId);
+  const field = fieldsOf(draft, set);
   return (
-    <Form onSubmit={() => run(draft)}>
+    <ActionForm send={() => save(draft)} done={done} success={{ en: 'Saved.', zh: '已保存。' }}>
       <TextField
         label={t({ en: 'Name', zh: '名称' })}
         help={t({ en: 'What the alert says.', zh: '显示在告警中。' })}
         required
         maxLength={60}
-        value={draft.name}
-        onChange={(e) => set({ name: e.target.value })}
+        {...field('name')}
       />
       <TextField
         label={t({ en: 'Text in the log', zh: '日志中的内容' })}
@@ -63,17 +62,12 @@ export function LogPatternForm({ pattern, clusters, save, done }: Props) {
         mono
         required
         maxLength={200}
-        value={draft.text}
-        onChange={(e) => set({ text: e.target.value })}
+        {...field('text')}
       />
       <CheckboxField checked={draft.isRegex} onChange={(isRegex) => set({ isRegex })}>
         {t({ en: 'This is a regular expression', zh: '按正则表达式匹配' })}
       </CheckboxField>
-      <SelectField
-        label={t({ en: 'Severity', zh: '级别' })}
-        value={draft.severity}
-        onChange={(e) => set({ severity: e.target.value as Severity })}
-      >
+      <SelectField label={t({ en: 'Severity', zh: '级别' })} {...field('severity')}>
         <WordOptions words={severityNames} of={severities} />
       </SelectField>
       <SelectField
@@ -82,11 +76,7 @@ export function LogPatternForm({ pattern, clusters, save, done }: Props) {
         onChange={(e) => set({ clusterId: e.target.value || null, nodes: [] })}
       >
         <option value="">{t({ en: 'All clusters', zh: '所有集群' })}</option>
-        {clusters.map(({ id, name }) => (
-          <option key={id} value={id}>
-            {name}
-          </option>
-        ))}
+        <NamedOptions of={clusters} />
       </SelectField>
       {cluster ? (
         <fieldset>
@@ -98,9 +88,7 @@ export function LogPatternForm({ pattern, clusters, save, done }: Props) {
               <CheckboxField
                 key={alias}
                 checked={draft.nodes.includes(alias)}
-                onChange={(on) =>
-                  set({ nodes: on ? [...draft.nodes, alias] : draft.nodes.filter((each) => each !== alias) })
-                }
+                onChange={() => set({ nodes: toggled(draft.nodes, alias) })}
               >
                 {alias}
               </CheckboxField>
@@ -111,10 +99,6 @@ export function LogPatternForm({ pattern, clusters, save, done }: Props) {
       <CheckboxField checked={draft.enabled} onChange={(enabled) => set({ enabled })}>
         {t({ en: 'Enabled', zh: '启用' })}
       </CheckboxField>
-      {error ? <ErrorNotice error={error} /> : null}
-      <Button type="submit" kind="primary" busy={busy}>
-        {t({ en: 'Save', zh: '保存' })}
-      </Button>
-    </Form>
+    </ActionForm>
   );
 }

@@ -8,7 +8,7 @@ import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { EmptyState, Panel } from '@/components/ui/panel';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import type { LogPattern, PatternInput } from '@/lib/alerts/log-patterns';
 import { useT } from '@/lib/i18n/client';
 import { SeverityBadge } from './alert-cells';
@@ -53,27 +53,24 @@ export function LogPatterns({ patterns, clusters, mayEdit, save, remove }: Props
           })}
         </EmptyState>
       ) : (
-        <Table label={title}>
-          <TableHead heads={heads.map(t)} />
-          <tbody>
-            {patterns.map((pattern) => (
-              <tr key={pattern.id}>
-                <PatternCells pattern={pattern} />
-                {mayEdit ? (
-                  <Td>
-                    <div className="flex gap-2">
-                      <Button small onClick={() => setEditing(pattern)}>
-                        {t({ en: 'Edit', zh: '编辑' })}
-                      </Button>
-                      <Button small onClick={() => setRemoving(pattern)}>
-                        {t({ en: 'Remove', zh: '删除' })}
-                      </Button>
-                    </div>
-                  </Td>
-                ) : null}
-              </tr>
-            ))}
-          </tbody>
+        <Table label={title} heads={heads.map(t)}>
+          {patterns.map((pattern) => (
+            <tr key={pattern.id}>
+              <PatternCells pattern={pattern} />
+              {mayEdit ? (
+                <Td>
+                  <div className="flex gap-2">
+                    <Button small onClick={() => setEditing(pattern)}>
+                      {t({ en: 'Edit', zh: '编辑' })}
+                    </Button>
+                    <Button small onClick={() => setRemoving(pattern)}>
+                      {t({ en: 'Remove', zh: '删除' })}
+                    </Button>
+                  </div>
+                </Td>
+              ) : null}
+            </tr>
+          ))}
         </Table>
       )}
       <Dialog open={editing !== undefined} onClose={close} title={title}>

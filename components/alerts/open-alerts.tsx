@@ -3,28 +3,22 @@
 import { useQuery } from '@tanstack/react-query';
 import { BellOff, Check } from 'lucide-react';
 import { useEffect } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { type Action, useAction } from '@/components/form/use-action';
+import { readJson } from '@/components/host/queries';
 import { useAlertCounts } from '@/components/live/use-live';
 import { useNow } from '@/components/run/use-now';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
 import type { AlertRow, OpenAlerts } from '@/lib/alerts/view';
-import type { ActionResult } from '@/lib/auth/action';
 import { span } from '@/lib/format/when';
 import { useT } from '@/lib/i18n/client';
 import { AlertWords, ClusterLink, SeverityBadge, SubjectLink } from './alert-cells';
 
-type Acknowledge = (input: { id: string }) => Promise<ActionResult<void>>;
-
-async function readOpen(): Promise<OpenAlerts> {
-  const answer = await fetch('/api/alerts');
-  if (!answer.ok) throw new Error(String(answer.status));
-  return (await answer.json()) as OpenAlerts;
-}
+type Acknowledge = Action<{ id: string }, void>;
 
 /** Should the stream miss something, it is seen after this time. */
 const againMs = 5000;
@@ -43,7 +37,7 @@ export function OpenAlertsView({
   const counts = useAlertCounts();
   const query = useQuery({
     queryKey: ['alerts'],
-    queryFn: readOpen,
+    queryFn: () => readJson<OpenAlerts>('/api/alerts'),
     initialData: initial,
     refetchInterval: againMs,
   });
@@ -64,7 +58,7 @@ export function OpenAlertsView({
           })}
         </Notice>
       ) : null}
-      {error ? <ErrorNotice error={error} /> : null}
+      <ErrorNotice error={error} />
       <Panel>
         {data.alerts.length === 0 ? (
           <EmptyState
@@ -117,34 +111,31 @@ function OpenTable({ alerts, now: listed, aheadMs, onAcknowledge, busy }: TableP
     { en: 'Acknowledged', zh: '确认' },
   ];
   return (
-    <Table label={t({ en: 'Open alerts', zh: '当前告警' })}>
-      <TableHead heads={heads.map(t)} />
-      <tbody>
-        {alerts.map((alert) => (
-          <tr key={alert.id}>
-            <Td>
-              <SeverityBadge severity={alert.severity} />
-            </Td>
-            <Td className="whitespace-nowrap">
-              <time dateTime={alert.raisedAt} title={when.time(alert.raisedAt)}>
-                {t(span(now - Date.parse(alert.raisedAt)))}
-              </time>
-            </Td>
-            <Td>
-              <ClusterLink cluster={alert.cluster} />
-            </Td>
-            <Td>
-              <SubjectLink alert={alert} />
-            </Td>
-            <Td className="max-w-xl">
-              <AlertWords alert={alert} remedy />
-            </Td>
-            <Td className="whitespace-nowrap">
-              <Acknowledged alert={alert} onAcknowledge={onAcknowledge} busy={busy} />
-            </Td>
-          </tr>
-        ))}
-      </tbody>
+    <Table label={t({ en: 'Open alerts', zh: '当前告警' })} heads={heads.map(t)}>
+      {alerts.map((alert) => (
+        <tr key={alert.id}>
+          <Td>
+            <SeverityBadge severity={alert.severity} />
+          </Td>
+          <Td className="whitespace-nowrap">
+            <time dateTime={alert.raisedAt} title={when.time(alert.raisedAt)}>
+              {t(span(now - Date.parse(alert.raisedAt)))}
+            </time>
+          </Td>
+          <Td>
+            <ClusterLink cluster={alert.cluster} />
+          </Td>
+          <Td>
+            <SubjectLink alert={alert} />
+          </Td>
+          <Td className="max-w-xl">
+            <AlertWords alert={alert} remedy />
+          </Td>
+          <Td className="whitespace-nowrap">
+            <Acknowledged alert={alert} onAcknowledge={onAcknowledge} busy={busy} />
+          </Td>
+        </tr>
+      ))}
     </Table>
   );
 }

@@ -1,33 +1,28 @@
 'use client';
 
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
-import { Button } from '@/components/ui/button';
-import { ErrorNotice } from '@/components/ui/error-notice';
-import { SelectField, TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
+import { ActionForm } from '@/components/form/action-form';
+import type { Action } from '@/components/form/use-action';
+import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
 import { kinds } from '@/lib/alerts/kinds';
 import { type Rule, type Severity, severities } from '@/lib/alerts/types';
 import { severityNames } from '@/lib/alerts/words';
-import type { ActionResult } from '@/lib/auth/action';
 import { useT } from '@/lib/i18n/client';
 
-export type SaveRule = (rule: Rule) => Promise<ActionResult<void>>;
+export type SaveRule = Action<Rule, void>;
 
 export function RuleForm({ rule, save, done }: { rule: Rule; save: SaveRule; done: () => void }) {
   const t = useT();
   const [draft, setDraft] = useState(rule);
-  const { run, busy, error } = useAction(save, { done, success: { en: 'Rule saved.', zh: '规则已保存。' } });
   const { limit, explanation, hasOwnSeverity } = kinds[rule.kind];
   const set = (change: Partial<Rule>) => setDraft({ ...draft, ...change });
   return (
-    <Form onSubmit={() => run(draft)}>
+    <ActionForm send={() => save(draft)} done={done} success={{ en: 'Rule saved.', zh: '规则已保存。' }}>
       <p className="text-muted">{t(explanation)}</p>
-      <label className="flex items-center gap-2">
-        <input type="checkbox" checked={draft.enabled} onChange={(e) => set({ enabled: e.target.checked })} />
+      <CheckboxField small checked={draft.enabled} onChange={(enabled) => set({ enabled })}>
         {t({ en: 'Enabled', zh: '启用' })}
-      </label>
+      </CheckboxField>
       {hasOwnSeverity ? null : (
         <SelectField
           label={t({ en: 'Severity', zh: '级别' })}
@@ -62,11 +57,7 @@ export function RuleForm({ rule, save, done }: { rule: Rule; save: SaveRule; don
         onChange={(clearS) => set({ clearS })}
         help={t({ en: 'It must be over this long without a break.', zh: '必须不间断地恢复该时长。' })}
       />
-      {error ? <ErrorNotice error={error} /> : null}
-      <Button type="submit" kind="primary" busy={busy}>
-        {t({ en: 'Save', zh: '保存' })}
-      </Button>
-    </Form>
+    </ActionForm>
   );
 }
 

@@ -1,17 +1,16 @@
 'use client';
 
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { type Action, useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { kinds } from '@/lib/alerts/kinds';
 import type { RuleRow } from '@/lib/alerts/rules';
 import type { AlertKind } from '@/lib/alerts/types';
-import type { ActionResult } from '@/lib/auth/action';
 import { useT } from '@/lib/i18n/client';
 import { SeverityBadge } from './alert-cells';
 import { RuleForm, type SaveRule } from './rule-form';
@@ -20,7 +19,7 @@ interface Props {
   rules: RuleRow[];
   mayEdit: boolean;
   save: SaveRule;
-  reset: (input: { kind: AlertKind }) => Promise<ActionResult<void>>;
+  reset: Action<{ kind: AlertKind }, void>;
 }
 
 export function RulesPanel({ rules, mayEdit, save, reset }: Props) {
@@ -39,35 +38,32 @@ export function RulesPanel({ rules, mayEdit, save, reset }: Props) {
   ];
   return (
     <div className="flex flex-col gap-3">
-      {taking.error ? <ErrorNotice error={taking.error} /> : null}
+      <ErrorNotice error={taking.error} />
       <Panel>
-        <Table label={t({ en: 'Rules', zh: '规则' })}>
-          <TableHead heads={heads.map(t)} />
-          <tbody>
-            {rules.map((rule) => (
-              <tr key={rule.kind}>
-                <RuleCells rule={rule} />
-                {mayEdit ? (
-                  <Td>
-                    <div className="flex gap-2">
-                      <Button small onClick={() => setEditing(rule)}>
-                        {t({ en: 'Edit', zh: '编辑' })}
+        <Table label={t({ en: 'Rules', zh: '规则' })} heads={heads.map(t)}>
+          {rules.map((rule) => (
+            <tr key={rule.kind}>
+              <RuleCells rule={rule} />
+              {mayEdit ? (
+                <Td>
+                  <div className="flex gap-2">
+                    <Button small onClick={() => setEditing(rule)}>
+                      {t({ en: 'Edit', zh: '编辑' })}
+                    </Button>
+                    {rule.isStandard ? null : (
+                      <Button
+                        small
+                        blocked={taking.busy && t({ en: 'Saving…', zh: '正在保存…' })}
+                        onClick={() => taking.run({ kind: rule.kind })}
+                      >
+                        {t({ en: 'Reset to default', zh: '恢复默认' })}
                       </Button>
-                      {rule.isStandard ? null : (
-                        <Button
-                          small
-                          blocked={taking.busy && t({ en: 'Saving…', zh: '正在保存…' })}
-                          onClick={() => taking.run({ kind: rule.kind })}
-                        >
-                          {t({ en: 'Reset to default', zh: '恢复默认' })}
-                        </Button>
-                      )}
-                    </div>
-                  </Td>
-                ) : null}
-              </tr>
-            ))}
-          </tbody>
+                    )}
+                  </div>
+                </Td>
+              ) : null}
+            </tr>
+          ))}
         </Table>
       </Panel>
       <Dialog

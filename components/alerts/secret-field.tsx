@@ -1,6 +1,6 @@
 'use client';
 
-import { TextField } from '@/components/ui/field';
+import { NewPasswordField } from '@/components/ui/new-password-field';
 import { useT } from '@/lib/i18n/client';
 
 interface Props {
@@ -20,10 +20,8 @@ export function SecretField({ label, help, stored, value, drop, onChange, onDrop
   const kept = t({ en: 'Leave empty to keep the stored one.', zh: '留空则保留已保存的值。' });
   return (
     <div className="flex flex-col gap-1">
-      <TextField
+      <NewPasswordField
         label={label}
-        type="password"
-        autoComplete="new-password"
         value={value}
         disabled={drop}
         onChange={(e) => onChange(e.target.value)}

@@ -1,5 +1,6 @@
 'use client';
 
+import { fieldsOf } from '@/components/form/fields-of';
 import { SelectField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/i18n/client';
@@ -21,13 +22,10 @@ export function WebhookFields({ draft, set, row }: PartProps) {
   const t = useT();
   const config = row?.kind === 'webhook' ? row.config : undefined;
   const help = secretHelp[draft.preset];
+  const field = fieldsOf(draft, set);
   return (
     <>
-      <SelectField
-        label={t({ en: 'Receiver', zh: '接收方' })}
-        value={draft.preset}
-        onChange={(e) => set({ preset: e.target.value as ChannelDraft['preset'] })}
-      >
+      <SelectField label={t({ en: 'Receiver', zh: '接收方' })} {...field('preset')}>
         <WordOptions words={presetNames} />
       </SelectField>
       <TextField
@@ -36,8 +34,7 @@ export function WebhookFields({ draft, set, row }: PartProps) {
         mono
         required={!config}
         placeholder={config ? `${config.origin}/…` : 'https://'}
-        value={draft.url}
-        onChange={(e) => set({ url: e.target.value })}
+        {...field('url')}
         autoComplete="off"
         help={
           config

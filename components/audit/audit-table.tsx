@@ -2,7 +2,7 @@ import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { EmptyState } from '@/components/ui/panel';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { outcomeWords } from '@/lib/audit/outcomes';
 import type { AuditFilter, AuditRow } from '@/lib/audit/queries';
@@ -90,13 +90,10 @@ export async function AuditTable({
   ];
   return (
     <>
-      <Table label={t({ en: 'Audit trail', zh: '审计记录' })}>
-        <TableHead heads={heads.map(t)} />
-        <tbody>
-          {rows.map((row) => (
-            <Row key={row.id} row={row} />
-          ))}
-        </tbody>
+      <Table label={t({ en: 'Audit trail', zh: '审计记录' })} heads={heads.map(t)}>
+        {rows.map((row) => (
+          <Row key={row.id} row={row} />
+        ))}
       </Table>
       {next ? (
         <p className="p-3">

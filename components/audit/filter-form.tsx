@@ -2,6 +2,7 @@ import Form from 'next/form';
 import { Button, buttonClass } from '@/components/ui/button';
 import { SelectField, TextField } from '@/components/ui/field';
 import { Link } from '@/components/ui/link';
+import { WordOptions } from '@/components/ui/word-options';
 import { outcomeWords } from '@/lib/audit/outcomes';
 import type { AuditFilter } from '@/lib/audit/queries';
 import { auditSentence } from '@/lib/audit/sentences';
@@ -44,11 +45,7 @@ export async function AuditFilterForm({ filter, actions }: { filter: AuditFilter
         defaultValue={filter.outcome ?? ''}
       >
         <option value="">{t({ en: 'All', zh: '全部' })}</option>
-        {Object.entries(outcomeWords).map(([value, text]) => (
-          <option key={value} value={value}>
-            {t(text)}
-          </option>
-        ))}
+        <WordOptions words={outcomeWords} />
       </SelectField>
       <RangeFields filter={filter} />
       <Button type="submit" kind="primary">

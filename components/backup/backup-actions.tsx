@@ -43,7 +43,7 @@ export function BackupActions({ clusterId, id }: { clusterId: string; id: string
           {t({ en: 'Delete…', zh: '删除…' })}
         </Button>
       </div>
-      {error ? <ErrorNotice error={error} /> : null}
+      <ErrorNotice error={error} />
       {restoring ? <RestoreDialog {...{ clusterId, id }} onClose={() => setRestoring(false)} /> : null}
       {asking ? (
         <OperationDialog

@@ -2,7 +2,7 @@
 
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { Time, useWhen } from '@/components/ui/time';
 import { formatBytes } from '@/lib/format/units';
 import { useT } from '@/lib/i18n/client';
@@ -51,48 +51,45 @@ export function BackupsTable({ clusterId, backups, mayOperate }: Props) {
     ...(mayOperate ? [{ en: 'Actions', zh: '操作' }] : []),
   ];
   return (
-    <Table label={t({ en: 'Backups', zh: '备份' })}>
-      <TableHead heads={heads.map(t)} />
-      <tbody>
-        {backups.map((backup) => (
-          <tr key={backup.id}>
-            <Td className="whitespace-nowrap">
-              {backup.runId ? (
-                <Link className="text-accent hover:underline" href={`/runs/${backup.runId}`}>
-                  <Time at={backup.createdAt} exact />
-                </Link>
-              ) : (
+    <Table label={t({ en: 'Backups', zh: '备份' })} heads={heads.map(t)}>
+      {backups.map((backup) => (
+        <tr key={backup.id}>
+          <Td className="whitespace-nowrap">
+            {backup.runId ? (
+              <Link className="text-accent hover:underline" href={`/runs/${backup.runId}`}>
                 <Time at={backup.createdAt} exact />
-              )}
-              <div className="text-[13px] text-muted">{backup.createdBy}</div>
-            </Td>
-            <Td className="whitespace-nowrap">
-              {t(originWords[backup.kind])}
-              <div className="text-[13px] text-muted" title={t(consistencyWords[backup.consistency].help)}>
-                {t(consistencyWords[backup.consistency].text)}
-              </div>
-            </Td>
-            <Td className="whitespace-nowrap">{backup.version || '–'}</Td>
-            {/* Paths and hashes break anywhere, so that the buttons stay in sight. */}
-            <Td className="w-full min-w-56 [overflow-wrap:anywhere]">
-              {t(holds(kindsIn(backup)))}
-              {backup.note ? <div className="text-muted">{backup.note}</div> : null}
-              <BackupPlaces places={backup.places} wrong={backup.verification?.places ?? []} />
-            </Td>
-            <Td className="whitespace-nowrap tabular-nums">
-              <span title={`${backup.sizeBytes} B`}>{formatBytes(backup.sizeBytes)}</span>
-            </Td>
+              </Link>
+            ) : (
+              <Time at={backup.createdAt} exact />
+            )}
+            <div className="text-[13px] text-muted">{backup.createdBy}</div>
+          </Td>
+          <Td className="whitespace-nowrap">
+            {t(originWords[backup.kind])}
+            <div className="text-[13px] text-muted" title={t(consistencyWords[backup.consistency].help)}>
+              {t(consistencyWords[backup.consistency].text)}
+            </div>
+          </Td>
+          <Td className="whitespace-nowrap">{backup.version || '–'}</Td>
+          {/* Paths and hashes break anywhere, so that the buttons stay in sight. */}
+          <Td className="w-full min-w-56 [overflow-wrap:anywhere]">
+            {t(holds(kindsIn(backup)))}
+            {backup.note ? <div className="text-muted">{backup.note}</div> : null}
+            <BackupPlaces places={backup.places} wrong={backup.verification?.places ?? []} />
+          </Td>
+          <Td className="whitespace-nowrap tabular-nums">
+            <span title={`${backup.sizeBytes} B`}>{formatBytes(backup.sizeBytes)}</span>
+          </Td>
+          <Td>
+            <Check backup={backup} />
+          </Td>
+          {mayOperate ? (
             <Td>
-              <Check backup={backup} />
+              <BackupActions clusterId={clusterId} id={backup.id} />
             </Td>
-            {mayOperate ? (
-              <Td>
-                <BackupActions clusterId={clusterId} id={backup.id} />
-              </Td>
-            ) : null}
-          </tr>
-        ))}
-      </tbody>
+          ) : null}
+        </tr>
+      ))}
     </Table>
   );
 }

@@ -1,6 +1,6 @@
 'use client';
 
-import { SelectField, TextField } from '@/components/ui/field';
+import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import { useT } from '@/lib/i18n/client';
 import type { BackupSettings } from '@/lib/operations/backup/schemas';
 
@@ -29,11 +29,7 @@ export function CopyFields({ hosts, copyTo, mayEdit, onChange }: Props) {
         onChange={({ target }) => onChange(target.value ? { hostId: target.value, dir } : undefined)}
       >
         <option value="">{t({ en: 'No copy', zh: '不复制' })}</option>
-        {hosts.map(({ id, name }) => (
-          <option key={id} value={id}>
-            {name}
-          </option>
-        ))}
+        <NamedOptions of={hosts} />
       </SelectField>
       {copyTo ? (
         <TextField

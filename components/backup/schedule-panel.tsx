@@ -1,9 +1,9 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import type { Action } from '@/components/form/use-action';
 import { SettingsForm } from '@/components/settings/settings-form';
-import { TextField } from '@/components/ui/field';
+import { CheckboxField, TextField } from '@/components/ui/field';
 import { useWhen } from '@/components/ui/time';
 import { useT, useZone } from '@/lib/i18n/client';
 import type { BackupSettings } from '@/lib/operations/backup/schemas';
@@ -43,13 +43,10 @@ export function SchedulePanel({ clusterId, value, next, hosts, mayEdit, save }: 
   const [keep, setKeep] = useState(String(value.keep));
   const [baseDir, setBaseDir] = useState(value.baseDir);
   const [copyTo, setCopyTo] = useState(value.copyTo);
-  const { run, busy, error } = useAction(save, { success: { en: 'Saved.', zh: '已保存。' } });
   return (
     <SettingsForm
       title={{ en: 'Schedule and place', zh: '定时与位置' }}
       mayEdit={mayEdit}
-      busy={busy}
-      error={error}
       kind="plain"
       onSave={() => {
         const settings = {
@@ -60,21 +57,15 @@ export function SchedulePanel({ clusterId, value, next, hosts, mayEdit, save }: 
           baseDir: baseDir.trim(),
           ...(copyTo && { copyTo }),
         };
-        run({ clusterId, settings });
+        return save({ clusterId, settings });
       }}
     >
-      <label className="flex items-center gap-2">
-        <input
-          type="checkbox"
-          checked={enabled}
-          disabled={!mayEdit}
-          onChange={(event) => setEnabled(event.target.checked)}
-        />
+      <CheckboxField small checked={enabled} disabled={!mayEdit} onChange={setEnabled}>
         {t({
           en: 'Back up metadata and configuration regularly, while the cluster runs',
           zh: '在集群运行时定期备份元数据和配置',
         })}
-      </label>
+      </CheckboxField>
       {due ? <p className="text-muted">{t({ en: `Next backup: ${due}`, zh: `下次备份：${due}` })}</p> : null}
       <div className="grid max-w-4xl grid-cols-[7rem_9rem_9rem_1fr] gap-4">
         <TextField

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
 import { Button } from '@/components/ui/button';
-import { TextField } from '@/components/ui/field';
+import { CheckboxField, TextField } from '@/components/ui/field';
 import { useT } from '@/lib/i18n/client';
 import type { InputOf } from '@/lib/operations/kinds';
 import type { Text } from '@/lib/text';
@@ -76,17 +76,12 @@ function TakeDialog({ clusterId, onClose }: { clusterId: string; onClose: () => 
               </label>
             ))}
           </fieldset>
-          <label className="flex items-center gap-2">
-            <input
-              type="checkbox"
-              checked={programs}
-              onChange={(event) => setPrograms(event.target.checked)}
-            />
+          <CheckboxField small checked={programs} onChange={setPrograms}>
             {t({
               en: 'Include programs',
               zh: '除元数据和配置外，也备份程序',
             })}
-          </label>
+          </CheckboxField>
           <TextField
             label={t({ en: 'Note', zh: '备注' })}
             value={note}

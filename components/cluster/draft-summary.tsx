@@ -1,6 +1,6 @@
 import { nodeRoleWords } from '@/components/node/words';
 import { Panel } from '@/components/ui/panel';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import type { ClusterView } from '@/lib/clusters/schemas';
 import { getT } from '@/lib/i18n/locale';
 
@@ -14,17 +14,14 @@ export async function DraftSummary({ cluster }: { cluster: ClusterView }) {
   ];
   return (
     <Panel title={t({ en: 'A draft: not deployed yet', zh: '草稿：尚未部署' })}>
-      <Table label={t({ en: 'Nodes', zh: '节点' })}>
-        <TableHead heads={heads.map(t)} />
-        <tbody>
-          {cluster.spec.nodes.map(({ alias, role, host, port }) => (
-            <tr key={alias}>
-              <Td>{alias}</Td>
-              <Td>{t(nodeRoleWords[role])}</Td>
-              <Td className="font-mono text-[13px]">{`${host}:${port}`}</Td>
-            </tr>
-          ))}
-        </tbody>
+      <Table label={t({ en: 'Nodes', zh: '节点' })} heads={heads.map(t)}>
+        {cluster.spec.nodes.map(({ alias, role, host, port }) => (
+          <tr key={alias}>
+            <Td>{alias}</Td>
+            <Td>{t(nodeRoleWords[role])}</Td>
+            <Td className="font-mono text-[13px]">{`${host}:${port}`}</Td>
+          </tr>
+        ))}
       </Table>
     </Panel>
   );

@@ -1,6 +1,6 @@
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import type { ClusterSummary } from '@/lib/clusters/schemas';
 import { getT } from '@/lib/i18n/locale';
@@ -18,42 +18,39 @@ export async function DraftTable({ drafts, mayOperate }: { drafts: ClusterSummar
     { en: 'Changed', zh: '修改时间' },
   ];
   return (
-    <Table label={t({ en: 'Drafts', zh: '草稿' })}>
-      <TableHead heads={heads.map(t)} />
-      <tbody>
-        {drafts.map((draft) => (
-          <tr key={draft.id}>
-            <Td>
-              <Link
-                className="font-medium text-accent hover:underline"
-                href={mayOperate ? `/clusters/new/${draft.id}/download` : `/clusters/${draft.id}`}
-              >
-                {draft.name}
+    <Table label={t({ en: 'Drafts', zh: '草稿' })} heads={heads.map(t)}>
+      {drafts.map((draft) => (
+        <tr key={draft.id}>
+          <Td>
+            <Link
+              className="font-medium text-accent hover:underline"
+              href={mayOperate ? `/clusters/new/${draft.id}/download` : `/clusters/${draft.id}`}
+            >
+              {draft.name}
+            </Link>
+          </Td>
+          <Td>
+            {draft.activeRun ? (
+              <Link href={`/runs/${draft.activeRun}`}>
+                <Badge tone="starting">{t({ en: 'run under way', zh: '正在运行任务' })}</Badge>
               </Link>
-            </Td>
-            <Td>
-              {draft.activeRun ? (
-                <Link href={`/runs/${draft.activeRun}`}>
-                  <Badge tone="starting">{t({ en: 'run under way', zh: '正在运行任务' })}</Badge>
-                </Link>
-              ) : (
-                <Badge>{t({ en: 'draft', zh: '草稿' })}</Badge>
-              )}
-            </Td>
-            <Td>{draft.version ?? '–'}</Td>
-            <Td>{draft.hosts}</Td>
-            <Td>{draft.nodes}</Td>
-            <Td>
-              {draft.ha
-                ? t({ en: 'high availability (Raft)', zh: '高可用（Raft）' })
-                : t({ en: 'single', zh: '单控制节点' })}
-            </Td>
-            <Td>
-              <Time at={draft.updatedAt} />
-            </Td>
-          </tr>
-        ))}
-      </tbody>
+            ) : (
+              <Badge>{t({ en: 'draft', zh: '草稿' })}</Badge>
+            )}
+          </Td>
+          <Td>{draft.version ?? '–'}</Td>
+          <Td>{draft.hosts}</Td>
+          <Td>{draft.nodes}</Td>
+          <Td>
+            {draft.ha
+              ? t({ en: 'high availability (Raft)', zh: '高可用（Raft）' })
+              : t({ en: 'single', zh: '单控制节点' })}
+          </Td>
+          <Td>
+            <Time at={draft.updatedAt} />
+          </Td>
+        </tr>
+      ))}
     </Table>
   );
 }

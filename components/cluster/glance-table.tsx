@@ -4,7 +4,7 @@ import { useAlertCounts, useLiveGlances } from '@/components/live/use-live';
 import { nodeRoleWords } from '@/components/node/words';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import type { ClusterSummary } from '@/lib/clusters/schemas';
 import { useT } from '@/lib/i18n/client';
 import { leadership } from '@/lib/overview/picture';
@@ -118,13 +118,10 @@ export function GlanceTable({ clusters }: { clusters: ClusterSummary[] }) {
     { en: 'Operation', zh: '正在执行' },
   ];
   return (
-    <Table label={t({ en: 'Clusters', zh: '集群' })}>
-      <TableHead heads={heads.map(t)} />
-      <tbody>
-        {clusters.map((cluster) => (
-          <GlanceRow key={cluster.id} cluster={cluster} glance={glances.get(cluster.id)} />
-        ))}
-      </tbody>
+    <Table label={t({ en: 'Clusters', zh: '集群' })} heads={heads.map(t)}>
+      {clusters.map((cluster) => (
+        <GlanceRow key={cluster.id} cluster={cluster} glance={glances.get(cluster.id)} />
+      ))}
     </Table>
   );
 }

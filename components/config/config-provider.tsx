@@ -1,6 +1,5 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo, useState } from 'react';
 import { useTabState } from '@/components/form/use-tab-state';
 import type { ShownError } from '@/components/ui/error-notice';
@@ -19,7 +18,7 @@ import { useLocale } from '@/lib/i18n/client';
 import type { ConfigView } from '@/lib/revisions/types';
 import { pick } from '@/lib/text';
 import type { ConfigActions } from './config-actions';
-import { readShown, shownError } from './requests';
+import { shownError, useRead } from './requests';
 
 export interface ConfigSession {
   clusterId: string;
@@ -84,14 +83,16 @@ export function ConfigProvider({ clusterId, userId, mayEdit, actions, children }
   const openReview = useCallback(() => setReviewing(true), []);
   const closeReview = useCallback(() => setReviewing(false), []);
   const editing = Object.keys(session.drafts).length > 0;
-  const { data, error, isFetching, refetch } = useQuery({
-    queryKey: ['config', clusterId],
-    queryFn: () => readShown<ConfigView>(`/api/clusters/${clusterId}/config`),
-    staleTime: 0,
-    refetchOnWindowFocus: true,
-    // While something is being edited, a change by somebody else shall not come as a surprise.
-    refetchInterval: editing ? watchMs.editing : watchMs.reading,
-  });
+  const { data, error, isFetching, refetch } = useRead<ConfigView>(
+    ['config', clusterId],
+    `/api/clusters/${clusterId}/config`,
+    {
+      staleTime: 0,
+      refetchOnWindowFocus: true,
+      // While something is being edited, a change by somebody else shall not come as a surprise.
+      refetchInterval: editing ? watchMs.editing : watchMs.reading,
+    },
+  );
 
   const putUp = useCallback(
     async (change: ConfigChange) => {

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { DiffView } from '@/components/ui/diff-view';
 import { Notice } from '@/components/ui/notice';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
 import { kindOf, rebased } from '@/lib/config/edit-session';
 import { mergeTexts } from '@/lib/config/merge';
@@ -86,47 +86,47 @@ function Entries({
 }) {
   const t = useT();
   const absent = <span className="font-sans text-muted">{t({ en: 'not set', zh: '未设置' })}</span>;
+  const heads = [
+    t({ en: 'Entry', zh: '条目' }),
+    t({ en: 'Before', zh: '修改前' }),
+    t({ en: 'Theirs', zh: '对方' }),
+    t({ en: 'Mine', zh: '我的' }),
+  ];
   return (
-    <Table label={t({ en: 'Entries that both changed', zh: '双方都修改的条目' })}>
-      <TableHead
-        heads={[
-          t({ en: 'Entry', zh: '条目' }),
-          t({ en: 'Before', zh: '修改前' }),
-          t({ en: 'Theirs', zh: '对方' }),
-          t({ en: 'Mine', zh: '我的' }),
-        ]}
-      />
-      <tbody className="font-mono text-[13px]">
-        {conflict.entries.map(({ name, base, theirs, mine }) => (
-          <tr key={name}>
-            <Td className="break-all">
-              {name === '#' ? t({ en: 'comments and blank lines', zh: '注释与空行' }) : name}
+    <Table
+      bodyClass="font-mono text-[13px]"
+      label={t({ en: 'Entries that both changed', zh: '双方都修改的条目' })}
+      heads={heads}
+    >
+      {conflict.entries.map(({ name, base, theirs, mine }) => (
+        <tr key={name}>
+          <Td className="break-all">
+            {name === '#' ? t({ en: 'comments and blank lines', zh: '注释与空行' }) : name}
+          </Td>
+          <Td className="whitespace-pre-wrap break-all">{base ?? absent}</Td>
+          {(['theirs', 'mine'] as const).map((side) => (
+            <Td key={side}>
+              <label className="flex items-start gap-2">
+                <input
+                  type="radio"
+                  className="mt-1"
+                  name={`${conflict.key} ${name}`}
+                  aria-label={
+                    side === 'mine'
+                      ? t({ en: `Take mine for ${name}`, zh: `${name} 采用我的` })
+                      : t({ en: `Take theirs for ${name}`, zh: `${name} 采用对方的` })
+                  }
+                  checked={choices[name] === side}
+                  onChange={() => onChoose({ ...choices, [name]: side })}
+                />
+                <span className="whitespace-pre-wrap break-all">
+                  {(side === 'mine' ? mine : theirs) ?? absent}
+                </span>
+              </label>
             </Td>
-            <Td className="whitespace-pre-wrap break-all">{base ?? absent}</Td>
-            {(['theirs', 'mine'] as const).map((side) => (
-              <Td key={side}>
-                <label className="flex items-start gap-2">
-                  <input
-                    type="radio"
-                    className="mt-1"
-                    name={`${conflict.key} ${name}`}
-                    aria-label={
-                      side === 'mine'
-                        ? t({ en: `Take mine for ${name}`, zh: `${name} 采用我的` })
-                        : t({ en: `Take theirs for ${name}`, zh: `${name} 采用对方的` })
-                    }
-                    checked={choices[name] === side}
-                    onChange={() => onChoose({ ...choices, [name]: side })}
-                  />
-                  <span className="whitespace-pre-wrap break-all">
-                    {(side === 'mine' ? mine : theirs) ?? absent}
-                  </span>
-                </label>
-              </Td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
+          ))}
+        </tr>
+      ))}
     </Table>
   );
 }

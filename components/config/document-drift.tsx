@@ -41,7 +41,7 @@ export function DocumentDrift({ documentKey: key, items, onReport }: Props) {
         ) : undefined
       }
     >
-      {failed ? <ErrorNotice error={failed} /> : null}
+      <ErrorNotice error={failed} />
       <DriftTable items={items} busy={ignoring.busy} {...(mayEdit ? { onIgnore: ignore } : {})} />
       {adopting ? (
         <Adopting documentKey={key} review={adopting} onClose={() => setAdopting(undefined)} />
@@ -106,7 +106,7 @@ function RestoreButton({ documentKey: key }: { documentKey: string }) {
       >
         {t({ en: 'Restore', zh: '还原' })}
       </ReviewButton>
-      {restoring.error ? <ErrorNotice error={restoring.error} /> : null}
+      <ErrorNotice error={restoring.error} />
     </>
   );
 }

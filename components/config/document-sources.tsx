@@ -24,7 +24,7 @@ export function DocumentSources({ documents }: { documents: CurrentDocument[] })
   const hidden = documents.some((d) => d.hidden);
   return (
     <div className="flex flex-col gap-2">
-      {failed ? <ErrorNotice error={failed} /> : null}
+      <ErrorNotice error={failed} />
       {mayEdit ? null : (
         <Notice>
           {t({

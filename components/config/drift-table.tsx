@@ -2,7 +2,7 @@
 
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
 import { isSecret } from '@/lib/config/secret-values';
 import { useT } from '@/lib/i18n/client';
@@ -19,22 +19,18 @@ interface Props {
 export function DriftTable({ items, busy, onIgnore }: Props) {
   const t = useT();
   const withGroup = items.some((item) => item.group !== undefined);
+  const heads = [
+    t({ en: 'Entry', zh: '条目' }),
+    t({ en: 'Stored in Deck', zh: 'Deck 保存' }),
+    ...(withGroup ? [t({ en: 'Raft group', zh: 'Raft 组' })] : []),
+    t({ en: 'Files on the hosts', zh: '主机文件' }),
+    '',
+  ];
   return (
-    <Table label={t({ en: 'Entries that differ', zh: '不一致的条目' })}>
-      <TableHead
-        heads={[
-          t({ en: 'Entry', zh: '条目' }),
-          t({ en: 'Stored in Deck', zh: 'Deck 保存' }),
-          ...(withGroup ? [t({ en: 'Raft group', zh: 'Raft 组' })] : []),
-          t({ en: 'Files on the hosts', zh: '主机文件' }),
-          '',
-        ]}
-      />
-      <tbody>
-        {items.map((item) => (
-          <Row key={item.name} item={item} withGroup={withGroup} busy={busy} onIgnore={onIgnore} />
-        ))}
-      </tbody>
+    <Table label={t({ en: 'Entries that differ', zh: '不一致的条目' })} heads={heads}>
+      {items.map((item) => (
+        <Row key={item.name} item={item} withGroup={withGroup} busy={busy} onIgnore={onIgnore} />
+      ))}
     </Table>
   );
 }

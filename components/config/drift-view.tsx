@@ -104,7 +104,7 @@ function IgnoredDrift({ items, onReport }: { items: DriftItem[]; onReport: (repo
     showing.run({ clusterId, items: [{ key, name }], ignored: false });
   return (
     <>
-      {showing.error ? <ErrorNotice error={showing.error} /> : null}
+      <ErrorNotice error={showing.error} />
       <DriftTable items={items} busy={showing.busy} {...(mayEdit ? { onIgnore: show } : {})} />
     </>
   );

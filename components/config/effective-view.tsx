@@ -1,8 +1,9 @@
 'use client';
 
 import { useState } from 'react';
+import { Options } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { isSecret } from '@/lib/config/secret-values';
 import { useT } from '@/lib/i18n/client';
 import { effectiveRows } from '@/lib/topology/node-rows';
@@ -28,50 +29,44 @@ export function EffectiveView({
       </p>
     );
   const shown = (name: string, value: string) => (isSecret(name) ? '•••' : value);
+  const heads = [
+    t({ en: 'Name', zh: '名称' }),
+    t({ en: 'Value', zh: '取值' }),
+    t({ en: 'Decided by', zh: '来源' }),
+    t({ en: 'Overridden lines', zh: '被覆盖的行' }),
+  ];
   return (
     <Panel
       title={
         <label className="flex items-center gap-2">
           {t({ en: 'Node', zh: '节点' })}
           <select className={cellClass} value={alias} onChange={(event) => setChosen(event.target.value)}>
-            {aliases.map((each) => (
-              <option key={each}>{each}</option>
-            ))}
+            <Options of={aliases} />
           </select>
         </label>
       }
     >
-      <Table label={t({ en: `What ${alias} gets`, zh: `${alias} 的实际取值` })}>
-        <TableHead
-          heads={[
-            t({ en: 'Name', zh: '名称' }),
-            t({ en: 'Value', zh: '取值' }),
-            t({ en: 'Decided by', zh: '来源' }),
-            t({ en: 'Overridden lines', zh: '被覆盖的行' }),
-          ]}
-        />
-        <tbody>
-          {effectiveRows(text, alias).map((row) => (
-            <tr key={row.name}>
-              <Td className="font-mono text-[13px]">{row.name}</Td>
-              <Td className="break-all font-mono text-[13px]">{shown(row.name, row.value)}</Td>
-              <Td className="text-[13px]">
-                {t({ en: `line ${row.line}`, zh: `第 ${row.line} 行` })}{' '}
-                <span className="break-all font-mono">{row.key}</span>
-              </Td>
-              <Td className="text-[13px] text-muted">
-                {row.losers.map((loser) => (
-                  <span key={loser.line} className="block break-all">
-                    {t({ en: `line ${loser.line}`, zh: `第 ${loser.line} 行` })}{' '}
-                    <span className="font-mono">
-                      {loser.key}={shown(row.name, loser.value)}
-                    </span>
+      <Table label={t({ en: `What ${alias} gets`, zh: `${alias} 的实际取值` })} heads={heads}>
+        {effectiveRows(text, alias).map((row) => (
+          <tr key={row.name}>
+            <Td className="font-mono text-[13px]">{row.name}</Td>
+            <Td className="break-all font-mono text-[13px]">{shown(row.name, row.value)}</Td>
+            <Td className="text-[13px]">
+              {t({ en: `line ${row.line}`, zh: `第 ${row.line} 行` })}{' '}
+              <span className="break-all font-mono">{row.key}</span>
+            </Td>
+            <Td className="text-[13px] text-muted">
+              {row.losers.map((loser) => (
+                <span key={loser.line} className="block break-all">
+                  {t({ en: `line ${loser.line}`, zh: `第 ${loser.line} 行` })}{' '}
+                  <span className="font-mono">
+                    {loser.key}={shown(row.name, loser.value)}
                   </span>
-                ))}
-              </Td>
-            </tr>
-          ))}
-        </tbody>
+                </span>
+              ))}
+            </Td>
+          </tr>
+        ))}
       </Table>
     </Panel>
   );

@@ -1,6 +1,5 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
 import type { Tone } from '@/components/ui/badge';
 import type {
   DriftReport,
@@ -11,7 +10,7 @@ import type {
   RevisionView,
 } from '@/lib/revisions/types';
 import type { Text } from '@/lib/text';
-import { readShown } from './requests';
+import { useRead } from './requests';
 
 interface History {
   revisions: RevisionSummary[];
@@ -26,19 +25,17 @@ const askAgainMs = (history: History | undefined): number =>
 
 /** Reads the revisions of a cluster, newest first, and the nodes that wait for a restart. */
 export function useRevisions(clusterId: string) {
-  return useQuery({
-    queryKey: ['config-revisions', clusterId],
-    queryFn: () => readShown<History>(`/api/clusters/${clusterId}/config/revisions`),
+  return useRead<History>(['config-revisions', clusterId], `/api/clusters/${clusterId}/config/revisions`, {
     refetchInterval: ({ state }) => askAgainMs(state.data),
   });
 }
 
 /** Reads one revision with its texts. */
 export function useRevision(clusterId: string, number: number) {
-  return useQuery({
-    queryKey: ['config-revision', clusterId, number],
-    queryFn: () => readShown<RevisionView>(`/api/clusters/${clusterId}/config/revisions/${number}`),
-  });
+  return useRead<RevisionView>(
+    ['config-revision', clusterId, number],
+    `/api/clusters/${clusterId}/config/revisions/${number}`,
+  );
 }
 
 /** Address of the drift report of a cluster. */
@@ -46,9 +43,7 @@ export const driftAddress = (clusterId: string): string => `/api/clusters/${clus
 
 /** Reads what the last comparison of inventory, group and files has found. */
 export function useDrift(clusterId: string) {
-  return useQuery({
-    queryKey: ['config-drift', clusterId],
-    queryFn: () => readShown<DriftReport>(driftAddress(clusterId)),
+  return useRead<DriftReport>(['config-drift', clusterId], driftAddress(clusterId), {
     refetchInterval: 60_000,
   });
 }

@@ -2,8 +2,8 @@
 
 import { Trash2, Undo2 } from 'lucide-react';
 import { useId } from 'react';
-import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { IconButton } from '@/components/ui/icon-button';
 import { Td } from '@/components/ui/table';
 import { isSecret } from '@/lib/config/secret-values';
 import { checkValue } from '@/lib/config/value-check';
@@ -131,24 +131,18 @@ function Buttons({
         />
       ) : null}
       {present !== undefined && present !== value ? (
-        <Button
-          small
-          kind="quiet"
-          aria-label={t({ en: `Undo ${key}`, zh: `撤销 ${key}` })}
+        <IconButton
+          icon={Undo2}
+          label={t({ en: `Undo ${key}`, zh: `撤销 ${key}` })}
           onClick={() => onValue(present)}
-        >
-          <Undo2 aria-hidden className="size-3.5" />
-        </Button>
+        />
       ) : null}
-      <Button
-        small
-        kind="quiet"
-        aria-label={t({ en: `Remove ${key}`, zh: `移除 ${key}` })}
+      <IconButton
+        icon={Trash2}
+        label={t({ en: `Remove ${key}`, zh: `移除 ${key}` })}
         title={t({ en: 'Remove the line', zh: '移除此行' })}
         onClick={onRemove}
-      >
-        <Trash2 aria-hidden className="size-3.5" />
-      </Button>
+      />
     </>
   );
 }

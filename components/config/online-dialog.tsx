@@ -8,7 +8,9 @@ import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
+import { IconButton } from '@/components/ui/icon-button';
 import { Notice } from '@/components/ui/notice';
+import { toggled } from '@/components/ui/toggled';
 import type { Parameter } from '@/lib/config/catalogue';
 import { checkValue } from '@/lib/config/value-check';
 import { useT } from '@/lib/i18n/client';
@@ -32,15 +34,12 @@ export function OnlineButton({ of, ...rest }: Omit<Props, 'onClose'> & { of: str
   const [open, setOpen] = useState(false);
   return (
     <>
-      <Button
-        small
-        kind="quiet"
-        aria-label={t({ en: `Set ${of} now without restart`, zh: `不重启立即设置 ${of}` })}
+      <IconButton
+        icon={Zap}
+        label={t({ en: `Set ${of} now without restart`, zh: `不重启立即设置 ${of}` })}
         title={t({ en: 'Set now without restart', zh: '不重启立即设置' })}
         onClick={() => setOpen(true)}
-      >
-        <Zap aria-hidden className="size-3.5" />
-      </Button>
+      />
       {open ? <OnlineDialog {...rest} onClose={() => setOpen(false)} /> : null}
     </>
   );
@@ -82,9 +81,7 @@ function OnlineDialog({ parameter, value, stored, aliases, onKeep, onClose }: Pr
                 <input
                   type="checkbox"
                   checked={!left.includes(alias)}
-                  onChange={(event) =>
-                    setLeft(event.target.checked ? left.filter((a) => a !== alias) : [...left, alias])
-                  }
+                  onChange={() => setLeft(toggled(left, alias))}
                 />
                 {alias}
               </label>
@@ -102,7 +99,7 @@ function OnlineDialog({ parameter, value, stored, aliases, onKeep, onClose }: Pr
                 zh: '在运行中的节点上设置的取值立即生效，但节点重启后丢失。如需保留，请同时写入配置。',
               })}
         </Notice>
-        {setting.error ? <ErrorNotice error={setting.error} /> : null}
+        <ErrorNotice error={setting.error} />
         <div className="flex flex-wrap justify-end gap-2">
           <Button
             type="submit"

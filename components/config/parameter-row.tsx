@@ -3,8 +3,8 @@
 import { RotateCcw, Undo2 } from 'lucide-react';
 import { useId } from 'react';
 import { Badge } from '@/components/ui/badge';
-import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { IconButton } from '@/components/ui/icon-button';
 import type { Parameter } from '@/lib/config/catalogue';
 import type { FormRow } from '@/lib/config/form-rows';
 import { nearestName } from '@/lib/config/nearest';
@@ -127,25 +127,15 @@ function RowButtons({ row, onChange, onUndo }: Pick<Props, 'row' | 'onChange' | 
   return (
     <>
       {row.changed ? (
-        <Button
-          small
-          kind="quiet"
-          aria-label={t({ en: `Undo ${name}`, zh: `撤销 ${name}` })}
-          onClick={onUndo}
-        >
-          <Undo2 aria-hidden className="size-3.5" />
-        </Button>
+        <IconButton icon={Undo2} label={t({ en: `Undo ${name}`, zh: `撤销 ${name}` })} onClick={onUndo} />
       ) : null}
       {row.set ? (
-        <Button
-          small
-          kind="quiet"
-          aria-label={t({ en: `Remove ${name}: back to the default`, zh: `移除 ${name}，恢复默认值` })}
+        <IconButton
+          icon={RotateCcw}
+          label={t({ en: `Remove ${name}: back to the default`, zh: `移除 ${name}，恢复默认值` })}
           title={t({ en: 'Remove: back to the default', zh: '移除，恢复默认值' })}
           onClick={() => onChange(undefined)}
-        >
-          <RotateCcw aria-hidden className="size-3.5" />
-        </Button>
+        />
       ) : null}
       {parameter?.onlineEffective ? (
         <OnlineButton

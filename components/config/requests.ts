@@ -1,3 +1,4 @@
+import { type UseQueryOptions, useQuery } from '@tanstack/react-query';
 import { offline, type ShownError } from '@/components/ui/error-notice';
 
 /** Reads JSON from Deck; what it throws carries the server's error for `shownError`. */
@@ -9,9 +10,24 @@ export async function readShown<T>(address: string, init?: RequestInit): Promise
   return body as T;
 }
 
+/** Keeps what an address answers under a key. */
+export function useRead<T>(queryKey: unknown[], address: string, options?: Partial<UseQueryOptions<T>>) {
+  return useQuery<T>({ queryKey, queryFn: () => readShown<T>(address), ...options });
+}
+
+/** Gives the request that posts a body as JSON. */
+export const asJson = (body: object): RequestInit => ({
+  method: 'POST',
+  headers: { 'content-type': 'application/json' },
+  body: JSON.stringify(body),
+});
+
+/** That there was no answer, without the remedy. */
+export const unanswered: ShownError = { code: offline.code, text: offline.text };
+
 /** Gives the part of a thrown error that can be shown. */
-export function shownError(error: unknown): ShownError {
+export function shownError(error: unknown, otherwise = offline): ShownError {
   const shown =
     error instanceof Error && 'shown' in error ? (error.shown as ShownError | undefined) : undefined;
-  return shown ?? offline;
+  return shown ?? otherwise;
 }

@@ -39,7 +39,7 @@ function SetNow({ marks }: { marks: RestartMarkView[] }) {
           {t({ en: `Set ${name}=${value} without restart`, zh: `不重启设置 ${name}=${value}` })}
         </Button>
       ))}
-      {setting.error ? <ErrorNotice error={setting.error} /> : null}
+      <ErrorNotice error={setting.error} />
     </>
   );
 }

@@ -9,14 +9,13 @@ import { Button, buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Link } from '@/components/ui/link';
 import { EmptyState, Panel } from '@/components/ui/panel';
-import { Spinner } from '@/components/ui/spinner';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { useT } from '@/lib/i18n/client';
 import type { RevisionSummary } from '@/lib/revisions/types';
 import { useConfig } from './config-provider';
 import { kindText, revisionStates, useRevisions } from './history';
-import { shownError } from './requests';
+import { Pending } from './pending';
 import { RestartMarks } from './restart-marks';
 import { RevertButton } from './revert-button';
 
@@ -25,8 +24,7 @@ export function RevisionList() {
   const t = useT();
   const { clusterId } = useConfig();
   const { data, error } = useRevisions(clusterId);
-  if (error) return <ErrorNotice error={shownError(error)} />;
-  if (!data) return <Spinner label={t({ en: 'Loading…', zh: '正在读取…' })} />;
+  if (error || !data) return <Pending error={error} />;
   if (data.revisions.length === 0)
     return (
       <Panel>
@@ -55,6 +53,17 @@ function Revisions({ revisions }: { revisions: RevisionSummary[] }) {
   const newest = revisions.find((r) => r.status === 'applied')?.number;
   const choose = (number: number, on: boolean) =>
     setChosen((before) => (on ? [...before.slice(-1), number] : before.filter((n) => n !== number)));
+  const heads = [
+    '',
+    '#',
+    t({ en: 'State', zh: '状态' }),
+    t({ en: 'Kind', zh: '类型' }),
+    t({ en: 'By', zh: '修改人' }),
+    t({ en: 'At', zh: '时间' }),
+    t({ en: 'Note', zh: '备注' }),
+    t({ en: 'Documents', zh: '文档' }),
+    t({ en: 'Actions', zh: '操作' }),
+  ];
   return (
     <Panel
       title={t({ en: 'Revisions', zh: '修订记录' })}
@@ -71,31 +80,16 @@ function Revisions({ revisions }: { revisions: RevisionSummary[] }) {
         </Button>
       }
     >
-      <Table label={t({ en: 'Revisions', zh: '修订记录' })}>
-        <TableHead
-          heads={[
-            '',
-            '#',
-            t({ en: 'State', zh: '状态' }),
-            t({ en: 'Kind', zh: '类型' }),
-            t({ en: 'By', zh: '修改人' }),
-            t({ en: 'At', zh: '时间' }),
-            t({ en: 'Note', zh: '备注' }),
-            t({ en: 'Documents', zh: '文档' }),
-            t({ en: 'Actions', zh: '操作' }),
-          ]}
-        />
-        <tbody>
-          {revisions.map((revision) => (
-            <Row
-              key={revision.number}
-              revision={revision}
-              newest={revision.number === newest}
-              chosen={chosen.includes(revision.number)}
-              onChoose={(on) => choose(revision.number, on)}
-            />
-          ))}
-        </tbody>
+      <Table label={t({ en: 'Revisions', zh: '修订记录' })} heads={heads}>
+        {revisions.map((revision) => (
+          <Row
+            key={revision.number}
+            revision={revision}
+            newest={revision.number === newest}
+            chosen={chosen.includes(revision.number)}
+            onChoose={(on) => choose(revision.number, on)}
+          />
+        ))}
       </Table>
     </Panel>
   );
@@ -174,7 +168,7 @@ function SetAside({ number }: { number: number }) {
       <Button small kind="quiet" busy={setting.busy} onClick={() => setting.run({ clusterId, number })}>
         {t({ en: 'Dismiss', zh: '搁置' })}
       </Button>
-      {setting.error ? <ErrorNotice error={setting.error} /> : null}
+      <ErrorNotice error={setting.error} />
     </>
   );
 }

@@ -2,17 +2,15 @@
 
 import { Badge } from '@/components/ui/badge';
 import { Button, buttonClass } from '@/components/ui/button';
-import { ErrorNotice } from '@/components/ui/error-notice';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import { Spinner } from '@/components/ui/spinner';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/i18n/client';
 import type { RevisionView } from '@/lib/revisions/types';
 import { useConfig } from './config-provider';
 import { DocumentDiffs } from './document-diffs';
 import { kindText, revisionStates, useRevision } from './history';
-import { shownError } from './requests';
+import { Pending } from './pending';
 import { RevertButton } from './revert-button';
 
 /** One revision: who, when, why, and what it changed. */
@@ -20,8 +18,7 @@ export function RevisionPage({ number }: { number: number }) {
   const t = useT();
   const { clusterId } = useConfig();
   const { data, error } = useRevision(clusterId, number);
-  if (error) return <ErrorNotice error={shownError(error)} />;
-  if (!data) return <Spinner label={t({ en: 'Loading…', zh: '正在读取…' })} />;
+  if (error || !data) return <Pending error={error} />;
   return (
     <div className="flex flex-col gap-4">
       <Head revision={data} />

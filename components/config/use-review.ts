@@ -6,7 +6,7 @@ import { forbids } from '@/lib/finding';
 import type { Review } from '@/lib/operations/operation';
 import type { ConfigReview } from '@/lib/revisions/types';
 import { useConfig } from './config-provider';
-import { readShown, shownError } from './requests';
+import { asJson, readShown, shownError } from './requests';
 
 /** Waits this long for more typing. */
 const pauseMs = 500;
@@ -23,9 +23,7 @@ export function useReview() {
       await new Promise((resolve) => setTimeout(resolve, pauseMs));
       signal.throwIfAborted();
       return readShown<Review<ConfigReview>>(`/api/clusters/${clusterId}/config/review`, {
-        method: 'POST',
-        body: JSON.stringify(change),
-        headers: { 'content-type': 'application/json' },
+        ...asJson(change),
         signal,
       });
     },

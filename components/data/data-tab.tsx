@@ -1,13 +1,12 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { readShown, shownError } from '@/components/config/requests';
+import { shownError, useRead } from '@/components/config/requests';
 import { SearchField } from '@/components/config/search-field';
 import { LostTables } from '@/components/operate/lost-tables';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { controlClass } from '@/components/ui/field';
+import { controlClass, Options } from '@/components/ui/field';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
 import type { DataList } from '@/lib/data/types';
@@ -28,10 +27,10 @@ export function DataTab({ clusterId, nodes, without: first = '' }: Props) {
   const t = useT();
   const [text, setText] = useState('');
   const [without, setWithout] = useState(nodes.includes(first) ? first : '');
-  const { data, error, isFetching, refetch } = useQuery({
-    queryKey: ['data', clusterId],
-    queryFn: () => readShown<DataList>(`/api/clusters/${clusterId}/data`),
-  });
+  const { data, error, isFetching, refetch } = useRead<DataList>(
+    ['data', clusterId],
+    `/api/clusters/${clusterId}/data`,
+  );
   const again = (
     <Button small busy={isFetching} onClick={() => refetch()}>
       {t({ en: 'Refresh', zh: '刷新' })}
@@ -76,9 +75,7 @@ export function DataTab({ clusterId, nodes, without: first = '' }: Props) {
             onChange={(e) => setWithout(e.target.value)}
           >
             <option value="">{t({ en: 'choose a node', zh: '选择节点' })}</option>
-            {nodes.map((node) => (
-              <option key={node}>{node}</option>
-            ))}
+            <Options of={nodes} />
           </select>
         </label>
         <span className="ml-auto">{again}</span>

@@ -1,7 +1,7 @@
 'use client';
 
 import { useMutation } from '@tanstack/react-query';
-import { readShown, shownError } from '@/components/config/requests';
+import { asJson, readShown, shownError } from '@/components/config/requests';
 import { ResultTable } from '@/components/query/result-table';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -9,7 +9,6 @@ import { Panel } from '@/components/ui/panel';
 import type { TableRef } from '@/lib/data/types';
 import { useT } from '@/lib/i18n/client';
 import type { DdbValue } from '@/lib/query/as-table';
-import { asJson } from './requests';
 
 /** Rows are shown on request only, to those who may run queries. */
 export function FirstRows(props: { clusterId: string; table: TableRef; mayRead: boolean }) {

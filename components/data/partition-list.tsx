@@ -1,13 +1,13 @@
 'use client';
 
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { keepPreviousData } from '@tanstack/react-query';
 import { useState } from 'react';
-import { readShown, shownError } from '@/components/config/requests';
+import { shownError, useRead } from '@/components/config/requests';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { tableQuery } from '@/lib/data/address';
 import type { Partition, PartitionPage, ReplicaState, TableRef } from '@/lib/data/types';
 import { useT } from '@/lib/i18n/client';
@@ -47,11 +47,11 @@ export function PartitionList({ clusterId, table }: { clusterId: string; table: 
   const [offset, setOffset] = useState(0);
   const query = tableQuery(table);
   query.set('offset', String(offset));
-  const { data, error } = useQuery({
-    queryKey: ['partitions', clusterId, query.toString()],
-    queryFn: () => readShown<PartitionPage>(`/api/clusters/${clusterId}/data/partitions?${query}`),
-    placeholderData: keepPreviousData,
-  });
+  const { data, error } = useRead<PartitionPage>(
+    ['partitions', clusterId, query.toString()],
+    `/api/clusters/${clusterId}/data/partitions?${query}`,
+    { placeholderData: keepPreviousData },
+  );
   const heads = [
     { en: 'Partition', zh: '分区' },
     { en: 'State', zh: '状态' },
@@ -80,23 +80,20 @@ export function PartitionList({ clusterId, table }: { clusterId: string; table: 
       )}
       {data ? (
         <>
-          <Table label={t({ en: 'Partitions', zh: '分区' })}>
-            <TableHead heads={heads.map(t)} />
-            <tbody>
-              {data.partitions.map(({ name, state, replicas }) => (
-                <tr key={name}>
-                  <Td className="font-mono text-[13px]">{name}</Td>
-                  <Td>
-                    <Badge tone={states[state]?.tone ?? 'plain'}>
-                      {states[state] ? t(states[state].text) : state}
-                    </Badge>
-                  </Td>
-                  <Td className="w-2/3">
-                    <Copies replicas={replicas} />
-                  </Td>
-                </tr>
-              ))}
-            </tbody>
+          <Table label={t({ en: 'Partitions', zh: '分区' })} heads={heads.map(t)}>
+            {data.partitions.map(({ name, state, replicas }) => (
+              <tr key={name}>
+                <Td className="font-mono text-[13px]">{name}</Td>
+                <Td>
+                  <Badge tone={states[state]?.tone ?? 'plain'}>
+                    {states[state] ? t(states[state].text) : state}
+                  </Badge>
+                </Td>
+                <Td className="w-2/3">
+                  <Copies replicas={replicas} />
+                </Td>
+              </tr>
+            ))}
           </Table>
           <Pager
             offset={offset}

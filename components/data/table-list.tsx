@@ -2,7 +2,7 @@
 
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { readShown } from '@/components/config/requests';
+import { asJson, readShown } from '@/components/config/requests';
 import { Link } from '@/components/ui/link';
 import { Spinner } from '@/components/ui/spinner';
 import { Table, Td, Th } from '@/components/ui/table';
@@ -11,7 +11,6 @@ import type { TableFigures, TableLine } from '@/lib/data/types';
 import { bytes, count } from '@/lib/format/figures';
 import { useT } from '@/lib/i18n/client';
 import { Figure, Pager } from './parts';
-import { asJson } from './requests';
 
 const size = 25;
 type Order = 'size' | 'name';

@@ -1,13 +1,11 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
-import { readShown, shownError } from '@/components/config/requests';
+import { Pending } from '@/components/config/pending';
+import { useRead } from '@/components/config/requests';
 import { useLiveCluster } from '@/components/live/use-live';
-import { ErrorNotice } from '@/components/ui/error-notice';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import { Spinner } from '@/components/ui/spinner';
-import { Table, TableHead, Td, Th } from '@/components/ui/table';
+import { Table, Td, Th } from '@/components/ui/table';
 import { tableQuery } from '@/lib/data/address';
 import type { TableDetail, TableRef } from '@/lib/data/types';
 import { bytes, count } from '@/lib/format/figures';
@@ -68,17 +66,14 @@ function Columns({ schema }: Pick<TableDetail, 'schema'>) {
       }
     >
       <div className="max-h-96 overflow-y-auto">
-        <Table label={t({ en: 'Columns', zh: '列' })}>
-          <TableHead heads={heads.map(t)} />
-          <tbody>
-            {schema.columns.map(({ name, type, comment }) => (
-              <tr key={name}>
-                <Td className="font-mono text-[13px]">{name}</Td>
-                <Td className="font-mono text-[13px]">{type}</Td>
-                <Td>{comment}</Td>
-              </tr>
-            ))}
-          </tbody>
+        <Table label={t({ en: 'Columns', zh: '列' })} heads={heads.map(t)}>
+          {schema.columns.map(({ name, type, comment }) => (
+            <tr key={name}>
+              <Td className="font-mono text-[13px]">{name}</Td>
+              <Td className="font-mono text-[13px]">{type}</Td>
+              <Td>{comment}</Td>
+            </tr>
+          ))}
         </Table>
       </div>
     </Panel>
@@ -135,10 +130,10 @@ function Nodes({ clusterId, nodes }: Pick<TableDetail, 'nodes'> & { clusterId: s
 export function TableView(props: { clusterId: string; table: TableRef; mayRead: boolean }) {
   const { clusterId, table, mayRead } = props;
   const t = useT();
-  const { data, error } = useQuery({
-    queryKey: ['table', clusterId, table],
-    queryFn: () => readShown<TableDetail>(`/api/clusters/${clusterId}/data/table?${tableQuery(table)}`),
-  });
+  const { data, error } = useRead<TableDetail>(
+    ['table', clusterId, table],
+    `/api/clusters/${clusterId}/data/table?${tableQuery(table)}`,
+  );
   return (
     <div className="flex flex-col gap-3">
       <header>
@@ -157,10 +152,9 @@ export function TableView(props: { clusterId: string; table: TableRef; mayRead: 
           </Link>
         ) : null}
       </header>
-      {error ? <ErrorNotice error={shownError(error)} /> : null}
-      {data || error ? null : (
-        <Spinner label={t({ en: 'asking the data nodes…', zh: '正在查询各数据节点…' })} />
-      )}
+      {error || !data ? (
+        <Pending error={error} label={{ en: 'asking the data nodes…', zh: '正在查询各数据节点…' }} />
+      ) : null}
       {data ? (
         <>
           <Facts {...data} />

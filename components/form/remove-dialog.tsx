@@ -3,15 +3,14 @@
 import type { ReactNode } from 'react';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import type { ActionResult } from '@/lib/auth/action';
 import { useT } from '@/lib/i18n/client';
 import type { Text } from '@/lib/text';
-import { useAction } from './use-action';
+import { type Action, useAction } from './use-action';
 
 interface Props {
   /** What is to be removed; the dialog is open while there is something. */
   row: { id: string } | undefined;
-  remove: (input: { id: string }) => Promise<ActionResult<void>>;
+  remove: Action<{ id: string }, void>;
   title: Text;
   action?: Text;
   success: Text;
@@ -55,7 +54,7 @@ export function RemoveDialog({
       action={t(action)}
     >
       {children}
-      {error ? <ErrorNotice error={error} /> : null}
+      <ErrorNotice error={error} />
     </ConfirmDialog>
   );
 }

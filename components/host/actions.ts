@@ -1,5 +1,5 @@
-import type { ActionResult } from '@/lib/auth/action';
-import type { Finding } from '@/lib/finding';
+import type { Action } from '@/components/form/use-action';
+import type { BetweenReport } from '@/lib/hosts/check-between';
 import type { CredentialInput } from '@/lib/hosts/credential-schemas';
 import type { OfferedKey } from '@/lib/hosts/host-key';
 import type { AddHostsInput } from '@/lib/hosts/schemas';
@@ -7,18 +7,11 @@ import type { Text } from '@/lib/text';
 
 /** The server actions behind the page of hosts; the page hands them in. */
 export interface HostActions {
-  add: (input: AddHostsInput) => Promise<ActionResult<string[]>>;
-  check: (input: { ids: string[] }) => Promise<ActionResult<{ reached: number; failed: number }>>;
-  between: (input: {
-    ids: string[];
-    ports: string;
-  }) => Promise<ActionResult<{ findings: Finding[]; tried: number; reached: number }>>;
-  remove: (input: { id: string }) => Promise<ActionResult<void>>;
-  offer: (input: {
-    ids: string[];
-  }) => Promise<ActionResult<{ keys: OfferedKey[]; silent: { hostId: string; why: Text }[] }>>;
-  accept: (input: {
-    keys: { hostId: string; fingerprint: string }[];
-  }) => Promise<ActionResult<{ reached: number; failed: number }>>;
-  createCredential: (input: CredentialInput) => Promise<ActionResult<string>>;
+  add: Action<AddHostsInput, string[]>;
+  check: Action<{ ids: string[] }, { reached: number; failed: number }>;
+  between: Action<{ ids: string[]; ports: string }, BetweenReport>;
+  remove: Action<{ id: string }, void>;
+  offer: Action<{ ids: string[] }, { keys: OfferedKey[]; silent: { hostId: string; why: Text }[] }>;
+  accept: Action<{ keys: { hostId: string; fingerprint: string }[] }, { reached: number; failed: number }>;
+  createCredential: Action<CredentialInput, string>;
 }

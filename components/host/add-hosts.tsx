@@ -1,11 +1,8 @@
 'use client';
 
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
-import { Button } from '@/components/ui/button';
-import { ErrorNotice } from '@/components/ui/error-notice';
+import { ActionForm } from '@/components/form/action-form';
 import { TextAreaField, TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
 import type { CredentialChoice } from '@/lib/hosts/credential-schemas';
 import { useT } from '@/lib/i18n/client';
 import type { HostActions } from './actions';
@@ -26,13 +23,15 @@ export function AddHosts({ credentials, actions, jumps, done }: Props) {
   const credential = useCredential(credentials, actions.createCredential);
   const [input, setInput] = useState({ addresses: '', port: '22' });
   const [way, setWay] = useState(directWay);
-  const { run, busy, error } = useAction(credential.using(actions.add), {
-    done,
-    success: { en: 'Hosts added.', zh: '已添加主机。' },
-  });
   const port = Number(input.port);
   return (
-    <Form onSubmit={() => run({ addresses: input.addresses, port, way })}>
+    <ActionForm
+      send={() => credential.using(actions.add)({ addresses: input.addresses, port, way })}
+      done={done}
+      success={{ en: 'Hosts added.', zh: '已添加主机。' }}
+      verb={{ en: 'Add and fetch host keys', zh: '添加并获取主机密钥' }}
+      buttonClass="self-end"
+    >
       <TextAreaField
         label={t({ en: 'Addresses', zh: '地址' })}
         required
@@ -60,10 +59,6 @@ export function AddHosts({ credentials, actions, jumps, done }: Props) {
         />
         {jumps ? <WayFields way={way} onChange={setWay} hosts={jumps} /> : null}
       </div>
-      {error ? <ErrorNotice error={error} /> : null}
-      <Button type="submit" kind="primary" busy={busy} className="self-end">
-        {t({ en: 'Add and fetch host keys', zh: '添加并获取主机密钥' })}
-      </Button>
-    </Form>
+    </ActionForm>
   );
 }

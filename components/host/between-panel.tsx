@@ -2,7 +2,7 @@
 
 import { ArrowLeftRight } from 'lucide-react';
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
@@ -10,27 +10,20 @@ import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
-import type { ActionResult } from '@/lib/auth/action';
-import type { Finding } from '@/lib/finding';
+import type { BetweenReport } from '@/lib/hosts/check-between';
 import type { HostRow } from '@/lib/hosts/schemas';
 import { useT } from '@/lib/i18n/client';
 
-interface Report {
-  findings: Finding[];
-  tried: number;
-  reached: number;
-}
-
 interface Props {
   hosts: HostRow[];
-  check: (input: { ids: string[]; ports: string }) => Promise<ActionResult<Report>>;
+  check: Action<{ ids: string[]; ports: string }, BetweenReport>;
 }
 
 /** Checks between hosts: clocks, and whether each port can be reached from all the others. */
 export function BetweenPanel({ hosts, check }: Props) {
   const t = useT();
   const [ports, setPorts] = useState('8800-8803');
-  const [report, setReport] = useState<Report>();
+  const [report, setReport] = useState<BetweenReport>();
   const checking = useAction(check, { done: setReport });
   return (
     <Panel title={t({ en: 'Between the hosts', zh: '主机间检查' })}>
@@ -61,7 +54,7 @@ export function BetweenPanel({ hosts, check }: Props) {
         </p>
       </Form>
       <div className="px-4 pb-4" aria-live="polite">
-        {checking.error ? <ErrorNotice error={checking.error} /> : null}
+        <ErrorNotice error={checking.error} />
         {report ? (
           <Notice kind={report.reached === report.tried ? 'ok' : 'warning'}>
             {t({

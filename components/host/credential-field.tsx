@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { Action } from '@/components/form/use-action';
 import { CredentialFields, emptyCredential, filled } from '@/components/settings/credential-fields';
 import { Button } from '@/components/ui/button';
-import { SelectField } from '@/components/ui/field';
+import { NamedOptions, SelectField } from '@/components/ui/field';
 import { expandAddresses, outside, placeOf } from '@/lib/hosts/address-range';
 import type { CredentialChoice, CredentialInput } from '@/lib/hosts/credential-schemas';
 import { useT } from '@/lib/i18n/client';
@@ -87,11 +87,7 @@ export function CredentialField({ credential, addresses, port }: Props) {
             : undefined
         }
       >
-        {choices.map((each) => (
-          <option key={each.id} value={each.id}>
-            {each.name}
-          </option>
-        ))}
+        <NamedOptions of={choices} />
       </SelectField>
       <Button small kind="quiet" onClick={() => setDraft(emptyCredential)}>
         {t({ en: 'New credential', zh: '新建凭据' })}

@@ -82,7 +82,7 @@ export function EditHost({ host, credentials, jumps, update, createCredential }:
           </datalist>
           <CredentialField credential={credential} addresses={host.address} port={host.port} />
           {jumps ? <WayFields way={way} onChange={setWay} hosts={jumps} /> : null}
-          {error ? <ErrorNotice error={error} /> : null}
+          <ErrorNotice error={error} />
           <Button type="submit" kind="primary" busy={busy}>
             {t({ en: 'Save', zh: '保存' })}
           </Button>

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Panel } from '@/components/ui/panel';
-import { Table, Td, Th } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { formatBytes } from '@/lib/format/units';
 import type { HostFacts } from '@/lib/hosts/probe/facts-schema';
@@ -54,47 +54,43 @@ export async function FactsPanel({ facts, at }: { facts: HostFacts; at: string |
             .join(', ') || none}
         </Fact>
       </dl>
-      <Table label={t({ en: 'Disks and mounts', zh: '磁盘与挂载' })}>
-        <thead>
-          <tr>
-            <Th>{t({ en: 'Mount', zh: '挂载点' })}</Th>
-            <Th>{t({ en: 'Device', zh: '设备' })}</Th>
-            <Th>{t({ en: 'File system', zh: '文件系统' })}</Th>
-            <Th>{t({ en: 'Free', zh: '可用' })}</Th>
-            <Th>{t({ en: 'Size', zh: '容量' })}</Th>
+      <Table
+        label={t({ en: 'Disks and mounts', zh: '磁盘与挂载' })}
+        heads={[
+          t({ en: 'Mount', zh: '挂载点' }),
+          t({ en: 'Device', zh: '设备' }),
+          t({ en: 'File system', zh: '文件系统' }),
+          t({ en: 'Free', zh: '可用' }),
+          t({ en: 'Size', zh: '容量' }),
+        ]}
+      >
+        {facts.mounts.map((mount) => (
+          <tr key={mount.path}>
+            <Td className="font-mono text-[13px]">{mount.path}</Td>
+            <Td className="font-mono text-[13px]">{mount.device}</Td>
+            <Td>{mount.fsType}</Td>
+            <Td>{formatBytes(mount.freeBytes)}</Td>
+            <Td>{formatBytes(mount.sizeBytes)}</Td>
           </tr>
-        </thead>
-        <tbody>
-          {facts.mounts.map((mount) => (
-            <tr key={mount.path}>
-              <Td className="font-mono text-[13px]">{mount.path}</Td>
-              <Td className="font-mono text-[13px]">{mount.device}</Td>
-              <Td>{mount.fsType}</Td>
-              <Td>{formatBytes(mount.freeBytes)}</Td>
-              <Td>{formatBytes(mount.sizeBytes)}</Td>
-            </tr>
-          ))}
-        </tbody>
+        ))}
       </Table>
-      <Table label={t({ en: 'Listening ports', zh: '监听端口' })}>
-        <thead>
-          <tr>
-            <Th>{t({ en: 'Listening port', zh: '监听端口' })}</Th>
-            <Th>{t({ en: 'Address', zh: '地址' })}</Th>
-            <Th>{t({ en: 'Process', zh: '进程' })}</Th>
+      <Table
+        label={t({ en: 'Listening ports', zh: '监听端口' })}
+        heads={[
+          t({ en: 'Listening port', zh: '监听端口' }),
+          t({ en: 'Address', zh: '地址' }),
+          t({ en: 'Process', zh: '进程' }),
+        ]}
+      >
+        {facts.listening.map((entry) => (
+          <tr key={`${entry.address}:${entry.port}`}>
+            <Td>{entry.port}</Td>
+            <Td className="font-mono text-[13px]">{entry.address}</Td>
+            <Td className="font-mono text-[13px]">
+              {entry.pid ? `${entry.process ?? ''} (${entry.pid})` : '–'}
+            </Td>
           </tr>
-        </thead>
-        <tbody>
-          {facts.listening.map((entry) => (
-            <tr key={`${entry.address}:${entry.port}`}>
-              <Td>{entry.port}</Td>
-              <Td className="font-mono text-[13px]">{entry.address}</Td>
-              <Td className="font-mono text-[13px]">
-                {entry.pid ? `${entry.process ?? ''} (${entry.pid})` : '–'}
-              </Td>
-            </tr>
-          ))}
-        </tbody>
+        ))}
       </Table>
     </Panel>
   );

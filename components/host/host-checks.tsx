@@ -2,20 +2,19 @@
 
 import { RefreshCw } from 'lucide-react';
 import { useRouter } from 'next/navigation';
-import { useAction } from '@/components/form/use-action';
+import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { FindingList } from '@/components/ui/finding-list';
 import { Panel } from '@/components/ui/panel';
-import type { ActionResult } from '@/lib/auth/action';
 import type { HostRow } from '@/lib/hosts/schemas';
 import { useT } from '@/lib/i18n/client';
 
 interface Props {
   host: HostRow;
   mayOperate: boolean;
-  check: (input: { ids: string[] }) => Promise<ActionResult<unknown>>;
-  fix: (input: { hostId: string; fix: string }) => Promise<ActionResult<void>>;
+  check: Action<{ ids: string[] }, unknown>;
+  fix: Action<{ hostId: string; fix: string }, void>;
 }
 
 /** Pre-checks of one host: run again, and remedy with one click where that is safe. */
@@ -40,8 +39,8 @@ export function HostChecks({ host, mayOperate, check, fix }: Props) {
         ) : undefined
       }
     >
-      {checking.error ? <ErrorNotice error={checking.error} /> : null}
-      {fixing.error ? <ErrorNotice error={fixing.error} /> : null}
+      <ErrorNotice error={checking.error} />
+      <ErrorNotice error={fixing.error} />
       {host.findings.length === 0 ? (
         <p className="p-4 text-muted">
           {host.factsAt

@@ -6,7 +6,7 @@ import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { Spinner } from '@/components/ui/spinner';
-import { Table, Td, Th } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import type { HostRow } from '@/lib/hosts/schemas';
 import { useT } from '@/lib/i18n/client';
 import type { HostActions } from './actions';
@@ -39,6 +39,11 @@ export function HostKeys({ ids, hosts, actions, done }: Props) {
   if (offered.isError) return <Notice kind="error">{offered.error.message}</Notice>;
   const { keys, silent } = offered.data;
   const nameOf = (id: string) => hosts.find((h) => h.id === id)?.name ?? id;
+  const heads = [
+    t({ en: 'Host', zh: '主机' }),
+    t({ en: 'Kind', zh: '类型' }),
+    t({ en: 'Fingerprint', zh: '指纹' }),
+  ];
   return (
     <div className="flex flex-col gap-3">
       <p className="text-muted">
@@ -56,26 +61,17 @@ export function HostKeys({ ids, hosts, actions, done }: Props) {
         </Notice>
       ) : null}
       {keys.length > 0 ? (
-        <Table label={t({ en: 'Host keys', zh: '主机密钥' })}>
-          <thead>
-            <tr>
-              <Th>{t({ en: 'Host', zh: '主机' })}</Th>
-              <Th>{t({ en: 'Kind', zh: '类型' })}</Th>
-              <Th>{t({ en: 'Fingerprint', zh: '指纹' })}</Th>
+        <Table label={t({ en: 'Host keys', zh: '主机密钥' })} heads={heads}>
+          {keys.map((key) => (
+            <tr key={key.hostId}>
+              <Td>{nameOf(key.hostId)}</Td>
+              <Td className="font-mono text-[13px]">{key.algorithm}</Td>
+              <Td className="break-all font-mono text-[13px]">
+                {key.fingerprint}
+                {key.pinned ? <p className="text-failed line-through">{key.pinned}</p> : null}
+              </Td>
             </tr>
-          </thead>
-          <tbody>
-            {keys.map((key) => (
-              <tr key={key.hostId}>
-                <Td>{nameOf(key.hostId)}</Td>
-                <Td className="font-mono text-[13px]">{key.algorithm}</Td>
-                <Td className="break-all font-mono text-[13px]">
-                  {key.fingerprint}
-                  {key.pinned ? <p className="text-failed line-through">{key.pinned}</p> : null}
-                </Td>
-              </tr>
-            ))}
-          </tbody>
+          ))}
         </Table>
       ) : null}
       {silent.length > 0 ? (
@@ -87,7 +83,7 @@ export function HostKeys({ ids, hosts, actions, done }: Props) {
           ))}
         </Notice>
       ) : null}
-      {accept.error ? <ErrorNotice error={accept.error} /> : null}
+      <ErrorNotice error={accept.error} />
       <div className="flex justify-end gap-2">
         <Button onClick={done}>{t({ en: 'Later', zh: '稍后' })}</Button>
         <Button

@@ -2,7 +2,7 @@
 
 import { Button } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { formatBytes } from '@/lib/format/units';
 import type { HostRow } from '@/lib/hosts/schemas';
@@ -29,83 +29,81 @@ export function HostsTable({ hosts, mayOperate, busy, onKey, onCheck, onRemove }
     { en: 'Memory', zh: '内存' },
     { en: 'Clusters', zh: '集群' },
     { en: 'Checked', zh: '检查时间' },
+    ...(mayOperate ? [{ en: 'Actions', zh: '操作' }] : []),
   ];
   return (
-    <Table label={t({ en: 'Hosts', zh: '主机' })}>
-      <TableHead heads={[...heads, ...(mayOperate ? [{ en: 'Actions', zh: '操作' }] : [])].map(t)} />
-      <tbody>
-        {hosts.map((host) => (
-          <tr key={host.id}>
-            <Td>
-              <Link href={`/hosts/${host.id}`} className="font-mono text-[13px] text-accent hover:underline">
-                {host.name}
-              </Link>
-              {host.name === host.address ? null : (
-                <p className="font-mono text-[12px] text-muted">{host.address}</p>
-              )}
-              {host.via ? (
-                <p className="text-[12px] text-muted">
-                  {t({ en: 'through', zh: '经跳板机' })} <span className="font-mono">{host.via}</span>
-                </p>
-              ) : null}
-              {host.nodeAddress ? (
-                <p className="text-[12px] text-muted">
-                  {t({ en: 'Nodes:', zh: '节点：' })} <span className="font-mono">{host.nodeAddress}</span>
-                </p>
-              ) : null}
-            </Td>
-            <Td>
-              <HostState host={host} />
-            </Td>
-            <Td>{host.username}</Td>
-            <Td>{host.facts ? `${host.facts.os.name} · ${host.facts.arch}` : '–'}</Td>
-            <Td className="text-right">{host.facts?.cores ?? '–'}</Td>
-            <Td className="whitespace-nowrap text-right">
-              {host.facts ? formatBytes(host.facts.memory.totalBytes) : '–'}
-            </Td>
-            <Td>
-              {host.clusters.length === 0
-                ? '–'
-                : host.clusters.map((cluster) => (
-                    <Link
-                      key={cluster.id}
-                      href={`/clusters/${cluster.id}`}
-                      className="mr-2 text-accent hover:underline"
-                    >
-                      {cluster.name}
-                    </Link>
-                  ))}
-            </Td>
-            <Td>{host.factsAt ? <Time at={host.factsAt} /> : '–'}</Td>
-            {mayOperate ? (
-              <Td>
-                <div className="flex gap-2">
-                  {host.hostKey && host.lastError?.code !== 'SSH-HOST-KEY-CHANGED' ? (
-                    <Button small busy={busy} onClick={() => onCheck(host)}>
-                      {t({ en: 'Check', zh: '检查' })}
-                    </Button>
-                  ) : (
-                    <Button small kind="primary" onClick={() => onKey(host)}>
-                      {t({ en: 'Compare key', zh: '核对密钥' })}
-                    </Button>
-                  )}
-                  <Button
-                    small
-                    kind="quiet"
-                    blocked={
-                      host.clusters.length > 0 &&
-                      t({ en: 'A cluster uses this host.', zh: '该主机正被集群使用。' })
-                    }
-                    onClick={() => onRemove(host)}
-                  >
-                    {t({ en: 'Remove', zh: '移除' })}
-                  </Button>
-                </div>
-              </Td>
+    <Table label={t({ en: 'Hosts', zh: '主机' })} heads={heads.map(t)}>
+      {hosts.map((host) => (
+        <tr key={host.id}>
+          <Td>
+            <Link href={`/hosts/${host.id}`} className="font-mono text-[13px] text-accent hover:underline">
+              {host.name}
+            </Link>
+            {host.name === host.address ? null : (
+              <p className="font-mono text-[12px] text-muted">{host.address}</p>
+            )}
+            {host.via ? (
+              <p className="text-[12px] text-muted">
+                {t({ en: 'through', zh: '经跳板机' })} <span className="font-mono">{host.via}</span>
+              </p>
             ) : null}
-          </tr>
-        ))}
-      </tbody>
+            {host.nodeAddress ? (
+              <p className="text-[12px] text-muted">
+                {t({ en: 'Nodes:', zh: '节点：' })} <span className="font-mono">{host.nodeAddress}</span>
+              </p>
+            ) : null}
+          </Td>
+          <Td>
+            <HostState host={host} />
+          </Td>
+          <Td>{host.username}</Td>
+          <Td>{host.facts ? `${host.facts.os.name} · ${host.facts.arch}` : '–'}</Td>
+          <Td className="text-right">{host.facts?.cores ?? '–'}</Td>
+          <Td className="whitespace-nowrap text-right">
+            {host.facts ? formatBytes(host.facts.memory.totalBytes) : '–'}
+          </Td>
+          <Td>
+            {host.clusters.length === 0
+              ? '–'
+              : host.clusters.map((cluster) => (
+                  <Link
+                    key={cluster.id}
+                    href={`/clusters/${cluster.id}`}
+                    className="mr-2 text-accent hover:underline"
+                  >
+                    {cluster.name}
+                  </Link>
+                ))}
+          </Td>
+          <Td>{host.factsAt ? <Time at={host.factsAt} /> : '–'}</Td>
+          {mayOperate ? (
+            <Td>
+              <div className="flex gap-2">
+                {host.hostKey && host.lastError?.code !== 'SSH-HOST-KEY-CHANGED' ? (
+                  <Button small busy={busy} onClick={() => onCheck(host)}>
+                    {t({ en: 'Check', zh: '检查' })}
+                  </Button>
+                ) : (
+                  <Button small kind="primary" onClick={() => onKey(host)}>
+                    {t({ en: 'Compare key', zh: '核对密钥' })}
+                  </Button>
+                )}
+                <Button
+                  small
+                  kind="quiet"
+                  blocked={
+                    host.clusters.length > 0 &&
+                    t({ en: 'A cluster uses this host.', zh: '该主机正被集群使用。' })
+                  }
+                  onClick={() => onRemove(host)}
+                >
+                  {t({ en: 'Remove', zh: '移除' })}
+                </Button>
+              </div>
+            </Td>
+          ) : null}
+        </tr>
+      ))}
     </Table>
   );
 }

@@ -68,7 +68,7 @@ export function HostsView({ initial, credentials, mayOperate, mayRoute, actions 
           </>
         }
       />
-      {check.error ? <ErrorNotice error={check.error} /> : null}
+      <ErrorNotice error={check.error} />
       <Panel>
         {hosts.length === 0 ? (
           <EmptyState title={t({ en: 'No hosts yet', zh: '还没有主机' })} action={add}>

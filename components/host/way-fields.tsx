@@ -1,6 +1,6 @@
 'use client';
 
-import { SelectField } from '@/components/ui/field';
+import { NamedOptions, SelectField } from '@/components/ui/field';
 import type { Way } from '@/lib/hosts/schemas';
 import { useT } from '@/lib/i18n/client';
 
@@ -31,11 +31,7 @@ export function WayFields({ way, onChange, hosts }: Props) {
         }
       >
         <option value="">{t({ en: 'no other host', zh: '不使用' })}</option>
-        {hosts.map(({ id, name }) => (
-          <option key={id} value={id}>
-            {name}
-          </option>
-        ))}
+        <NamedOptions of={hosts} />
       </SelectField>
       <SelectField
         label={t({ en: 'Node ports', zh: '节点端口' })}

@@ -43,7 +43,7 @@ export function ChooseLicence({ licences, chosen, add, onChoose }: Props) {
         {button}
         {input}
       </div>
-      {error ? <ErrorNotice error={error} /> : null}
+      <ErrorNotice error={error} />
     </div>
   );
 }

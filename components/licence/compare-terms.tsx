@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { Badge } from '@/components/ui/badge';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/i18n/client';
 import { type LicenceTerms, limitOf } from '@/lib/licences/terms';
 import type { Text } from '@/lib/text';
@@ -113,18 +113,15 @@ export function CompareTerms({ running, candidate }: { running?: LicenceTerms; c
     { en: 'Change', zh: '变化' },
   ];
   return (
-    <Table label={t({ en: 'Comparison', zh: '对比' })}>
-      <TableHead heads={heads.map(t)} />
-      <tbody>
-        {rowsAt(Date.now()).map(({ name, show, change }) => (
-          <tr key={name.en}>
-            <Td className="text-muted">{t(name)}</Td>
-            <Td>{running ? show(running) : '—'}</Td>
-            <Td>{show(candidate)}</Td>
-            <Td>{running ? <ChangeBadge change={change(running, candidate)} /> : '—'}</Td>
-          </tr>
-        ))}
-      </tbody>
+    <Table label={t({ en: 'Comparison', zh: '对比' })} heads={heads.map(t)}>
+      {rowsAt(Date.now()).map(({ name, show, change }) => (
+        <tr key={name.en}>
+          <Td className="text-muted">{t(name)}</Td>
+          <Td>{running ? show(running) : '—'}</Td>
+          <Td>{show(candidate)}</Td>
+          <Td>{running ? <ChangeBadge change={change(running, candidate)} /> : '—'}</Td>
+        </tr>
+      ))}
     </Table>
   );
 }

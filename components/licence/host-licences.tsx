@@ -3,7 +3,7 @@
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Panel } from '@/components/ui/panel';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/i18n/client';
 import type { HostLicence, LicenceFile } from '@/lib/operations/licence/view';
 import { Expiry } from './term-cells';
@@ -112,13 +112,10 @@ export function HostLicences(props: Props) {
   const title = t({ en: 'Files on the hosts', zh: '主机上的文件' });
   return (
     <Panel title={title}>
-      <Table label={title}>
-        <TableHead heads={heads.map(t)} />
-        <tbody>
-          {props.hosts.map((host) => (
-            <HostRows key={`${host.hostId}${host.dir}`} {...props} host={host} />
-          ))}
-        </tbody>
+      <Table label={title} heads={heads.map(t)}>
+        {props.hosts.map((host) => (
+          <HostRows key={`${host.hostId}${host.dir}`} {...props} host={host} />
+        ))}
       </Table>
     </Panel>
   );

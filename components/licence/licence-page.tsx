@@ -1,11 +1,11 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
 import { RefreshCw } from 'lucide-react';
 import { useState } from 'react';
+import { shownError, unanswered, useRead } from '@/components/config/requests';
 import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
-import { ErrorNotice, type ShownError } from '@/components/ui/error-notice';
+import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
 import { Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
@@ -18,18 +18,6 @@ import { NodeLicences } from './node-licences';
 import type { AddLicence } from './use-licence-upload';
 
 const ReplaceDialog = lazily(async () => ({ default: (await import('./replace-dialog')).ReplaceDialog }));
-
-const offline: ShownError = {
-  code: 'DECK-UNREACHABLE',
-  text: { en: 'Deck did not answer.', zh: 'Deck 没有响应。' },
-};
-
-async function read(clusterId: string): Promise<ClusterLicences> {
-  const response = await fetch(`/api/clusters/${clusterId}/licence`);
-  const body = await response.json();
-  if (!response.ok) throw Object.assign(new Error(body.error?.code), { shown: body.error });
-  return body as ClusterLicences;
-}
 
 interface Props {
   clusterId: string;
@@ -46,11 +34,11 @@ export function LicencePage({ clusterId, mayOperate, licences, add, storeKept }:
   const t = useT();
   // A licence id, or '' for one that is yet to be chosen.
   const [chosen, setChosen] = useState<string>();
-  const { data, error, isFetching, refetch } = useQuery({
-    queryKey: ['licence', clusterId],
-    queryFn: () => read(clusterId),
-    retry: 0,
-  });
+  const { data, error, isFetching, refetch } = useRead<ClusterLicences>(
+    ['licence', clusterId],
+    `/api/clusters/${clusterId}/licence`,
+    { retry: 0 },
+  );
   const keeping = useAction(storeKept, { done: setChosen });
   return (
     <div className="flex flex-col gap-3">
@@ -86,10 +74,8 @@ export function LicencePage({ clusterId, mayOperate, licences, add, storeKept }:
               </span>
             </p>
           ) : null}
-          {error ? (
-            <ErrorNotice error={'shown' in error ? ((error.shown as ShownError) ?? offline) : offline} />
-          ) : null}
-          {keeping.error ? <ErrorNotice error={keeping.error} /> : null}
+          {error ? <ErrorNotice error={shownError(error, unanswered)} /> : null}
+          <ErrorNotice error={keeping.error} />
           {!data && isFetching ? (
             <Spinner label={t({ en: 'Checking nodes and hosts…', zh: '正在查询节点和主机…' })} />
           ) : null}

@@ -2,7 +2,7 @@
 
 import { Badge } from '@/components/ui/badge';
 import { Panel } from '@/components/ui/panel';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/i18n/client';
 import type { NodeLicence } from '@/lib/operations/licence/view';
 import { Expiry, Kind, Limit, UpTo } from './term-cells';
@@ -85,13 +85,10 @@ export function NodeLicences({ nodes, at }: { nodes: NodeLicence[]; at: number }
   const title = t({ en: 'Loaded by the nodes', zh: '节点已加载的授权许可' });
   return (
     <Panel title={title}>
-      <Table label={title}>
-        <TableHead heads={heads.map(t)} />
-        <tbody>
-          {nodes.map((node) => (
-            <NodeRow key={node.alias} node={node} at={at} />
-          ))}
-        </tbody>
+      <Table label={title} heads={heads.map(t)}>
+        {nodes.map((node) => (
+          <NodeRow key={node.alias} node={node} at={at} />
+        ))}
       </Table>
     </Panel>
   );

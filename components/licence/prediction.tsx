@@ -1,7 +1,7 @@
 'use client';
 
 import { Badge } from '@/components/ui/badge';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/i18n/client';
 import type { NodePrediction } from '@/lib/operations/licence/predict';
 import { wayWords } from './words';
@@ -25,25 +25,22 @@ export function Prediction({ nodes }: { nodes: NodePrediction[] }) {
     { en: 'Why', zh: '原因' },
   ];
   return (
-    <Table label={t({ en: 'Prediction', zh: '预测' })}>
-      <TableHead heads={heads.map(t)} />
-      <tbody>
-        {groups(nodes).map(([first, ...rest]) =>
-          first ? (
-            <tr key={first.alias}>
-              <Td>{[first, ...rest].map(({ alias }) => alias).join(', ')}</Td>
-              <Td>
-                <Badge tone={wayWords[first.way].tone}>{t(wayWords[first.way].text)}</Badge>
-              </Td>
-              <Td className={first.reasons.length > 0 ? 'min-w-60' : ''}>
-                {first.reasons.map((reason) => (
-                  <p key={reason.en}>{t(reason)}</p>
-                ))}
-              </Td>
-            </tr>
-          ) : null,
-        )}
-      </tbody>
+    <Table label={t({ en: 'Prediction', zh: '预测' })} heads={heads.map(t)}>
+      {groups(nodes).map(([first, ...rest]) =>
+        first ? (
+          <tr key={first.alias}>
+            <Td>{[first, ...rest].map(({ alias }) => alias).join(', ')}</Td>
+            <Td>
+              <Badge tone={wayWords[first.way].tone}>{t(wayWords[first.way].text)}</Badge>
+            </Td>
+            <Td className={first.reasons.length > 0 ? 'min-w-60' : ''}>
+              {first.reasons.map((reason) => (
+                <p key={reason.en}>{t(reason)}</p>
+              ))}
+            </Td>
+          </tr>
+        ) : null,
+      )}
     </Table>
   );
 }

@@ -6,6 +6,7 @@ import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { controlClass } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
+import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/i18n/client';
 import {
@@ -103,8 +104,6 @@ function Mode({ on, onClick, children }: { on: boolean; onClick: () => void; chi
 
 function Levels({ chosen, onChange }: { chosen: LogLevel[]; onChange: (levels: LogLevel[]) => void }) {
   const t = useT();
-  const toggle = (level: LogLevel) =>
-    onChange(chosen.includes(level) ? chosen.filter((each) => each !== level) : [...chosen, level]);
   return (
     <fieldset className="flex items-center gap-1">
       <legend className="sr-only">{t({ en: 'Levels', zh: '级别' })}</legend>
@@ -113,7 +112,7 @@ function Levels({ chosen, onChange }: { chosen: LogLevel[]; onChange: (levels: L
           key={level}
           type="button"
           aria-pressed={chosen.includes(level)}
-          onClick={() => toggle(level)}
+          onClick={() => onChange(toggled(chosen, level))}
           className={cx(
             'h-8 rounded border px-2 font-mono text-[12px]',
             levelLooks[level],

@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from 'react';
 import { Button, buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { controlClass } from '@/components/ui/field';
+import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/i18n/client';
 import type { LogNode } from '@/lib/logs/types';
 import { counted } from '@/lib/text';
@@ -72,8 +73,6 @@ function Choice({ nodes, chosen, onChoose }: Props) {
     (node) => (!role || node.role === role) && `${node.alias} ${node.host}`.includes(text.trim()),
   );
   const present = roles.filter((each) => nodes.some((node) => node.role === each));
-  const toggle = (alias: string) =>
-    onChoose(chosen.includes(alias) ? chosen.filter((each) => each !== alias) : [...chosen, alias]);
   return (
     <fieldset className="absolute top-full left-0 z-20 mt-1 flex w-[26rem] flex-col gap-2 rounded border border-line-strong bg-panel p-3 shadow-lg">
       <legend className="sr-only">{t({ en: 'Nodes', zh: '节点' })}</legend>
@@ -105,7 +104,7 @@ function Choice({ nodes, chosen, onChoose }: Props) {
                 type="checkbox"
                 checked={chosen.includes(alias)}
                 disabled={!chosen.includes(alias) && chosen.length >= mostNodes}
-                onChange={() => toggle(alias)}
+                onChange={() => onChoose(toggled(chosen, alias))}
               />
               <span className="font-mono text-[13px]">{alias}</span>
               <span className="ml-auto font-mono text-[12px] text-muted">

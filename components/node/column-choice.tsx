@@ -1,5 +1,6 @@
 'use client';
 
+import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/i18n/client';
 import { columnNotes } from '@/lib/overview/column-notes';
 import type { ColumnId, NodeColumn } from '@/lib/overview/columns';
@@ -31,9 +32,7 @@ export default function ColumnChoice({ offered, lacking, hidden, onChange }: Col
             <input
               type="checkbox"
               checked={!hidden.includes(id)}
-              onChange={(event) =>
-                onChange(event.target.checked ? hidden.filter((one) => one !== id) : [...hidden, id])
-              }
+              onChange={() => onChange(toggled(hidden, id))}
             />
             <span className="whitespace-nowrap">{t(head)}</span>
             <span className="text-[12px] text-muted">{t(columnNotes[id])}</span>

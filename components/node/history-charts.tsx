@@ -2,6 +2,7 @@
 
 import { useQuery } from '@tanstack/react-query';
 import { QueriesProvider } from '@/components/form/queries-provider';
+import { readJson } from '@/components/host/queries';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Spinner } from '@/components/ui/spinner';
 import { byteRate, bytes, type Shown } from '@/lib/format/figures';
@@ -54,9 +55,7 @@ async function history({ clusterId, alias, kinds, hours }: Props): Promise<Histo
     from: String(from),
     to: String(to),
   });
-  const answer = await fetch(`/api/clusters/${clusterId}/history?${query}`);
-  if (!answer.ok) throw new Error(String(answer.status));
-  return { ...((await answer.json()) as Series), span: [from, to] };
+  return { ...(await readJson<Series>(`/api/clusters/${clusterId}/history?${query}`)), span: [from, to] };
 }
 
 function Charts(props: Props) {

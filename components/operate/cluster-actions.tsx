@@ -43,7 +43,7 @@ export function ClusterActions({ id, name, remove }: ComponentProps<typeof Delet
   const complete = status?.nodes.every(({ health }) => health === 'running') ?? true;
   return (
     <>
-      {starting.error ? <ErrorNotice error={starting.error} /> : null}
+      <ErrorNotice error={starting.error} />
       {complete || isBusy ? null : (
         <Button busy={starting.busy} onClick={() => starting.begin('start', { clusterId: id })}>
           <Play aria-hidden className="size-3.5" />

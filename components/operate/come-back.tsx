@@ -42,7 +42,7 @@ export function ComeBack({ clusterId, seconds, mayOperate, letComeBack }: Props)
             : t({ en: 'Restart them automatically', zh: '设为自动恢复' })}
         </Button>
       ) : null}
-      {change.error ? <ErrorNotice error={change.error} /> : null}
+      <ErrorNotice error={change.error} />
     </div>
   );
 }

@@ -2,11 +2,10 @@
 
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
-import type { ActionResult } from '@/lib/auth/action';
 import { useT } from '@/lib/i18n/client';
 
 const ConfirmDialog = lazily(async () => ({
@@ -18,7 +17,7 @@ export const removeWords = { en: 'Remove from Deck…', zh: '从 Deck 移除…'
 interface Props {
   id: string;
   name: string;
-  remove: (input: { id: string; typed: string }) => Promise<ActionResult<void>>;
+  remove: Action<{ id: string; typed: string }, void>;
 }
 
 /** Asks for the cluster's name before it leaves Deck. */
@@ -42,7 +41,7 @@ export function DeleteClusterDialog({ id, name, remove, onClose }: Props & { onC
           zh: '其清单、运行记录和日志将从 Deck 中删除；主机上的进程和文件不受影响。',
         })}
       </p>
-      {removal.error ? <ErrorNotice error={removal.error} /> : null}
+      <ErrorNotice error={removal.error} />
     </ConfirmDialog>
   );
 }

@@ -1,12 +1,10 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
-import { readShown, shownError } from '@/components/config/requests';
+import { Pending } from '@/components/config/pending';
+import { useRead } from '@/components/config/requests';
 import { QueriesProvider } from '@/components/form/queries-provider';
-import { ErrorNotice } from '@/components/ui/error-notice';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import { Spinner } from '@/components/ui/spinner';
 import { tablePath } from '@/lib/data/address';
 import type { OnlyThere } from '@/lib/data/types';
 import { useT } from '@/lib/i18n/client';
@@ -25,16 +23,13 @@ interface Props {
 function Lost({ clusterId, nodes, reassures }: Props) {
   const t = useT();
   const node = nodes.join(', ');
-  const { data: hit, error } = useQuery({
-    queryKey: ['lost-tables', clusterId, node],
-    queryFn: () =>
-      readShown<OnlyThere[]>(
-        `/api/clusters/${clusterId}/data/only?${new URLSearchParams({ nodes: nodes.join() })}`,
-      ),
-  });
+  const { data: hit, error } = useRead<OnlyThere[]>(
+    ['lost-tables', clusterId, node],
+    `/api/clusters/${clusterId}/data/only?${new URLSearchParams({ nodes: nodes.join() })}`,
+  );
   if (!reassures && !hit?.length) return null;
-  if (error) return <ErrorNotice error={shownError(error)} />;
-  if (!hit) return <Spinner label={t({ en: 'asking the leader…', zh: '正在查询 leader…' })} />;
+  if (error || !hit)
+    return <Pending error={error} label={{ en: 'asking the leader…', zh: '正在查询 leader…' }} />;
   if (hit.length === 0)
     return (
       <Notice

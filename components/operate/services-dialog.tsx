@@ -2,6 +2,7 @@
 
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
+import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/i18n/client';
 import type { UnitOperation } from '@/lib/operations/services/operation';
 import type { ServicesHost } from '@/lib/operations/services/view';
@@ -54,11 +55,7 @@ export function ServicesDialog({ clusterId, operation, hosts, onClose }: Props) 
                 <input
                   type="checkbox"
                   checked={!left.includes(hostId)}
-                  onChange={(event) =>
-                    setLeft((before) =>
-                      event.target.checked ? before.filter((id) => id !== hostId) : [...before, hostId],
-                    )
-                  }
+                  onChange={() => setLeft(toggled(left, hostId))}
                 />
                 {address}
               </label>

@@ -1,14 +1,14 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
 import { RefreshCw } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { type ComponentProps, useState } from 'react';
+import { shownError, unanswered, useRead } from '@/components/config/requests';
 import { Button } from '@/components/ui/button';
-import { ErrorNotice, type ShownError } from '@/components/ui/error-notice';
+import { ErrorNotice } from '@/components/ui/error-notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
-import { Table, TableHead } from '@/components/ui/table';
+import { Table } from '@/components/ui/table';
 import { useT } from '@/lib/i18n/client';
 import type { UnitOperation } from '@/lib/operations/services/operation';
 import type { ServicesHost } from '@/lib/operations/services/view';
@@ -25,13 +25,6 @@ interface Services {
   comeBack?: number;
 }
 
-async function read(clusterId: string): Promise<Services> {
-  const response = await fetch(`/api/clusters/${clusterId}/services`);
-  const body = await response.json();
-  if (!response.ok) throw Object.assign(new Error(body.error?.code), { shown: body.error });
-  return body as Services;
-}
-
 const operations: UnitOperation[] = ['install', 'enable', 'disable', 'remove'];
 
 /** The systemd units of controllers and agents, host by host, and what can be done with them. */
@@ -39,11 +32,11 @@ export function SystemdPanel(props: Omit<ComponentProps<typeof ComeBack>, 'secon
   const { clusterId, mayOperate } = props;
   const t = useT();
   const [chosen, setChosen] = useState<UnitOperation>();
-  const { data, error, isFetching, refetch } = useQuery({
-    queryKey: ['services', clusterId],
-    queryFn: () => read(clusterId),
-    retry: 0,
-  });
+  const { data, error, isFetching, refetch } = useRead<Services>(
+    ['services', clusterId],
+    `/api/clusters/${clusterId}/services`,
+    { retry: 0 },
+  );
   const heads = [
     t({ en: 'Host', zh: '主机' }),
     t({ en: 'Node', zh: '节点' }),
@@ -77,15 +70,7 @@ export function SystemdPanel(props: Omit<ComponentProps<typeof ComeBack>, 'secon
         })}
       </p>
       <ComeBack {...props} seconds={data?.comeBack} />
-      {error ? (
-        <ErrorNotice
-          error={
-            'shown' in error
-              ? (error.shown as ShownError)
-              : { code: 'DECK-UNREACHABLE', text: { en: 'Deck did not answer.', zh: 'Deck 没有响应。' } }
-          }
-        />
-      ) : null}
+      {error ? <ErrorNotice error={shownError(error, unanswered)} /> : null}
       {!data && isFetching ? (
         <div className="p-4">
           <Spinner label={t({ en: 'Checking the hosts…', zh: '正在查看主机现状…' })} />
@@ -95,13 +80,10 @@ export function SystemdPanel(props: Omit<ComponentProps<typeof ComeBack>, 'secon
         <EmptyState title={t({ en: 'The cluster has no hosts.', zh: '集群没有主机。' })} />
       ) : null}
       {data && data.hosts.length > 0 ? (
-        <Table label={t({ en: 'Services', zh: '系统服务' })}>
-          <TableHead heads={heads} />
-          <tbody>
-            {data.hosts.map((host) => (
-              <ServiceRows key={host.hostId} host={host} />
-            ))}
-          </tbody>
+        <Table label={t({ en: 'Services', zh: '系统服务' })} heads={heads}>
+          {data.hosts.map((host) => (
+            <ServiceRows key={host.hostId} host={host} />
+          ))}
         </Table>
       ) : null}
       {chosen ? (

@@ -1,5 +1,6 @@
 'use client';
 
+import { CheckboxField } from '@/components/ui/field';
 import { TypedWordField } from '@/components/ui/typed-word-field';
 import { forbids, keyOf } from '@/lib/finding';
 import { useT } from '@/lib/i18n/client';
@@ -51,30 +52,21 @@ export function ConsentFields({ review, said, onChange }: Props) {
             const key = keyOf(question);
             const others = said.answered.filter((each) => each !== key);
             return (
-              <label key={key} className="flex items-center gap-2">
-                <input
-                  type="checkbox"
-                  className="size-4"
-                  checked={said.answered.includes(key)}
-                  onChange={({ target }) =>
-                    onChange({ ...said, answered: target.checked ? [...others, key] : others })
-                  }
-                />
+              <CheckboxField
+                key={key}
+                checked={said.answered.includes(key)}
+                onChange={(on) => onChange({ ...said, answered: on ? [...others, key] : others })}
+              >
                 {t(question.message)}
-              </label>
+              </CheckboxField>
             );
           })}
         </fieldset>
       ) : null}
       {asksToRead(review) ? (
-        <label className="flex items-center gap-2">
-          <input
-            type="checkbox"
-            checked={said.read}
-            onChange={({ target }) => onChange({ ...said, read: target.checked })}
-          />
+        <CheckboxField small checked={said.read} onChange={(read) => onChange({ ...said, read })}>
           {t({ en: 'I understand what this means.', zh: '我已了解上述影响。' })}
-        </label>
+        </CheckboxField>
       ) : null}
       {review.word ? (
         <TypedWordField

@@ -26,7 +26,7 @@ export function DryRun<I>({ request, look }: Props<I>) {
           {t({ en: 'Compare with the hosts', zh: '与主机现状比对' })}
         </Button>
       </div>
-      {error ? <ErrorNotice error={error} /> : null}
+      <ErrorNotice error={error} />
       {seen?.stages.map(({ key, title }) => (
         <StagePanel
           key={key}

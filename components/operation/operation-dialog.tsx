@@ -90,7 +90,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
         }}
       >
         {form}
-        {looking.error ? <ErrorNotice error={looking.error} /> : null}
+        <ErrorNotice error={looking.error} />
         {looking.busy ? (
           <Spinner label={t({ en: 'Checking nodes and hosts…', zh: '正在查询节点和主机…' })} />
         ) : null}

@@ -48,7 +48,7 @@ export function StagePanel({ title, steps }: { title: Text; steps: StepForecast[
                 ))}
               </div>
             </details>
-            {step.why ? <ErrorNotice error={step.why} /> : null}
+            <ErrorNotice error={step.why} />
           </li>
         ))}
       </ul>
@@ -71,7 +71,7 @@ function FileView({ file }: { file: FileDiff }) {
         {file.path} · {t(fileStates[file.state])}
       </p>
       {file.lines.length > 0 ? <DiffView lines={file.lines} label={file.path} /> : null}
-      {file.error ? <ErrorNotice error={file.error} /> : null}
+      <ErrorNotice error={file.error} />
     </div>
   );
 }

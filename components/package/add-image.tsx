@@ -1,19 +1,18 @@
 'use client';
 
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
-import type { ActionResult } from '@/lib/auth/action';
 import { useT } from '@/lib/i18n/client';
 import { UploadForm } from './upload-form';
 
 export interface ForImages {
   /** Where hosts pull images that are named by their tags. */
   repository: string;
-  registerImage: (input: { image: string }) => Promise<ActionResult<string>>;
+  registerImage: Action<{ image: string }, string>;
 }
 
 /** The two ways to an image: name its tag, so that hosts pull it, or upload what was saved elsewhere. */
@@ -42,7 +41,7 @@ export function AddImage({ repository, registerImage, done }: ForImages & { done
             zh: '也可填写完整名称，例如 registry.example.com/dolphindb:v3.00.5。',
           })}
         />
-        {error ? <ErrorNotice error={error} /> : null}
+        <ErrorNotice error={error} />
         <Button type="submit" busy={busy}>
           {t({ en: 'Add image', zh: '添加镜像' })}
         </Button>

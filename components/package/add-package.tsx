@@ -1,19 +1,15 @@
 'use client';
 
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { SelectField, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
-import type { ActionResult } from '@/lib/auth/action';
 import { useT } from '@/lib/i18n/client';
 import { UploadForm } from './upload-form';
 
-export type Register = (input: {
-  version: string;
-  arch: 'x86_64' | 'aarch64';
-}) => Promise<ActionResult<string>>;
+export type Register = Action<{ version: string; arch: 'x86_64' | 'aarch64' }, string>;
 
 interface Props {
   base: string;
@@ -65,7 +61,7 @@ function DownloadForm({ base, register, done }: Props) {
         <option value="x86_64">x86_64 (Linux64)</option>
         <option value="aarch64">aarch64 (ARM64)</option>
       </SelectField>
-      {error ? <ErrorNotice error={error} /> : null}
+      <ErrorNotice error={error} />
       <Button type="submit" busy={busy}>
         {t({ en: 'Add version', zh: '添加版本' })}
       </Button>

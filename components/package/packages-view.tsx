@@ -3,13 +3,13 @@
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
+import type { Action } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { CopyButton } from '@/components/ui/copy-button';
 import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import type { ActionResult } from '@/lib/auth/action';
 import { formatBytes } from '@/lib/format/units';
 import { useT } from '@/lib/i18n/client';
 import type { PackageRow } from '@/lib/packages/schemas';
@@ -21,7 +21,7 @@ interface Props extends ForImages {
   base: string;
   mayOperate: boolean;
   register: Register;
-  remove: (input: { id: string }) => Promise<ActionResult<void>>;
+  remove: Action<{ id: string }, void>;
 }
 
 export function PackagesView({ packages, base, mayOperate, register, remove, ...forImages }: Props) {
@@ -92,70 +92,68 @@ function PackageTable({
     { en: 'SHA-256', zh: 'SHA-256' },
     { en: 'Added', zh: '添加时间' },
     { en: 'Clusters', zh: '集群' },
+    ...(mayOperate ? [{ en: 'Actions', zh: '操作' }] : []),
   ];
   return (
-    <Table label={t({ en: 'Packages', zh: '安装包' })}>
-      <TableHead heads={[...heads, ...(mayOperate ? [{ en: 'Actions', zh: '操作' }] : [])].map(t)} />
-      <tbody>
-        {packages.map((p) => (
-          <tr key={p.id}>
-            <Td>
-              <span className="font-medium">{p.version}</span> {p.variant}
-              <p className="break-all font-mono text-[12px] text-muted">{p.fileName}</p>
-            </Td>
-            <Td>{p.arch || t({ en: 'any', zh: '不限' })}</Td>
-            <Td>
-              <Badge>
-                {p.source === 'upload'
-                  ? t({ en: 'uploaded', zh: '已上传' })
-                  : t({ en: 'hosts download', zh: '主机下载' })}
-              </Badge>
-              {p.image ? <Badge>{t({ en: 'image', zh: '镜像' })}</Badge> : null}
-              {p.url ? <p className="break-all font-mono text-[12px] text-muted">{p.url}</p> : null}
-            </Td>
-            <Td className="whitespace-nowrap">
-              {p.sizeBytes ? formatBytes(p.sizeBytes) : '–'}
-              {p.unpackedBytes ? (
-                <p className="text-[12px] text-muted">
-                  {t({
-                    en: `${formatBytes(p.unpackedBytes)} unpacked`,
-                    zh: `解压后 ${formatBytes(p.unpackedBytes)}`,
-                  })}
-                </p>
-              ) : null}
-            </Td>
-            <Td className="font-mono text-[12px]">
-              {p.sha256 ? (
-                <span title={p.sha256}>
-                  {p.sha256.slice(0, 12)}… <CopyButton text={p.sha256} />
-                </span>
-              ) : (
-                '–'
-              )}
-            </Td>
-            <Td>
-              <Time at={p.createdAt} />
-              <p className="text-[12px] text-muted">{p.createdBy}</p>
-            </Td>
-            <Td>{p.clusters.join(', ') || '–'}</Td>
-            {mayOperate ? (
-              <Td>
-                <Button
-                  small
-                  kind="quiet"
-                  blocked={
-                    p.clusters.length > 0 &&
-                    t({ en: 'A cluster uses this package.', zh: '该安装包正被集群使用。' })
-                  }
-                  onClick={() => onRemove(p)}
-                >
-                  {t({ en: 'Remove', zh: '删除' })}
-                </Button>
-              </Td>
+    <Table label={t({ en: 'Packages', zh: '安装包' })} heads={heads.map(t)}>
+      {packages.map((p) => (
+        <tr key={p.id}>
+          <Td>
+            <span className="font-medium">{p.version}</span> {p.variant}
+            <p className="break-all font-mono text-[12px] text-muted">{p.fileName}</p>
+          </Td>
+          <Td>{p.arch || t({ en: 'any', zh: '不限' })}</Td>
+          <Td>
+            <Badge>
+              {p.source === 'upload'
+                ? t({ en: 'uploaded', zh: '已上传' })
+                : t({ en: 'hosts download', zh: '主机下载' })}
+            </Badge>
+            {p.image ? <Badge>{t({ en: 'image', zh: '镜像' })}</Badge> : null}
+            {p.url ? <p className="break-all font-mono text-[12px] text-muted">{p.url}</p> : null}
+          </Td>
+          <Td className="whitespace-nowrap">
+            {p.sizeBytes ? formatBytes(p.sizeBytes) : '–'}
+            {p.unpackedBytes ? (
+              <p className="text-[12px] text-muted">
+                {t({
+                  en: `${formatBytes(p.unpackedBytes)} unpacked`,
+                  zh: `解压后 ${formatBytes(p.unpackedBytes)}`,
+                })}
+              </p>
             ) : null}
-          </tr>
-        ))}
-      </tbody>
+          </Td>
+          <Td className="font-mono text-[12px]">
+            {p.sha256 ? (
+              <span title={p.sha256}>
+                {p.sha256.slice(0, 12)}… <CopyButton text={p.sha256} />
+              </span>
+            ) : (
+              '–'
+            )}
+          </Td>
+          <Td>
+            <Time at={p.createdAt} />
+            <p className="text-[12px] text-muted">{p.createdBy}</p>
+          </Td>
+          <Td>{p.clusters.join(', ') || '–'}</Td>
+          {mayOperate ? (
+            <Td>
+              <Button
+                small
+                kind="quiet"
+                blocked={
+                  p.clusters.length > 0 &&
+                  t({ en: 'A cluster uses this package.', zh: '该安装包正被集群使用。' })
+                }
+                onClick={() => onRemove(p)}
+              >
+                {t({ en: 'Remove', zh: '删除' })}
+              </Button>
+            </Td>
+          ) : null}
+        </tr>
+      ))}
     </Table>
   );
 }

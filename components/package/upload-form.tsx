@@ -87,7 +87,7 @@ export function UploadForm({ kind, done }: Props) {
           {t(choose)}
         </Button>
       )}
-      {upload.error ? <ErrorNotice error={upload.error} /> : null}
+      <ErrorNotice error={upload.error} />
     </div>
   );
 }

@@ -1,8 +1,7 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
 import { Database, Table2 } from 'lucide-react';
-import { readShown } from '@/components/config/requests';
+import { useRead } from '@/components/config/requests';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/i18n/client';
 import { shellAddress } from './requests';
@@ -14,12 +13,14 @@ interface Entry {
 
 /** Gives the databases and tables that a node sees; asked anew when `again` changes. */
 export function useDatabases(clusterId: string, alias: string, again?: number) {
-  return useQuery({
-    queryKey: ['databases', clusterId, alias, again],
-    queryFn: () => readShown<Entry[]>(`${shellAddress(clusterId)}?alias=${encodeURIComponent(alias)}`),
-    enabled: alias !== '',
-    retry: 0,
-  });
+  return useRead<Entry[]>(
+    ['databases', clusterId, alias, again],
+    `${shellAddress(clusterId)}?alias=${encodeURIComponent(alias)}`,
+    {
+      enabled: alias !== '',
+      retry: 0,
+    },
+  );
 }
 
 const most = 200;

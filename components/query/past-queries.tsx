@@ -1,7 +1,6 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
-import { readShown } from '@/components/config/requests';
+import { useRead } from '@/components/config/requests';
 import { Badge } from '@/components/ui/badge';
 import { Panel } from '@/components/ui/panel';
 import { useWhen } from '@/components/ui/time';
@@ -13,10 +12,10 @@ import { shellAddress } from './requests';
 export function PastQueries({ clusterId, onPick }: { clusterId: string; onPick: (past: PastQuery) => void }) {
   const t = useT();
   const when = useWhen();
-  const { data = [] } = useQuery({
-    queryKey: ['query-history', clusterId],
-    queryFn: () => readShown<PastQuery[]>(shellAddress(clusterId, '/history')),
-  });
+  const { data = [] } = useRead<PastQuery[]>(
+    ['query-history', clusterId],
+    shellAddress(clusterId, '/history'),
+  );
   return (
     <Panel title={t({ en: 'My history', zh: '我的历史' })}>
       <ul className="max-h-80 divide-y divide-line overflow-y-auto text-[13px]">

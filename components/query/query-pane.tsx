@@ -5,7 +5,7 @@ import { Play, Square } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { readShown, shownError } from '@/components/config/requests';
 import { Button } from '@/components/ui/button';
-import { controlClass } from '@/components/ui/field';
+import { controlClass, Options } from '@/components/ui/field';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import { useToast } from '@/components/ui/toast';
@@ -111,9 +111,7 @@ export function QueryPane({ clusterId, tab, nodes, words, onChange }: Props) {
             disabled={running}
             onChange={(e) => onChange({ node: e.target.value })}
           >
-            {nodes.map((node) => (
-              <option key={node}>{node}</option>
-            ))}
+            <Options of={nodes} />
           </select>
         </label>
       }

@@ -1,4 +1,4 @@
-import { readShown, shownError } from '@/components/config/requests';
+import { asJson, readShown, shownError } from '@/components/config/requests';
 import type { ShownError } from '@/components/ui/error-notice';
 import type { DdbValue } from '@/lib/query/as-table';
 
@@ -21,12 +21,6 @@ export interface Script {
   completes?: 'database' | 'query' | undefined;
 }
 
-const post = (body: object): RequestInit => ({
-  method: 'POST',
-  headers: { 'content-type': 'application/json' },
-  body: JSON.stringify(body),
-});
-
 /** Gives the address of a cluster's shells. */
 export const shellAddress = (clusterId: string, part = '') => `/api/clusters/${clusterId}/shell${part}`;
 
@@ -44,10 +38,10 @@ export function resultPage(
 
 /** Opens a shell on a node, so that what runs in it can be cancelled; the one that is given where it still lives. */
 export const openShell = (clusterId: string, shell: { alias: string; shellId?: string | undefined }) =>
-  readShown<{ shellId: string }>(shellAddress(clusterId, '/open'), post(shell));
+  readShown<{ shellId: string }>(shellAddress(clusterId, '/open'), asJson(shell));
 
 export const cancelScript = (clusterId: string, shellId: string) =>
-  readShown<null>(shellAddress(clusterId, '/cancel'), post({ shellId }));
+  readShown<null>(shellAddress(clusterId, '/cancel'), asJson({ shellId }));
 
 interface Shown {
   /** Of the result that is shown at first. */
@@ -76,7 +70,7 @@ async function outcomeOf(
 
 /** Runs a script and gives what it has come to; never throws. */
 export const runScript = (clusterId: string, script: Script, shown: Shown): Promise<Ran> =>
-  outcomeOf(clusterId, readShown(shellAddress(clusterId), post(script)), shown);
+  outcomeOf(clusterId, readShown(shellAddress(clusterId), asJson(script)), shown);
 
 /** Waits for what a shell still runs, and gives what its last script has come to; undefined when the shell has ended. */
 export async function lastRun(clusterId: string, shellId: string, shown: Shown): Promise<Ran | undefined> {

@@ -1,13 +1,13 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useMemo } from 'react';
 import uPlot from 'uplot';
-import { readShown, shownError } from '@/components/config/requests';
+import { shownError, useRead } from '@/components/config/requests';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { CheckboxField, controlClass } from '@/components/ui/field';
+import { CheckboxField, controlClass, Options } from '@/components/ui/field';
 import { Plot, timeTicks } from '@/components/ui/plot';
 import { Spinner } from '@/components/ui/spinner';
+import { toggled } from '@/components/ui/toggled';
 import { useLocale, useT } from '@/lib/i18n/client';
 import { type Chart, type ChartWish, chartOf, isNumeric, type Points } from '@/lib/query/chart';
 import { shellAddress } from './requests';
@@ -152,7 +152,6 @@ function Choices({
   const t = useT();
   const names = points.table.columns.map(({ name }) => name);
   const numbers = points.table.columns.filter(({ type }) => isNumeric(type)).map(({ name }) => name);
-  const option = (name: string) => <option key={name}>{name}</option>;
   const change = (part: ChartWish) => onChange({ ...wish, ...part });
   return (
     <div className="flex flex-wrap items-center gap-x-4 gap-y-2 text-[13px]">
@@ -166,7 +165,7 @@ function Choices({
       </Choice>
       <Choice label={t({ en: 'X axis', zh: 'X 轴' })} value={chart.x} onChange={(x) => change({ x })}>
         <option value="">{t({ en: '(row number)', zh: '（行号）' })}</option>
-        {names.filter(Boolean).map(option)}
+        <Options of={names.filter(Boolean)} />
       </Choice>
       <Choice
         label={t({ en: 'One series per', zh: '分组' })}
@@ -174,7 +173,7 @@ function Choices({
         onChange={(by) => change({ by })}
       >
         <option value="">{t({ en: '(no grouping)', zh: '（不分组）' })}</option>
-        {names.filter((name) => name !== '' && !numbers.includes(name)).map(option)}
+        <Options of={names.filter((name) => name !== '' && !numbers.includes(name))} />
       </Choice>
       <fieldset className="flex flex-wrap gap-x-3">
         <legend className="sr-only">{t({ en: 'Values', zh: '数值列' })}</legend>
@@ -182,11 +181,7 @@ function Choices({
           <CheckboxField
             key={name}
             checked={chart.values.includes(name)}
-            onChange={(on) =>
-              change({
-                values: on ? [...chart.values, name] : chart.values.filter((other) => other !== name),
-              })
-            }
+            onChange={() => change({ values: toggled(chart.values, name) })}
           >
             {name}
           </CheckboxField>
@@ -205,12 +200,14 @@ function Choices({
 export default function ResultChart({ clusterId, shellId, ranAt, wish, onChange }: Props) {
   const t = useT();
   const locale = useLocale();
-  const { data: points, error } = useQuery({
-    queryKey: ['points', clusterId, shellId, ranAt],
-    queryFn: () => readShown<Points | null>(`${shellAddress(clusterId, '/points')}?shellId=${shellId}`),
-    staleTime: Number.POSITIVE_INFINITY,
-    retry: 0,
-  });
+  const { data: points, error } = useRead<Points | null>(
+    ['points', clusterId, shellId, ranAt],
+    `${shellAddress(clusterId, '/points')}?shellId=${shellId}`,
+    {
+      staleTime: Number.POSITIVE_INFINITY,
+      retry: 0,
+    },
+  );
   const chart = useMemo(() => points && chartOf(points, wish), [points, wish]);
   const data = useMemo(() => chart && aligned(chart), [chart]);
   if (error) return <ErrorNotice error={shownError(error)} />;

@@ -82,7 +82,7 @@ function Result({ clusterId, ran, rows, chart, onChart, initial }: Props & { ini
       <div className="max-h-[32rem] overflow-y-auto">
         <ResultTable table={table} />
       </div>
-      {error ? <ErrorNotice error={error} /> : null}
+      <ErrorNotice error={error} />
       <p className="flex items-center gap-3 text-[13px] text-muted">
         {t({
           en: `Rows ${from}–${to} of ${table.total}`,

@@ -1,8 +1,7 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
-import { readShown } from '@/components/config/requests';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { useRead } from '@/components/config/requests';
+import { Table, Td } from '@/components/ui/table';
 import { bytes } from '@/lib/format/figures';
 import { useT } from '@/lib/i18n/client';
 import type { Variable } from '@/lib/query/shell';
@@ -11,11 +10,11 @@ import { shellAddress } from './requests';
 /** What a session holds. */
 export function Variables({ clusterId, shellId }: { clusterId: string; shellId: string }) {
   const t = useT();
-  const { data = [] } = useQuery({
-    queryKey: ['variables', clusterId, shellId],
-    queryFn: () => readShown<Variable[]>(`${shellAddress(clusterId, '/variables')}?shellId=${shellId}`),
-    retry: 0,
-  });
+  const { data = [] } = useRead<Variable[]>(
+    ['variables', clusterId, shellId],
+    `${shellAddress(clusterId, '/variables')}?shellId=${shellId}`,
+    { retry: 0 },
+  );
   if (data.length === 0) return null;
   const heads = [
     { en: 'Name', zh: '名称' },
@@ -27,19 +26,16 @@ export function Variables({ clusterId, shellId }: { clusterId: string; shellId: 
   return (
     <details className="border-line border-t px-3 py-2">
       <summary>{t({ en: `Variables (${data.length})`, zh: `变量（${data.length}）` })}</summary>
-      <Table label={t({ en: 'Variables', zh: '变量' })}>
-        <TableHead heads={heads.map(t)} />
-        <tbody>
-          {data.map(({ name, form, type, rows, memory }) => (
-            <tr key={name} className="font-mono text-[13px]">
-              <Td>{name}</Td>
-              <Td>{form}</Td>
-              <Td>{type}</Td>
-              <Td>{rows}</Td>
-              <Td>{String(bytes(memory)?.short ?? '')}</Td>
-            </tr>
-          ))}
-        </tbody>
+      <Table label={t({ en: 'Variables', zh: '变量' })} heads={heads.map(t)}>
+        {data.map(({ name, form, type, rows, memory }) => (
+          <tr key={name} className="font-mono text-[13px]">
+            <Td>{name}</Td>
+            <Td>{form}</Td>
+            <Td>{type}</Td>
+            <Td>{rows}</Td>
+            <Td>{String(bytes(memory)?.short ?? '')}</Td>
+          </tr>
+        ))}
       </Table>
     </details>
   );

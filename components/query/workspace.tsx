@@ -1,9 +1,8 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
 import { Plus, X } from 'lucide-react';
 import { useEffect } from 'react';
-import { readShown } from '@/components/config/requests';
+import { useRead } from '@/components/config/requests';
 import { useLiveCluster } from '@/components/live/use-live';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
@@ -21,14 +20,15 @@ const selectFrom = (database: string, table: string) =>
 
 /** What can be completed on a node: its functions, and its tables. */
 function useWords(clusterId: string, node: string, tables: { path: string; tables: string[] }[]): Word[] {
-  const { data = [] } = useQuery({
-    queryKey: ['functions', clusterId, node],
-    queryFn: () =>
-      readShown<Word[]>(`${shellAddress(clusterId, '/words')}?alias=${encodeURIComponent(node)}`),
-    enabled: node !== '',
-    staleTime: Number.POSITIVE_INFINITY,
-    retry: 0,
-  });
+  const { data = [] } = useRead<Word[]>(
+    ['functions', clusterId, node],
+    `${shellAddress(clusterId, '/words')}?alias=${encodeURIComponent(node)}`,
+    {
+      enabled: node !== '',
+      staleTime: Number.POSITIVE_INFINITY,
+      retry: 0,
+    },
+  );
   const loads = tables.flatMap(({ path, tables: names }) =>
     names.map((name): Word => ({ label: `loadTable("${path}", "${name}")`, type: 'class' })),
   );

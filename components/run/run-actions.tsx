@@ -25,7 +25,7 @@ export function RunActions({ run, mayOperate, deeds }: Props) {
   const error = resuming.error ?? wishing.error;
   return (
     <>
-      {error ? <ErrorNotice error={error} /> : null}
+      <ErrorNotice error={error} />
       <a className={buttonClass()} href={`/api/runs/${run.id}/script`} download>
         {t({ en: 'Download as shell script', zh: '导出为脚本' })}
       </a>
@@ -87,7 +87,7 @@ function CancelDialog({ run, deeds, onClose }: Omit<Props, 'mayOperate'> & { onC
           </Button>
         </div>
       ) : null}
-      {error ? <ErrorNotice error={error} /> : null}
+      <ErrorNotice error={error} />
     </ConfirmDialog>
   );
 }

@@ -48,7 +48,7 @@ export function RunWishNotice({ run, mayOperate, deeds }: Props) {
         en: `${run.wish.by} asked for it. The host that is being worked on is finished first.`,
         zh: `由 ${run.wish.by} 发起。会先完成当前主机。`,
       })}
-      {wishing.error ? <ErrorNotice error={wishing.error} /> : null}
+      <ErrorNotice error={wishing.error} />
     </Notice>
   );
 }

@@ -1,6 +1,6 @@
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { formatDuration } from '@/lib/format/units';
 import { getT } from '@/lib/i18n/locale';
@@ -20,35 +20,32 @@ export async function RunsTable({ runs, oneCluster }: { runs: RunSummary[]; oneC
     { en: 'Duration', zh: '用时' },
   ];
   return (
-    <Table label={t({ en: 'Runs', zh: '运行记录' })}>
-      <TableHead heads={heads.map(t)} />
-      <tbody>
-        {runs.map((run) => (
-          <tr key={run.id}>
-            <Td>
-              <Link className="text-accent hover:underline" href={`/runs/${run.id}`}>
-                {t(run.title)}
-              </Link>
-            </Td>
-            <Td>
-              <Badge tone={runWords[run.status].tone}>{t(runWords[run.status].text)}</Badge>
-            </Td>
-            {oneCluster ? null : <Td>{run.clusterName}</Td>}
-            <Td>
-              {run.done}/{run.total}
-            </Td>
-            <Td>{run.requestedBy}</Td>
-            <Td>
-              <Time at={run.startedAt ?? run.createdAt} />
-            </Td>
-            <Td className="whitespace-nowrap">
-              {run.startedAt && run.endedAt
-                ? formatDuration(Date.parse(run.endedAt) - Date.parse(run.startedAt))
-                : '–'}
-            </Td>
-          </tr>
-        ))}
-      </tbody>
+    <Table label={t({ en: 'Runs', zh: '运行记录' })} heads={heads.map(t)}>
+      {runs.map((run) => (
+        <tr key={run.id}>
+          <Td>
+            <Link className="text-accent hover:underline" href={`/runs/${run.id}`}>
+              {t(run.title)}
+            </Link>
+          </Td>
+          <Td>
+            <Badge tone={runWords[run.status].tone}>{t(runWords[run.status].text)}</Badge>
+          </Td>
+          {oneCluster ? null : <Td>{run.clusterName}</Td>}
+          <Td>
+            {run.done}/{run.total}
+          </Td>
+          <Td>{run.requestedBy}</Td>
+          <Td>
+            <Time at={run.startedAt ?? run.createdAt} />
+          </Td>
+          <Td className="whitespace-nowrap">
+            {run.startedAt && run.endedAt
+              ? formatDuration(Date.parse(run.endedAt) - Date.parse(run.startedAt))
+              : '–'}
+          </Td>
+        </tr>
+      ))}
     </Table>
   );
 }

@@ -1,35 +1,28 @@
 'use client';
 
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import type { Action } from '@/components/form/use-action';
 import { TextField } from '@/components/ui/field';
-import type { ActionResult } from '@/lib/auth/action';
 import { useT } from '@/lib/i18n/client';
+import type { ConfigurationSettings } from '@/lib/settings/configuration';
 import { SettingsForm } from './settings-form';
-
-interface Settings {
-  driftMinutes: number;
-}
 
 export function ConfigurationPanel({
   value,
   mayEdit,
   save,
 }: {
-  value: Settings;
+  value: ConfigurationSettings;
   mayEdit: boolean;
-  save: (input: Settings) => Promise<ActionResult<void>>;
+  save: Action<ConfigurationSettings, void>;
 }) {
   const t = useT();
   const [minutes, setMinutes] = useState(String(value.driftMinutes));
-  const { run, busy, error } = useAction(save, { success: { en: 'Saved.', zh: '已保存。' } });
   return (
     <SettingsForm
       title={{ en: 'Configuration', zh: '集群配置' }}
       mayEdit={mayEdit}
-      busy={busy}
-      error={error}
-      onSave={() => run({ driftMinutes: Number(minutes) })}
+      onSave={() => save({ driftMinutes: Number(minutes) })}
     >
       <div className="max-w-md">
         <TextField

@@ -1,4 +1,6 @@
+import { fieldsOf } from '@/components/form/fields-of';
 import { SelectField, TextAreaField, TextField } from '@/components/ui/field';
+import { NewPasswordField } from '@/components/ui/new-password-field';
 import { WordOptions } from '@/components/ui/word-options';
 import { type CredentialInput, mayBecome } from '@/lib/hosts/credential-schemas';
 import { useT } from '@/lib/i18n/client';
@@ -33,6 +35,7 @@ interface PartProps {
 /** How Deck logs in to hosts, and the name under which that is offered for others. */
 export function CredentialFields({ draft, set }: PartProps) {
   const t = useT();
+  const field = fieldsOf(draft, set);
   return (
     <div className="grid grid-cols-2 items-start gap-3">
       <TextField
@@ -43,8 +46,7 @@ export function CredentialFields({ draft, set }: PartProps) {
         })}
         required
         maxLength={60}
-        value={draft.name}
-        onChange={(e) => set({ name: e.target.value })}
+        {...field('name')}
         autoComplete="off"
       />
       <LoginFields draft={draft} set={set} />
@@ -55,32 +57,21 @@ export function CredentialFields({ draft, set }: PartProps) {
 
 function LoginFields({ draft, set }: PartProps) {
   const t = useT();
+  const field = fieldsOf(draft, set);
   return (
     <>
       <TextField
         label={t({ en: 'Login', zh: '登录用户' })}
         required
         mono
-        value={draft.username}
-        onChange={(e) => set({ username: e.target.value })}
+        {...field('username')}
         autoComplete="off"
       />
-      <SelectField
-        label={t({ en: 'Authentication', zh: '登录方式' })}
-        value={draft.kind}
-        onChange={(e) => set({ kind: e.target.value as CredentialDraft['kind'] })}
-      >
+      <SelectField label={t({ en: 'Authentication', zh: '登录方式' })} {...field('kind')}>
         <WordOptions words={kindNames} />
       </SelectField>
       {draft.kind === 'password' ? (
-        <TextField
-          label={t({ en: 'Password', zh: '密码' })}
-          type="password"
-          required
-          autoComplete="new-password"
-          value={draft.password}
-          onChange={(e) => set({ password: e.target.value })}
-        />
+        <NewPasswordField label={t({ en: 'Password', zh: '密码' })} required {...field('password')} />
       ) : (
         <>
           <TextAreaField
@@ -89,17 +80,13 @@ function LoginFields({ draft, set }: PartProps) {
             required
             rows={6}
             mono
-            value={draft.privateKey}
-            onChange={(e) => set({ privateKey: e.target.value })}
+            {...field('privateKey')}
             spellCheck={false}
             autoComplete="off"
           />
-          <TextField
+          <NewPasswordField
             label={t({ en: 'Passphrase, if the key has one', zh: '私钥口令（如有）' })}
-            type="password"
-            autoComplete="new-password"
-            value={draft.passphrase}
-            onChange={(e) => set({ passphrase: e.target.value })}
+            {...field('passphrase')}
           />
         </>
       )}
@@ -109,23 +96,17 @@ function LoginFields({ draft, set }: PartProps) {
 
 function SudoFields({ draft, set }: PartProps) {
   const t = useT();
+  const field = fieldsOf(draft, set);
   return (
     <>
-      <SelectField
-        label={t({ en: 'Root access', zh: '提权方式' })}
-        value={draft.sudo}
-        onChange={(e) => set({ sudo: e.target.value as CredentialDraft['sudo'] })}
-      >
+      <SelectField label={t({ en: 'Root access', zh: '提权方式' })} {...field('sudo')}>
         <WordOptions words={sudoNames} />
       </SelectField>
       {draft.sudo === 'password' ? (
-        <TextField
+        <NewPasswordField
           label={t({ en: 'sudo password', zh: 'sudo 密码' })}
-          type="password"
-          autoComplete="new-password"
           required={draft.kind === 'key'}
-          value={draft.sudoPassword}
-          onChange={(e) => set({ sudoPassword: e.target.value })}
+          {...field('sudoPassword')}
           help={
             draft.kind === 'password'
               ? t({ en: 'Empty: the login password.', zh: '留空则使用登录密码。' })
@@ -138,8 +119,7 @@ function SudoFields({ draft, set }: PartProps) {
           label={t({ en: 'DolphinDB user', zh: 'DolphinDB 运行用户' })}
           mono
           placeholder={draft.username}
-          value={draft.workAs}
-          onChange={(e) => set({ workAs: e.target.value })}
+          {...field('workAs')}
           autoComplete="off"
           help={t({
             en: 'Only where another user runs it: Deck then works as that one.',

@@ -1,18 +1,15 @@
 'use client';
 
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
-import { Button } from '@/components/ui/button';
-import { ErrorNotice } from '@/components/ui/error-notice';
-import { Form } from '@/components/ui/form';
-import type { ActionResult } from '@/lib/auth/action';
+import { ActionForm } from '@/components/form/action-form';
+import type { Action } from '@/components/form/use-action';
 import type { CredentialInput, CredentialRow } from '@/lib/hosts/credential-schemas';
 import { useT } from '@/lib/i18n/client';
 import { type CredentialDraft, CredentialFields, emptyCredential, filled } from './credential-fields';
 
 interface Props<T> {
   row?: CredentialRow;
-  submit: (input: CredentialInput) => Promise<ActionResult<T>>;
+  submit: Action<CredentialInput, T>;
   done: (data: T) => void;
 }
 
@@ -30,12 +27,12 @@ export function CredentialForm<T>({ row, submit, done }: Props<T>) {
         }
       : emptyCredential,
   );
-  const { run, busy, error } = useAction(submit, {
-    done,
-    success: { en: 'Credential saved.', zh: '凭据已保存。' },
-  });
   return (
-    <Form onSubmit={() => run(filled(draft))}>
+    <ActionForm
+      send={() => submit(filled(draft))}
+      done={done}
+      success={{ en: 'Credential saved.', zh: '凭据已保存。' }}
+    >
       <CredentialFields draft={draft} set={(change) => setDraft({ ...draft, ...change })} />
       {row ? (
         <p className="text-[13px] text-muted">
@@ -48,10 +45,6 @@ export function CredentialForm<T>({ row, submit, done }: Props<T>) {
             : null}
         </p>
       ) : null}
-      {error ? <ErrorNotice error={error} /> : null}
-      <Button type="submit" kind="primary" busy={busy}>
-        {t({ en: 'Save', zh: '保存' })}
-      </Button>
-    </Form>
+    </ActionForm>
   );
 }

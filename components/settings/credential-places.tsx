@@ -1,11 +1,9 @@
 'use client';
 
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
-import { Button } from '@/components/ui/button';
-import { ErrorNotice } from '@/components/ui/error-notice';
+import { ActionForm } from '@/components/form/action-form';
+import type { Action } from '@/components/form/use-action';
 import { TextAreaField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
 import type { CredentialRow, SavePlacesInput } from '@/lib/hosts/credential-schemas';
 import { useT } from '@/lib/i18n/client';
 
@@ -19,12 +17,13 @@ interface Props {
 export function CredentialPlaces({ row, save, done }: Props) {
   const t = useT();
   const [addresses, setAddresses] = useState(row.addresses);
-  const { run, busy, error } = useAction(save, {
-    done,
-    success: { en: 'Addresses saved.', zh: '地址已保存。' },
-  });
   return (
-    <Form onSubmit={() => run({ id: row.id, addresses })}>
+    <ActionForm
+      send={() => save({ id: row.id, addresses })}
+      done={done}
+      success={{ en: 'Addresses saved.', zh: '地址已保存。' }}
+      buttonClass="self-end"
+    >
       <TextAreaField
         label={t({ en: 'May be sent to', zh: '允许用于' })}
         rows={5}
@@ -37,10 +36,6 @@ export function CredentialPlaces({ row, save, done }: Props) {
           zh: '操作员只能在这些地址上使用此凭据添加主机。范围写作 10.0.0.[80-99]；非 22 端口写在冒号之后。管理员添加主机时，其地址会自动加入。',
         })}
       />
-      {error ? <ErrorNotice error={error} /> : null}
-      <Button type="submit" kind="primary" busy={busy} className="self-end">
-        {t({ en: 'Save', zh: '保存' })}
-      </Button>
-    </Form>
+    </ActionForm>
   );
 }

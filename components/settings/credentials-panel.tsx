@@ -3,11 +3,11 @@
 import { KeyRound } from 'lucide-react';
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
+import type { Action } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { EmptyState, Panel } from '@/components/ui/panel';
-import { Table, Td, Th } from '@/components/ui/table';
-import type { ActionResult } from '@/lib/auth/action';
+import { Table, Td } from '@/components/ui/table';
 import type { CredentialInput, CredentialRow, SavePlacesInput } from '@/lib/hosts/credential-schemas';
 import { useT } from '@/lib/i18n/client';
 import { CredentialForm } from './credential-form';
@@ -17,10 +17,10 @@ import { kindNames, sudoNames } from './credential-words';
 interface Props {
   rows: CredentialRow[];
   mayEdit: boolean;
-  create: (input: CredentialInput) => Promise<ActionResult<string>>;
-  update: (input: { id: string; credential: CredentialInput }) => Promise<ActionResult<void>>;
-  savePlaces: (input: SavePlacesInput) => Promise<ActionResult<void>>;
-  remove: (input: { id: string }) => Promise<ActionResult<void>>;
+  create: Action<CredentialInput, string>;
+  update: Action<{ id: string; credential: CredentialInput }, void>;
+  savePlaces: Action<SavePlacesInput, void>;
+  remove: Action<{ id: string }, void>;
 }
 
 export function CredentialsPanel({ rows, mayEdit, create, update, savePlaces, remove }: Props) {
@@ -106,63 +106,59 @@ interface TableProps {
 
 function CredentialTable({ rows, mayEdit, onEdit, onPlaces, onRemove }: TableProps) {
   const t = useT();
+  const heads = [
+    t({ en: 'Name', zh: '名称' }),
+    t({ en: 'Login', zh: '登录用户' }),
+    t({ en: 'Authentication', zh: '登录方式' }),
+    t({ en: 'Root access', zh: '提权方式' }),
+    t({ en: 'Hosts', zh: '主机数' }),
+    t({ en: 'May be sent to', zh: '允许用于' }),
+    ...(mayEdit ? [t({ en: 'Actions', zh: '操作' })] : []),
+  ];
   return (
-    <Table label={t({ en: 'Credentials', zh: '凭据' })}>
-      <thead>
-        <tr>
-          <Th>{t({ en: 'Name', zh: '名称' })}</Th>
-          <Th>{t({ en: 'Login', zh: '登录用户' })}</Th>
-          <Th>{t({ en: 'Authentication', zh: '登录方式' })}</Th>
-          <Th>{t({ en: 'Root access', zh: '提权方式' })}</Th>
-          <Th>{t({ en: 'Hosts', zh: '主机数' })}</Th>
-          <Th>{t({ en: 'May be sent to', zh: '允许用于' })}</Th>
-          {mayEdit ? <Th>{t({ en: 'Actions', zh: '操作' })}</Th> : null}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map((row) => (
-          <tr key={row.id}>
-            <Td>
-              {row.name}
-              {row.owner ? (
-                <p className="text-[12px] text-muted">
-                  {t({ en: `typed by ${row.owner}`, zh: `由 ${row.owner} 录入` })}
-                </p>
-              ) : null}
-            </Td>
-            <Td className="font-mono text-[13px]">
-              {row.username}
-              {row.workAs ? ` → ${row.workAs}` : null}
-            </Td>
-            <Td>{t(kindNames[row.kind] ?? { en: row.kind, zh: row.kind })}</Td>
-            <Td>{t(sudoNames[row.sudo] ?? { en: row.sudo, zh: row.sudo })}</Td>
-            <Td>{row.hosts}</Td>
-            <Td className="max-w-72 break-words font-mono text-[13px]">{row.addresses || '–'}</Td>
-            {mayEdit ? (
-              <Td>
-                <div className="flex gap-2">
-                  <Button small onClick={() => onEdit(row)}>
-                    {t({ en: 'Replace', zh: '更新' })}
-                  </Button>
-                  <Button small onClick={() => onPlaces(row)}>
-                    {t({ en: 'Addresses', zh: '适用地址' })}
-                  </Button>
-                  <Button
-                    small
-                    kind="danger"
-                    blocked={
-                      row.hosts > 0 && t({ en: 'Hosts use this credential.', zh: '该凭据正被主机使用。' })
-                    }
-                    onClick={() => onRemove(row)}
-                  >
-                    {t({ en: 'Remove', zh: '删除' })}
-                  </Button>
-                </div>
-              </Td>
+    <Table label={t({ en: 'Credentials', zh: '凭据' })} heads={heads}>
+      {rows.map((row) => (
+        <tr key={row.id}>
+          <Td>
+            {row.name}
+            {row.owner ? (
+              <p className="text-[12px] text-muted">
+                {t({ en: `typed by ${row.owner}`, zh: `由 ${row.owner} 录入` })}
+              </p>
             ) : null}
-          </tr>
-        ))}
-      </tbody>
+          </Td>
+          <Td className="font-mono text-[13px]">
+            {row.username}
+            {row.workAs ? ` → ${row.workAs}` : null}
+          </Td>
+          <Td>{t(kindNames[row.kind] ?? { en: row.kind, zh: row.kind })}</Td>
+          <Td>{t(sudoNames[row.sudo] ?? { en: row.sudo, zh: row.sudo })}</Td>
+          <Td>{row.hosts}</Td>
+          <Td className="max-w-72 break-words font-mono text-[13px]">{row.addresses || '–'}</Td>
+          {mayEdit ? (
+            <Td>
+              <div className="flex gap-2">
+                <Button small onClick={() => onEdit(row)}>
+                  {t({ en: 'Replace', zh: '更新' })}
+                </Button>
+                <Button small onClick={() => onPlaces(row)}>
+                  {t({ en: 'Addresses', zh: '适用地址' })}
+                </Button>
+                <Button
+                  small
+                  kind="danger"
+                  blocked={
+                    row.hosts > 0 && t({ en: 'Hosts use this credential.', zh: '该凭据正被主机使用。' })
+                  }
+                  onClick={() => onRemove(row)}
+                >
+                  {t({ en: 'Remove', zh: '删除' })}
+                </Button>
+              </div>
+            </Td>
+          ) : null}
+        </tr>
+      ))}
     </Table>
   );
 }

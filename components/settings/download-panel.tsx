@@ -1,9 +1,8 @@
 'use client';
 
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import type { Action } from '@/components/form/use-action';
 import { TextField } from '@/components/ui/field';
-import type { ActionResult } from '@/lib/auth/action';
 import { useT } from '@/lib/i18n/client';
 import { SettingsForm } from './settings-form';
 
@@ -16,20 +15,17 @@ interface Downloads {
 
 interface Props extends Downloads {
   mayEdit: boolean;
-  save: (input: Downloads) => Promise<ActionResult<void>>;
+  save: Action<Downloads, void>;
 }
 
 export function DownloadPanel({ mayEdit, save, ...stored }: Props) {
   const t = useT();
   const [{ base, images }, setValue] = useState<Downloads>(stored);
-  const { run, busy, error } = useAction(save, { success: { en: 'Saved.', zh: '已保存。' } });
   return (
     <SettingsForm
       title={{ en: 'Downloads', zh: '下载' }}
       mayEdit={mayEdit}
-      busy={busy}
-      error={error}
-      onSave={() => run({ base, images })}
+      onSave={() => save({ base, images })}
     >
       <TextField
         className="max-w-xl"

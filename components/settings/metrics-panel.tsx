@@ -1,12 +1,11 @@
 'use client';
 
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { CopyButton } from '@/components/ui/copy-button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
-import type { ActionResult } from '@/lib/auth/action';
 import { useT } from '@/lib/i18n/client';
 
 export function MetricsPanel({
@@ -15,8 +14,8 @@ export function MetricsPanel({
   remove,
 }: {
   enabled: boolean;
-  create: (input: Record<string, never>) => Promise<ActionResult<string>>;
-  remove: (input: Record<string, never>) => Promise<ActionResult<void>>;
+  create: Action<Record<string, never>, string>;
+  remove: Action<Record<string, never>, void>;
 }) {
   const t = useT();
   const [token, setToken] = useState<string>();
@@ -55,7 +54,7 @@ export function MetricsPanel({
             </p>
           </div>
         ) : null}
-        {error ? <ErrorNotice error={error} /> : null}
+        <ErrorNotice error={error} />
         <div className="flex gap-2">
           <Button kind={on ? 'plain' : 'primary'} busy={made.busy} onClick={() => made.run({})}>
             {on

@@ -2,17 +2,17 @@
 
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
+import { NewPasswordField } from '@/components/ui/new-password-field';
 import { Panel } from '@/components/ui/panel';
-import type { ActionResult } from '@/lib/auth/action';
 import { passwordHelp } from '@/lib/auth/password-rules';
 import { useT } from '@/lib/i18n/client';
 
-type Change = (input: { current: string; next: string }) => Promise<ActionResult<void>>;
+type Change = Action<{ current: string; next: string }, void>;
 
 /** The signed-in user's own password; a change signs them out everywhere. */
 export function OwnPasswordPanel({ change }: { change: Change }) {
@@ -35,16 +35,14 @@ export function OwnPasswordPanel({ change }: { change: Change }) {
           value={current}
           onChange={(e) => setCurrent(e.target.value)}
         />
-        <TextField
+        <NewPasswordField
           label={t({ en: 'New password', zh: '新密码' })}
-          type="password"
           required
-          autoComplete="new-password"
           value={next}
           onChange={(e) => setNext(e.target.value)}
           help={t(passwordHelp)}
         />
-        {error ? <ErrorNotice error={error} /> : null}
+        <ErrorNotice error={error} />
         <div>
           <Button type="submit" busy={busy}>
             {t({ en: 'Change password', zh: '修改密码' })}

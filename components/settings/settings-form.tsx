@@ -1,8 +1,9 @@
 'use client';
 
 import type { ReactNode } from 'react';
+import { type Action, useAction } from '@/components/form/use-action';
 import { Button, type ButtonKind } from '@/components/ui/button';
-import { ErrorNotice, type ShownError } from '@/components/ui/error-notice';
+import { ErrorNotice } from '@/components/ui/error-notice';
 import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/i18n/client';
@@ -10,23 +11,23 @@ import type { Text } from '@/lib/text';
 
 interface Props {
   title: Text;
-  children: ReactNode;
+  /** As a function, it gets what the server has said against single fields. */
+  children: ReactNode | ((faults?: Record<string, Text>) => ReactNode);
   mayEdit: boolean;
-  busy: boolean;
-  error?: ShownError;
   /** Of the button that saves: plain where the page is about something else. */
   kind?: ButtonKind;
-  onSave: () => void;
+  onSave: Action<void, void>;
 }
 
 /** A panel of settings that are saved together; without the button for those who may only look. */
-export function SettingsForm({ title, children, mayEdit, busy, error, kind = 'primary', onSave }: Props) {
+export function SettingsForm({ title, children, mayEdit, kind = 'primary', onSave }: Props) {
   const t = useT();
+  const { run, busy, error } = useAction(onSave, { success: { en: 'Saved.', zh: '已保存。' } });
   return (
     <Panel title={t(title)}>
-      <Form className="flex flex-col gap-3 p-4" onSubmit={onSave}>
-        {children}
-        {error ? <ErrorNotice error={error} /> : null}
+      <Form className="flex flex-col gap-3 p-4" onSubmit={run}>
+        {typeof children === 'function' ? children(error?.fields) : children}
+        <ErrorNotice error={error} />
         {mayEdit ? (
           <div>
             <Button type="submit" kind={kind} busy={busy}>

@@ -1,21 +1,14 @@
 'use client';
 
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import type { Action } from '@/components/form/use-action';
 import { TextField } from '@/components/ui/field';
-import type { ActionResult } from '@/lib/auth/action';
 import { useT } from '@/lib/i18n/client';
+import type { StatusSettings } from '@/lib/settings/status';
 import type { Text } from '@/lib/text';
 import { SettingsForm } from './settings-form';
 
-interface Settings {
-  watchedS: number;
-  idleS: number;
-  minutesH: number;
-  historyD: number;
-}
-
-const fields: { name: keyof Settings; label: Text; help: Text; min: number; max: number }[] = [
+const fields: { name: keyof StatusSettings; label: Text; help: Text; min: number; max: number }[] = [
   {
     name: 'watchedS',
     label: { en: 'Interval while watched (s)', zh: '查看时的轮询间隔（秒）' },
@@ -51,42 +44,41 @@ export function StatusPanel({
   mayEdit,
   save,
 }: {
-  value: Settings;
+  value: StatusSettings;
   mayEdit: boolean;
-  save: (input: Settings) => Promise<ActionResult<void>>;
+  save: Action<StatusSettings, void>;
 }) {
   const t = useT();
   const [form, setForm] = useState(() =>
     Object.fromEntries(fields.map(({ name }) => [name, String(value[name])])),
   );
-  const { run, busy, error } = useAction(save, { success: { en: 'Saved.', zh: '已保存。' } });
   return (
     <SettingsForm
       title={{ en: 'Live status and history', zh: '实时状态与历史' }}
       mayEdit={mayEdit}
-      busy={busy}
-      error={error}
       onSave={() =>
-        run(Object.fromEntries(fields.map(({ name }) => [name, Number(form[name])])) as unknown as Settings)
+        save(Object.fromEntries(fields.map(({ name }) => [name, Number(form[name])])) as StatusSettings)
       }
     >
-      <div className="grid max-w-5xl grid-cols-2 gap-x-6 gap-y-3 lg:grid-cols-4">
-        {fields.map(({ name, label, help, min, max }) => (
-          <TextField
-            key={name}
-            type="number"
-            min={min}
-            max={max}
-            required
-            label={t(label)}
-            help={t(help)}
-            error={error?.fields?.[name] ? t(error.fields[name]) : undefined}
-            value={form[name]}
-            onChange={(event) => setForm({ ...form, [name]: event.target.value })}
-            disabled={!mayEdit}
-          />
-        ))}
-      </div>
+      {(faults) => (
+        <div className="grid max-w-5xl grid-cols-2 gap-x-6 gap-y-3 lg:grid-cols-4">
+          {fields.map(({ name, label, help, min, max }) => (
+            <TextField
+              key={name}
+              type="number"
+              min={min}
+              max={max}
+              required
+              label={t(label)}
+              help={t(help)}
+              error={faults?.[name] && t(faults[name])}
+              value={form[name]}
+              onChange={(event) => setForm({ ...form, [name]: event.target.value })}
+              disabled={!mayEdit}
+            />
+          ))}
+        </div>
+      )}
     </SettingsForm>
   );
 }

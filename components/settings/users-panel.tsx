@@ -2,38 +2,33 @@
 
 import { UserPlus } from 'lucide-react';
 import { useState } from 'react';
+import { ActionForm } from '@/components/form/action-form';
 import { RemoveDialog } from '@/components/form/remove-dialog';
-import { useAction } from '@/components/form/use-action';
+import { type Action, useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { SelectField, TextField } from '@/components/ui/field';
-import { Form } from '@/components/ui/form';
+import { NewPasswordField } from '@/components/ui/new-password-field';
 import { Panel } from '@/components/ui/panel';
-import { Table, Td, Th } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { WordOptions } from '@/components/ui/word-options';
-import type { ActionResult } from '@/lib/auth/action';
 import { passwordHelp } from '@/lib/auth/password-rules';
+import type { CreateUserInput, UpdateUserInput } from '@/lib/auth/schemas';
 import type { UserRow } from '@/lib/auth/update-user';
 import { useT } from '@/lib/i18n/client';
 import { type RoleName, roleNames, roles } from '@/lib/roles';
 
-type Done = ActionResult<void>;
-type Create = (input: { username: string; role: RoleName; password: string }) => Promise<Done>;
-type Update = (input: {
-  id: string;
-  role?: RoleName;
-  disabled?: boolean;
-  password?: string;
-}) => Promise<Done>;
+type Create = Action<CreateUserInput, void>;
+type Update = Action<UpdateUserInput, void>;
 
 interface Props {
   rows: UserRow[];
   ownId: string;
   create: Create;
   update: Update;
-  remove: (input: { id: string }) => Promise<Done>;
+  remove: Action<{ id: string }, void>;
 }
 
 export function UsersPanel({ rows, ownId, create, update, remove }: Props) {
@@ -41,6 +36,12 @@ export function UsersPanel({ rows, ownId, create, update, remove }: Props) {
   const [adding, setAdding] = useState(false);
   const [resetting, setResetting] = useState<UserRow>();
   const [leaving, setLeaving] = useState<UserRow>();
+  const heads = [
+    t({ en: 'User name', zh: '用户名' }),
+    t({ en: 'Role', zh: '角色' }),
+    t({ en: 'State', zh: '状态' }),
+    t({ en: 'Actions', zh: '操作' }),
+  ];
   return (
     <Panel
       title={t({ en: 'Users', zh: '用户' })}
@@ -51,27 +52,17 @@ export function UsersPanel({ rows, ownId, create, update, remove }: Props) {
         </Button>
       }
     >
-      <Table label={t({ en: 'Users', zh: '用户' })}>
-        <thead>
-          <tr>
-            <Th>{t({ en: 'User name', zh: '用户名' })}</Th>
-            <Th>{t({ en: 'Role', zh: '角色' })}</Th>
-            <Th>{t({ en: 'State', zh: '状态' })}</Th>
-            <Th>{t({ en: 'Actions', zh: '操作' })}</Th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map((row) => (
-            <UserLine
-              key={row.id}
-              row={row}
-              own={row.id === ownId}
-              update={update}
-              onReset={() => setResetting(row)}
-              onDelete={() => setLeaving(row)}
-            />
-          ))}
-        </tbody>
+      <Table label={t({ en: 'Users', zh: '用户' })} heads={heads}>
+        {rows.map((row) => (
+          <UserLine
+            key={row.id}
+            row={row}
+            own={row.id === ownId}
+            update={update}
+            onReset={() => setResetting(row)}
+            onDelete={() => setLeaving(row)}
+          />
+        ))}
       </Table>
       <Dialog open={adding} onClose={() => setAdding(false)} title={t({ en: 'Add user', zh: '添加用户' })}>
         <AddUser create={create} done={() => setAdding(false)} />
@@ -123,7 +114,7 @@ function UserLine({
     <tr>
       <Td>
         {row.username}
-        {error ? <ErrorNotice error={error} /> : null}
+        <ErrorNotice error={error} />
       </Td>
       <Td>
         <select
@@ -165,12 +156,13 @@ function UserLine({
 function AddUser({ create, done }: { create: Create; done: () => void }) {
   const t = useT();
   const [input, setInput] = useState({ username: '', role: 'viewer' as RoleName, password: '' });
-  const { run, busy, error } = useAction(create, {
-    done,
-    success: { en: 'User added.', zh: '已添加用户。' },
-  });
   return (
-    <Form onSubmit={() => run(input)}>
+    <ActionForm
+      send={() => create(input)}
+      done={done}
+      success={{ en: 'User added.', zh: '已添加用户。' }}
+      verb={{ en: 'Add user', zh: '添加用户' }}
+    >
       <TextField
         label={t({ en: 'User name', zh: '用户名' })}
         required
@@ -193,48 +185,37 @@ function AddUser({ create, done }: { create: Create; done: () => void }) {
       >
         <WordOptions words={roleNames} of={roles} />
       </SelectField>
-      <TextField
+      <NewPasswordField
         label={t({ en: 'Password', zh: '密码' })}
-        type="password"
         required
-        autoComplete="new-password"
         value={input.password}
         onChange={(e) => setInput({ ...input, password: e.target.value })}
         help={t(passwordHelp)}
       />
-      {error ? <ErrorNotice error={error} /> : null}
-      <Button type="submit" kind="primary" busy={busy}>
-        {t({ en: 'Add user', zh: '添加用户' })}
-      </Button>
-    </Form>
+    </ActionForm>
   );
 }
 
 function ResetPassword({ user, update, done }: { user: UserRow; update: Update; done: () => void }) {
   const t = useT();
   const [password, setPassword] = useState('');
-  const { run, busy, error } = useAction(update, {
-    done,
-    success: {
-      en: 'Password changed; the user is signed out everywhere.',
-      zh: '密码已修改，该用户已在所有位置退出登录。',
-    },
-  });
   return (
-    <Form onSubmit={() => run({ id: user.id, password })}>
-      <TextField
+    <ActionForm
+      send={() => update({ id: user.id, password })}
+      done={done}
+      success={{
+        en: 'Password changed; the user is signed out everywhere.',
+        zh: '密码已修改，该用户已在所有位置退出登录。',
+      }}
+      verb={{ en: 'Change', zh: '修改' }}
+    >
+      <NewPasswordField
         label={`${t({ en: 'New password of', zh: '新密码：' })} ${user.username}`}
-        type="password"
         required
-        autoComplete="new-password"
         value={password}
         onChange={(e) => setPassword(e.target.value)}
         help={t(passwordHelp)}
       />
-      {error ? <ErrorNotice error={error} /> : null}
-      <Button type="submit" kind="primary" busy={busy}>
-        {t({ en: 'Change', zh: '修改' })}
-      </Button>
-    </Form>
+    </ActionForm>
   );
 }

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
-import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
+import { CheckboxField, Options, SelectField, TextField } from '@/components/ui/field';
 import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
 import { Link } from '@/components/ui/link';
@@ -176,9 +176,7 @@ function HostFields({
             value={choice.zone}
             onChange={(e) => choose({ zone: e.target.value })}
           >
-            {zones.map((zone) => (
-              <option key={zone}>{zone}</option>
-            ))}
+            <Options of={zones} />
           </SelectField>
         ) : null}
         <TextField

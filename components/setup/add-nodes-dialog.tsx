@@ -5,9 +5,10 @@ import { roleWords } from '@/components/node/role-words';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
-import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
+import { CheckboxField, Options, SelectField, TextField } from '@/components/ui/field';
 import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
+import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/i18n/client';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
@@ -65,12 +66,6 @@ export default function AddNodesDialog({ view, wish, onClose, onChange }: Props)
   const withZone = zones.length > 0 && isWorker(choice);
   const wished = { ...wish, add: [...wish.add, ...nodes] };
   const findings = changeFindings(view.spec, wished, view);
-  const toggle = (address: string) =>
-    choose({
-      hosts: choice.hosts.includes(address)
-        ? choice.hosts.filter((each) => each !== address)
-        : [...choice.hosts, address],
-    });
   return (
     <Dialog open wide onClose={onClose} title={t({ en: 'Add nodes', zh: '添加节点' })}>
       <Form className="flex flex-col gap-4" onSubmit={() => onChange(wished)}>
@@ -109,9 +104,7 @@ export default function AddNodesDialog({ view, wish, onClose, onChange }: Props)
               value={choice.zone}
               onChange={(e) => choose({ zone: e.target.value })}
             >
-              {zones.map((zone) => (
-                <option key={zone}>{zone}</option>
-              ))}
+              <Options of={zones} />
             </SelectField>
           ) : null}
         </div>
@@ -121,7 +114,7 @@ export default function AddNodesDialog({ view, wish, onClose, onChange }: Props)
             <CheckboxField
               key={host.address}
               checked={choice.hosts.includes(host.address)}
-              onChange={() => toggle(host.address)}
+              onChange={() => choose({ hosts: toggled(choice.hosts, host.address) })}
             >
               {host.name} <span className="font-mono text-[13px] text-muted">{host.address}</span>
             </CheckboxField>

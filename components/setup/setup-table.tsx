@@ -5,9 +5,10 @@ import { useLiveCluster } from '@/components/live/use-live';
 import { NodeState } from '@/components/node/node-state';
 import { roleWords } from '@/components/node/role-words';
 import { Badge } from '@/components/ui/badge';
-import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { IconButton } from '@/components/ui/icon-button';
 import { Table, Td, Th } from '@/components/ui/table';
+import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/i18n/client';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
 import type { NodesWish } from '@/lib/topology/change-nodes';
@@ -30,8 +31,6 @@ export function SetupTable({ view, wish, mayEdit, selected, onSelect, onKeep }: 
   const zones = nodes.some((node) => node.zone);
   const groups = nodes.some((node) => node.computeGroup);
   const names = new Map([...view.spec.hosts, ...wish.hosts].map((host) => [host.address, host.name]));
-  const toggle = (alias: string) =>
-    onSelect(selected.includes(alias) ? selected.filter((each) => each !== alias) : [...selected, alias]);
   return (
     <Table label={t({ en: 'Nodes', zh: '节点' })}>
       <thead>
@@ -65,7 +64,7 @@ export function SetupTable({ view, wish, mayEdit, selected, onSelect, onKeep }: 
                       className="size-4"
                       aria-label={t({ en: `Select ${node.alias}`, zh: `选择 ${node.alias}` })}
                       checked={selected.includes(node.alias)}
-                      onChange={() => toggle(node.alias)}
+                      onChange={() => onSelect(toggled(selected, node.alias))}
                     />
                   )}
                 </Td>
@@ -126,14 +125,11 @@ function Mark({
     <span className="inline-flex items-center gap-1">
       <HowBadge how={how} />
       {onUndo ? (
-        <Button
-          small
-          kind="quiet"
-          aria-label={t({ en: `Leave ${alias} as it is`, zh: `撤销对 ${alias} 的变更` })}
+        <IconButton
+          icon={Undo2}
+          label={t({ en: `Leave ${alias} as it is`, zh: `撤销对 ${alias} 的变更` })}
           onClick={onUndo}
-        >
-          <Undo2 aria-hidden className="size-3.5" />
-        </Button>
+        />
       ) : null}
     </span>
   );

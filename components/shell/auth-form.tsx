@@ -30,7 +30,7 @@ export function AuthForm({ action, title, lead, button, passwordHelp, newPasswor
     <form action={submit} className="flex flex-col gap-4">
       <h2 className="font-semibold text-base">{t(title)}</h2>
       {lead ? <p className="text-muted">{t(lead)}</p> : null}
-      {state.error ? <ErrorNotice error={state.error} /> : null}
+      <ErrorNotice error={state.error} />
       {back ? <input type="hidden" name="back" value={back} /> : null}
       <TextField
         label={t({ en: 'User name', zh: '用户名' })}

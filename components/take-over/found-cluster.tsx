@@ -2,6 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 import { useId, useState } from 'react';
+import { fieldsOf } from '@/components/form/fields-of';
 import { useAction } from '@/components/form/use-action';
 import { ConsentFields, nothingSaid, whyNotYet } from '@/components/operation/consent-fields';
 import { Badge } from '@/components/ui/badge';
@@ -11,6 +12,7 @@ import { TextField } from '@/components/ui/field';
 import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
 import { Link } from '@/components/ui/link';
+import { NewPasswordField } from '@/components/ui/new-password-field';
 import { Panel } from '@/components/ui/panel';
 import { forbids, keyOf } from '@/lib/finding';
 import { useT } from '@/lib/i18n/client';
@@ -92,6 +94,7 @@ function TakeOverForm({ cluster, hostIds, actions, findings }: Props & Pick<Foun
     const accepted = review.findings.filter(({ accept }) => accept).map(keyOf);
     taking.run({ ...request, accepted });
   };
+  const field = fieldsOf(input, change);
   return (
     <>
       {notes.length > 0 ? <FindingList findings={notes} /> : null}
@@ -103,8 +106,7 @@ function TakeOverForm({ cluster, hostIds, actions, findings }: Props & Pick<Foun
             required
             maxLength={60}
             disabled={forbidden}
-            value={input.name}
-            onChange={(e) => change({ name: e.target.value })}
+            {...field('name')}
           />
           <TextField
             className="w-48"
@@ -112,20 +114,16 @@ function TakeOverForm({ cluster, hostIds, actions, findings }: Props & Pick<Foun
             required
             maxLength={30}
             disabled={forbidden}
-            value={input.user}
-            onChange={(e) => change({ user: e.target.value })}
+            {...field('user')}
             autoComplete="off"
           />
-          <TextField
+          <NewPasswordField
             className="w-56"
             label={t({ en: 'Password', zh: '密码' })}
-            type="password"
             required
             maxLength={100}
             disabled={forbidden}
-            value={input.password}
-            onChange={(e) => change({ password: e.target.value })}
-            autoComplete="new-password"
+            {...field('password')}
           />
         </div>
         {review && !forbidden ? (
@@ -140,7 +138,7 @@ function TakeOverForm({ cluster, hostIds, actions, findings }: Props & Pick<Foun
             <ConsentFields review={review} said={said} onChange={setSaid} />
           </>
         ) : null}
-        {error ? <ErrorNotice error={error} /> : null}
+        <ErrorNotice error={error} />
         <div className="flex items-center gap-3">
           <Button
             type="submit"

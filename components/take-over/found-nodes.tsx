@@ -2,7 +2,7 @@
 
 import { nodeRoleWords } from '@/components/node/words';
 import { Badge } from '@/components/ui/badge';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/i18n/client';
 import type { FoundNode, StartedBy } from '@/lib/operations/take-over/view';
 import type { Text } from '@/lib/text';
@@ -27,28 +27,25 @@ function startWords(by: StartedBy | undefined): Text {
 export function FoundNodes({ nodes }: { nodes: FoundNode[] }) {
   const t = useT();
   return (
-    <Table label={t({ en: 'Nodes', zh: '节点' })}>
-      <TableHead heads={heads.map(t)} />
-      <tbody>
-        {nodes.map(({ alias, role, host, port, running, programs, startedBy }) => (
-          <tr key={`${role} ${alias}`}>
-            <Td>{alias}</Td>
-            <Td>{t(nodeRoleWords[role])}</Td>
-            <Td className="font-mono text-[13px]">{`${host}:${port}`}</Td>
-            <Td>
-              {running === undefined ? (
-                <Badge>{t({ en: 'not seen', zh: '未查看' })}</Badge>
-              ) : (
-                <Badge tone={running ? 'running' : 'stopped'}>
-                  {running ? t({ en: 'running', zh: '运行中' }) : t({ en: 'not running', zh: '未运行' })}
-                </Badge>
-              )}
-            </Td>
-            <Td className="font-mono text-[13px]">{programs ?? '–'}</Td>
-            <Td>{running ? t(startWords(startedBy)) : '–'}</Td>
-          </tr>
-        ))}
-      </tbody>
+    <Table label={t({ en: 'Nodes', zh: '节点' })} heads={heads.map(t)}>
+      {nodes.map(({ alias, role, host, port, running, programs, startedBy }) => (
+        <tr key={`${role} ${alias}`}>
+          <Td>{alias}</Td>
+          <Td>{t(nodeRoleWords[role])}</Td>
+          <Td className="font-mono text-[13px]">{`${host}:${port}`}</Td>
+          <Td>
+            {running === undefined ? (
+              <Badge>{t({ en: 'not seen', zh: '未查看' })}</Badge>
+            ) : (
+              <Badge tone={running ? 'running' : 'stopped'}>
+                {running ? t({ en: 'running', zh: '运行中' }) : t({ en: 'not running', zh: '未运行' })}
+              </Badge>
+            )}
+          </Td>
+          <Td className="font-mono text-[13px]">{programs ?? '–'}</Td>
+          <Td>{running ? t(startWords(startedBy)) : '–'}</Td>
+        </tr>
+      ))}
     </Table>
   );
 }

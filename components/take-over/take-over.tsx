@@ -62,7 +62,7 @@ export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOve
           </div>
         </Form>
       )}
-      {looking.error ? <ErrorNotice error={looking.error} /> : null}
+      <ErrorNotice error={looking.error} />
       {found ? <Found found={found} actions={actions} /> : null}
       {dialogs}
     </div>

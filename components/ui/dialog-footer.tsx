@@ -18,7 +18,7 @@ export function DialogFooter({ onClose, error, children }: Props) {
   const t = useT();
   return (
     <>
-      {error ? <ErrorNotice error={error} /> : null}
+      <ErrorNotice error={error} />
       <div data-footer className="flex justify-end gap-2">
         <Button onClick={onClose}>{t({ en: 'Cancel', zh: '取消' })}</Button>
         {children}

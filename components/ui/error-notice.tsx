@@ -18,9 +18,10 @@ export const offline: ShownError = {
   remedy: { en: 'Check that the Deck server runs and try again.', zh: '请确认 Deck 服务正在运行后重试。' },
 };
 
-/** An error as every page shows it: what happened, what was seen, what to do, and a code that can be searched. */
-export function ErrorNotice({ error }: { error: ShownError }) {
+/** An error as every page shows it: what happened, what was seen, what to do, and a code that can be searched. Nothing without one. */
+export function ErrorNotice({ error }: { error: ShownError | undefined }) {
   const t = useT();
+  if (!error) return null;
   return (
     <Notice kind="error" title={t(error.text)}>
       {error.seen ? (

@@ -17,27 +17,22 @@ interface FieldProps {
   className?: string;
 }
 
-function useField(help: ReactNode, error: ReactNode) {
+type Ties = { id: string; 'aria-describedby'?: string; 'aria-invalid'?: true };
+
+/** Puts label, help and error around a control, which gets the other props and what ties it to them. */
+function useField<P extends FieldProps>(
+  { label, help, error, className, ...rest }: P,
+  control: (props: Ties & Omit<P, keyof FieldProps>) => ReactNode,
+) {
   const id = useId();
   const describedBy =
     [help ? `${id}-help` : '', error ? `${id}-error` : ''].filter(Boolean).join(' ') || undefined;
-  return { id, 'aria-describedby': describedBy, 'aria-invalid': error ? true : undefined };
-}
-
-function Frame({
-  id,
-  label,
-  help,
-  error,
-  className,
-  children,
-}: FieldProps & { id: string; children: ReactNode }) {
   return (
     <div className={cx('flex flex-col gap-1', className)}>
       <label htmlFor={id} className="font-medium">
         {label}
       </label>
-      {children}
+      {control({ id, 'aria-describedby': describedBy, 'aria-invalid': error ? true : undefined, ...rest })}
       {help ? (
         <p id={`${id}-help`} className="text-[13px] text-muted">
           {help}
@@ -52,74 +47,55 @@ function Frame({
   );
 }
 
-export function TextField({
-  label,
-  help,
-  error,
-  className,
-  mono,
-  ...rest
-}: FieldProps & { mono?: boolean } & InputHTMLAttributes<HTMLInputElement>) {
-  const field = useField(help, error);
-  return (
-    <Frame id={field.id} label={label} help={help} error={error} className={className}>
-      <input className={cx(controlClass, mono && 'font-mono text-[13px]')} {...field} {...rest} />
-    </Frame>
-  );
+type TextProps = FieldProps & { mono?: boolean };
+
+export function TextField({ mono, ...props }: TextProps & InputHTMLAttributes<HTMLInputElement>) {
+  const look = cx(controlClass, mono && 'font-mono text-[13px]');
+  return useField(props, (control) => <input className={look} {...control} />);
 }
 
-export function TextAreaField({
-  label,
-  help,
-  error,
-  className,
-  mono,
-  ...rest
-}: FieldProps & { mono?: boolean } & TextareaHTMLAttributes<HTMLTextAreaElement>) {
-  const field = useField(help, error);
-  return (
-    <Frame id={field.id} label={label} help={help} error={error} className={className}>
-      <textarea
-        className={cx(controlClass, 'h-auto py-1.5', mono && 'font-mono text-[13px]')}
-        {...field}
-        {...rest}
-      />
-    </Frame>
-  );
+export function TextAreaField({ mono, ...props }: TextProps & TextareaHTMLAttributes<HTMLTextAreaElement>) {
+  const look = cx(controlClass, 'h-auto py-1.5', mono && 'font-mono text-[13px]');
+  return useField(props, (control) => <textarea className={look} {...control} />);
 }
 
-export function SelectField({
-  label,
-  help,
-  error,
-  className,
-  children,
-  ...rest
-}: FieldProps & SelectHTMLAttributes<HTMLSelectElement>) {
-  const field = useField(help, error);
-  return (
-    <Frame id={field.id} label={label} help={help} error={error} className={className}>
-      <select className={controlClass} {...field} {...rest}>
-        {children}
-      </select>
-    </Frame>
-  );
+export function SelectField(props: FieldProps & SelectHTMLAttributes<HTMLSelectElement>) {
+  return useField(props, (control) => <select className={controlClass} {...control} />);
+}
+
+/** The options of a choice between things that have names. */
+export function NamedOptions({ of }: { of: { id: string; name: string }[] }) {
+  return of.map(({ id, name }) => (
+    <option key={id} value={id}>
+      {name}
+    </option>
+  ));
+}
+
+/** The options of a choice between values that stand for themselves. */
+export function Options({ of }: { of: string[] }) {
+  return of.map((value) => <option key={value}>{value}</option>);
+}
+
+interface CheckboxProps {
+  checked: boolean;
+  disabled?: boolean;
+  /** In the browser's own size. */
+  small?: boolean;
+  onChange: (checked: boolean) => void;
+  children: ReactNode;
 }
 
 /** A box to tick, with its sentence beside it. */
-export function CheckboxField({
-  onChange,
-  children,
-  ...rest
-}: {
-  checked: boolean;
-  disabled?: boolean;
-  onChange: (checked: boolean) => void;
-  children: ReactNode;
-}) {
+export function CheckboxField({ small, onChange, children, ...rest }: CheckboxProps) {
   return (
     <label className="flex items-center gap-2">
-      <input type="checkbox" className="size-4" {...rest} onChange={(e) => onChange(e.target.checked)} />
+      <input
+        type="checkbox"
+        className={small ? undefined : 'size-4'}
+        {...rest}
+        onChange={(e) => onChange(e.target.checked)}
+      />
       {children}
     </label>
   );

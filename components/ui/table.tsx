@@ -1,19 +1,22 @@
 import type { ReactNode, TdHTMLAttributes, ThHTMLAttributes } from 'react';
 import { cx } from './cx';
 
-export function Table({
-  label,
-  children,
-  className,
-}: {
+interface Props {
   label: string;
+  /** With them the children are the rows; without, the children bring head and body themselves. */
+  heads?: string[];
+  bodyClass?: string;
   children: ReactNode;
-  className?: string;
-}) {
+}
+
+export function Table({ label, heads, bodyClass, children }: Props) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
     <section className="overflow-x-auto" aria-label={label} tabIndex={0}>
-      <table className={cx('w-full border-collapse text-left', className)}>{children}</table>
+      <table className="w-full border-collapse text-left">
+        {heads ? <TableHead heads={heads} /> : null}
+        {heads ? <tbody className={bodyClass}>{children}</tbody> : children}
+      </table>
     </section>
   );
 }
@@ -36,7 +39,7 @@ export function Td({ className, ...rest }: TdHTMLAttributes<HTMLTableCellElement
 }
 
 /** A row of column heads. */
-export function TableHead({ heads }: { heads: string[] }) {
+function TableHead({ heads }: { heads: string[] }) {
   return (
     <thead>
       <tr>

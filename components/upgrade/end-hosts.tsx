@@ -1,7 +1,7 @@
 'use client';
 
 import { Badge, type Tone } from '@/components/ui/badge';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/i18n/client';
 import type { EndHost } from '@/lib/operations/upgrade/view';
 import type { Text } from '@/lib/text';
@@ -17,27 +17,23 @@ const looks: Record<EndHost['programs'], { tone: Tone; text: Text }> = {
 export function EndHosts({ hosts }: { hosts: EndHost[] }) {
   const t = useT();
   const several = new Set(hosts.map(({ host }) => host)).size < hosts.length;
+  const heads = [
+    t({ en: 'Host', zh: '主机' }),
+    t({ en: 'Recorded', zh: '登记版本' }),
+    t({ en: 'Programs', zh: '程序' }),
+  ];
   return (
-    <Table label={t({ en: 'What every host has now', zh: '各主机现状' })}>
-      <TableHead
-        heads={[
-          t({ en: 'Host', zh: '主机' }),
-          t({ en: 'Recorded', zh: '登记版本' }),
-          t({ en: 'Programs', zh: '程序' }),
-        ]}
-      />
-      <tbody>
-        {hosts.map(({ host, dir, version, programs, error }) => (
-          <tr key={`${host}:${dir}`}>
-            <Td className="font-mono text-[13px]">{several ? `${host}:${dir}` : host}</Td>
-            <Td className="font-mono text-[13px]">{version ?? '—'}</Td>
-            <Td>
-              <Badge tone={looks[programs].tone}>{t(looks[programs].text)}</Badge>
-              {error ? <span className="ml-2">{t(error)}</span> : null}
-            </Td>
-          </tr>
-        ))}
-      </tbody>
+    <Table label={t({ en: 'What every host has now', zh: '各主机现状' })} heads={heads}>
+      {hosts.map(({ host, dir, version, programs, error }) => (
+        <tr key={`${host}:${dir}`}>
+          <Td className="font-mono text-[13px]">{several ? `${host}:${dir}` : host}</Td>
+          <Td className="font-mono text-[13px]">{version ?? '—'}</Td>
+          <Td>
+            <Badge tone={looks[programs].tone}>{t(looks[programs].text)}</Badge>
+            {error ? <span className="ml-2">{t(error)}</span> : null}
+          </Td>
+        </tr>
+      ))}
     </Table>
   );
 }

@@ -3,7 +3,7 @@
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import { Table, TableHead, Td } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { useT } from '@/lib/i18n/client';
 import type { UpgradeView } from '@/lib/operations/upgrade/view';
@@ -13,48 +13,44 @@ import { methodNames, stateWords } from './words';
 export function UpgradeHistory({ past }: { past: UpgradeView[] }) {
   const t = useT();
   if (past.length === 0) return null;
+  const heads = [
+    t({ en: 'Upgrade', zh: '升级' }),
+    t({ en: 'Method', zh: '升级方式' }),
+    t({ en: 'State', zh: '状态' }),
+    t({ en: 'Begun', zh: '开始' }),
+    t({ en: 'By', zh: '操作者' }),
+    t({ en: 'Ended', zh: '结束' }),
+    t({ en: 'Runs', zh: '运行' }),
+  ];
   return (
     <Panel title={t({ en: 'Earlier upgrades', zh: '历史升级' })}>
-      <Table label={t({ en: 'Earlier upgrades', zh: '历史升级' })}>
-        <TableHead
-          heads={[
-            t({ en: 'Upgrade', zh: '升级' }),
-            t({ en: 'Method', zh: '升级方式' }),
-            t({ en: 'State', zh: '状态' }),
-            t({ en: 'Begun', zh: '开始' }),
-            t({ en: 'By', zh: '操作者' }),
-            t({ en: 'Ended', zh: '结束' }),
-            t({ en: 'Runs', zh: '运行' }),
-          ]}
-        />
-        <tbody>
-          {past.map((each) => (
-            <tr key={each.id}>
-              <Td className="whitespace-nowrap font-mono text-[13px]">
-                {each.from} → {each.to}
-              </Td>
-              <Td>{t(methodNames[each.method])}</Td>
-              <Td>
-                <Badge tone={stateWords[each.state].tone}>{t(stateWords[each.state].text)}</Badge>
-              </Td>
-              <Td>
-                <Time at={each.createdAt} exact />
-              </Td>
-              <Td>{each.createdBy}</Td>
-              <Td>{each.endedAt ? <Time at={each.endedAt} exact /> : ''}</Td>
-              <Td className="space-x-3">
-                <Link className="text-accent underline" href={`/runs/${each.runId}`}>
-                  {t({ en: 'Upgrade', zh: '升级' })}
+      <Table label={t({ en: 'Earlier upgrades', zh: '历史升级' })} heads={heads}>
+        {past.map((each) => (
+          <tr key={each.id}>
+            <Td className="whitespace-nowrap font-mono text-[13px]">
+              {each.from} → {each.to}
+            </Td>
+            <Td>{t(methodNames[each.method])}</Td>
+            <Td>
+              <Badge tone={stateWords[each.state].tone}>{t(stateWords[each.state].text)}</Badge>
+            </Td>
+            <Td>
+              <Time at={each.createdAt} exact />
+            </Td>
+            <Td>{each.createdBy}</Td>
+            <Td>{each.endedAt ? <Time at={each.endedAt} exact /> : ''}</Td>
+            <Td className="space-x-3">
+              <Link className="text-accent underline" href={`/runs/${each.runId}`}>
+                {t({ en: 'Upgrade', zh: '升级' })}
+              </Link>
+              {each.rollbackRunId ? (
+                <Link className="text-accent underline" href={`/runs/${each.rollbackRunId}`}>
+                  {t({ en: 'Rollback', zh: '回退' })}
                 </Link>
-                {each.rollbackRunId ? (
-                  <Link className="text-accent underline" href={`/runs/${each.rollbackRunId}`}>
-                    {t({ en: 'Rollback', zh: '回退' })}
-                  </Link>
-                ) : null}
-              </Td>
-            </tr>
-          ))}
-        </tbody>
+              ) : null}
+            </Td>
+          </tr>
+        ))}
       </Table>
     </Panel>
   );

@@ -65,9 +65,9 @@ export function OpenUpgrade({ view, upgrade, mayOperate, mayAdminister, resume }
             </Link>
           </p>
           <MixedNotice upgrade={upgrade} />
-          {upgrade.error ? <ErrorNotice error={upgrade.error} /> : null}
-          {upgrade.refused ? <ErrorNotice error={upgrade.refused} /> : null}
-          {resuming.error ? <ErrorNotice error={resuming.error} /> : null}
+          <ErrorNotice error={upgrade.error} />
+          <ErrorNotice error={upgrade.refused} />
+          <ErrorNotice error={resuming.error} />
           {offers.length > 0 ? (
             <div className="flex flex-wrap gap-2">
               {offers.includes('finalize') ? (

@@ -83,7 +83,7 @@ export function AccountPanel({ cluster, save, confirm }: Props) {
         >
           {t({ en: 'Save account', zh: '保存账户' })}
         </Button>
-        {saving.error ? <ErrorNotice error={saving.error} /> : null}
+        <ErrorNotice error={saving.error} />
       </Form>
     </Panel>
   );
@@ -122,7 +122,7 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
             en: 'These addresses are new. Type the password again, or have an administrator confirm them here.',
             zh: '这些是新地址。请重新输入密码，或由管理员在此确认。',
           })}
-      {confirming.error ? <ErrorNotice error={confirming.error} /> : null}
+      <ErrorNotice error={confirming.error} />
     </Notice>
   );
 }

@@ -95,7 +95,7 @@ export function ConfigurationEditor({ cluster, initialCheck, save }: Props) {
       >
         <Panel>
           <div className="flex flex-col gap-2 p-3">
-            {saving.error ? <ErrorNotice error={saving.error} /> : null}
+            <ErrorNotice error={saving.error} />
             <Button
               kind="primary"
               busy={saving.busy}

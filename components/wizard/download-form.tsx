@@ -140,7 +140,7 @@ export function DownloadForm({ cluster, packages, hosts, save, ...forPackages }:
             chosen={hostIds}
             onChoose={(ids) => change({ hostIds: ids })}
           />
-          {saving.error ? <ErrorNotice error={saving.error} /> : null}
+          <ErrorNotice error={saving.error} />
           <div className="flex gap-2">
             <Button
               type="submit"

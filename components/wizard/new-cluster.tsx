@@ -2,7 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { type Action, useAction } from '@/components/form/use-action';
 import { HostChoice } from '@/components/host/host-choice';
 import { type ForHosts, useHostChoice } from '@/components/host/use-host-choice';
 import { Button } from '@/components/ui/button';
@@ -11,11 +11,10 @@ import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
-import type { ActionResult } from '@/lib/auth/action';
 import { useT } from '@/lib/i18n/client';
 
 interface Props extends ForHosts {
-  create: (input: { name: string; hostIds: string[] }) => Promise<ActionResult<string>>;
+  create: Action<{ name: string; hostIds: string[] }, string>;
 }
 
 /** Names a cluster and chooses its hosts; the first ones are added here. */
@@ -66,7 +65,7 @@ export function NewCluster({ create, ...forHosts }: Props) {
               })}
             </Notice>
           ) : null}
-          {error ? <ErrorNotice error={error} /> : null}
+          <ErrorNotice error={error} />
           <div className="flex gap-2">
             <Button
               type="submit"

@@ -2,28 +2,22 @@
 
 import { ShieldCheck } from 'lucide-react';
 import { useState } from 'react';
-import { useAction } from '@/components/form/use-action';
+import { type Action, useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { FindingList } from '@/components/ui/finding-list';
 import { Panel } from '@/components/ui/panel';
 import { useWhen } from '@/components/ui/time';
-import type { ActionResult } from '@/lib/auth/action';
-import type { Finding } from '@/lib/finding';
+import type { BetweenReport } from '@/lib/hosts/check-between';
 import { useT } from '@/lib/i18n/client';
 
-interface Report {
-  findings: Finding[];
-  tried: number;
-  reached: number;
-  at: string;
-}
+type Report = BetweenReport & { at: string };
 
 interface Props {
   clusterId: string;
-  check: (input: { id: string }) => Promise<ActionResult<Report>>;
-  fix: (input: { clusterId: string; address: string; fix: string }) => Promise<ActionResult<void>>;
+  check: Action<{ id: string }, Report>;
+  fix: Action<{ clusterId: string; address: string; fix: string }, void>;
 }
 
 /** Pre-checks of all hosts for this very plan, and between the hosts: clocks and every planned port. */
@@ -63,8 +57,8 @@ export function PreCheckPanel({ clusterId, check, fix }: Props) {
         })}
       </p>
       <div className="flex flex-col gap-2 p-4 pt-2" aria-live="polite">
-        {checking.error ? <ErrorNotice error={checking.error} /> : null}
-        {fixing.error ? <ErrorNotice error={fixing.error} /> : null}
+        <ErrorNotice error={checking.error} />
+        <ErrorNotice error={fixing.error} />
         {report && report.tried > 0 ? (
           <p className="text-[13px]">
             {t({

@@ -1,5 +1,5 @@
-import type { ActionResult } from '@/lib/auth/action';
+import type { Action } from '@/components/form/use-action';
 import type { UpdateDraftInput } from '@/lib/clusters/schemas';
 
 /** Saves a change to the draft; gives the new revision. */
-export type Save = (input: UpdateDraftInput) => Promise<ActionResult<number>>;
+export type Save = Action<UpdateDraftInput, number>;

@@ -8,7 +8,7 @@ import { Editor } from '@/components/query/editor';
 import type { Ran } from '@/components/query/requests';
 import { DoneBadge, ResultView } from '@/components/query/result-view';
 import { Button } from '@/components/ui/button';
-import { SelectField } from '@/components/ui/field';
+import { Options, SelectField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/i18n/client';
 import type { TutorialScript } from '@/lib/operations/deploy/tutorial-scripts';
@@ -46,9 +46,7 @@ export function ScriptConsole({ clusterId, step, nodes, scripts, started }: Prop
           value={alias}
           onChange={(e) => setAlias(e.target.value)}
         >
-          {nodes.map((node) => (
-            <option key={node}>{node}</option>
-          ))}
+          <Options of={nodes} />
         </SelectField>
         {scripts.map((script) => (
           <ScriptPanel

@@ -7,6 +7,7 @@ import { readJson } from '@/components/host/queries';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Form } from '@/components/ui/form';
+import { IconButton } from '@/components/ui/icon-button';
 import { Panel } from '@/components/ui/panel';
 import type { ParameterChoice, ParameterChoices } from '@/lib/clusters/parameter-choices';
 import { useT } from '@/lib/i18n/client';
@@ -165,14 +166,11 @@ function SettingRow({ row, qualified, choice, onChange, onRemove }: RowProps) {
           onChange={(e) => onChange({ ...row, value: e.target.value })}
         />
       )}
-      <Button
-        small
-        kind="quiet"
-        aria-label={t({ en: `Remove ${row.name}`, zh: `移除 ${row.name}` })}
+      <IconButton
+        icon={Trash2}
+        label={t({ en: `Remove ${row.name}`, zh: `移除 ${row.name}` })}
         onClick={onRemove}
-      >
-        <Trash2 aria-hidden className="size-3.5" />
-      </Button>
+      />
       <p className="min-w-52 flex-1 text-[12px] text-muted">
         {choice ? t(choice.text) : t({ en: 'Not in the parameter catalogue.', zh: '不在参数目录中。' })}{' '}
         {hint.filter(Boolean).join(' · ')}

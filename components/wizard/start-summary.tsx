@@ -2,7 +2,7 @@ import { roleOrder, roleWords } from '@/components/node/role-words';
 import { Badge } from '@/components/ui/badge';
 import { FindingList } from '@/components/ui/finding-list';
 import { Panel } from '@/components/ui/panel';
-import { Table, Td, Th } from '@/components/ui/table';
+import { Table, Td } from '@/components/ui/table';
 import type { ClusterView } from '@/lib/clusters/schemas';
 import type { Finding } from '@/lib/finding';
 import { getT } from '@/lib/i18n/locale';
@@ -21,6 +21,12 @@ export async function StartSummary({
   const t = await getT();
   const online = new Map(states?.nodes.map((n) => [n.alias, n.online]));
   const nodes = roleOrder.flatMap((role) => cluster.spec.nodes.filter((n) => n.role === role));
+  const heads = [
+    t({ en: 'Alias', zh: '别名' }),
+    t({ en: 'Role', zh: '类型' }),
+    t({ en: 'Address', zh: '地址' }),
+    ...(states ? [t({ en: 'State', zh: '状态' })] : []),
+  ];
   return (
     <>
       {errors.length > 0 ? (
@@ -41,35 +47,25 @@ export async function StartSummary({
           </span>
         }
       >
-        <Table label={t({ en: 'Nodes', zh: '节点' })}>
-          <thead>
-            <tr>
-              <Th>{t({ en: 'Alias', zh: '别名' })}</Th>
-              <Th>{t({ en: 'Role', zh: '类型' })}</Th>
-              <Th>{t({ en: 'Address', zh: '地址' })}</Th>
-              {states ? <Th>{t({ en: 'State', zh: '状态' })}</Th> : null}
-            </tr>
-          </thead>
-          <tbody>
-            {nodes.map((node) => (
-              <tr key={node.alias}>
+        <Table label={t({ en: 'Nodes', zh: '节点' })} heads={heads}>
+          {nodes.map((node) => (
+            <tr key={node.alias}>
+              <Td>
+                {node.alias} {states?.leader === node.alias ? <Badge tone="running">leader</Badge> : null}
+              </Td>
+              <Td>{t(roleWords[node.role])}</Td>
+              <Td className="font-mono text-[13px]">{`${node.host}:${node.port}`}</Td>
+              {states ? (
                 <Td>
-                  {node.alias} {states?.leader === node.alias ? <Badge tone="running">leader</Badge> : null}
+                  <Badge tone={online.get(node.alias) ? 'running' : 'stopped'}>
+                    {online.get(node.alias)
+                      ? t({ en: 'online', zh: '在线' })
+                      : t({ en: 'offline', zh: '离线' })}
+                  </Badge>
                 </Td>
-                <Td>{t(roleWords[node.role])}</Td>
-                <Td className="font-mono text-[13px]">{`${node.host}:${node.port}`}</Td>
-                {states ? (
-                  <Td>
-                    <Badge tone={online.get(node.alias) ? 'running' : 'stopped'}>
-                      {online.get(node.alias)
-                        ? t({ en: 'online', zh: '在线' })
-                        : t({ en: 'offline', zh: '离线' })}
-                    </Badge>
-                  </Td>
-                ) : null}
-              </tr>
-            ))}
-          </tbody>
+              ) : null}
+            </tr>
+          ))}
         </Table>
       </Panel>
     </>

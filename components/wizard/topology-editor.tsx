@@ -4,6 +4,7 @@ import { Plus, Trash2 } from 'lucide-react';
 import { roleOrder, roleWords } from '@/components/node/role-words';
 import { Button } from '@/components/ui/button';
 import { CheckboxField } from '@/components/ui/field';
+import { IconButton } from '@/components/ui/icon-button';
 import { Table, Td, Th } from '@/components/ui/table';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/i18n/client';
@@ -164,14 +165,11 @@ function NodeRow({
         />
       </Td>
       <Td className="px-1.5 py-1">
-        <Button
-          small
-          kind="quiet"
-          aria-label={t({ en: `Remove ${node.alias}`, zh: `移除 ${node.alias}` })}
+        <IconButton
+          icon={Trash2}
+          label={t({ en: `Remove ${node.alias}`, zh: `移除 ${node.alias}` })}
           onClick={onRemove}
-        >
-          <Trash2 aria-hidden className="size-3.5" />
-        </Button>
+        />
       </Td>
     </tr>
   );

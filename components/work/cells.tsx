@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { Panel } from '@/components/ui/panel';
-import { Table, TableHead } from '@/components/ui/table';
+import { Table } from '@/components/ui/table';
 import { useT } from '@/lib/i18n/client';
 import type { Text } from '@/lib/text';
 
@@ -33,9 +33,8 @@ export function WorkTable<R>({ title, heads, rows, none, children }: Props<R>) {
       {rows.length === 0 ? (
         <p className="px-4 py-3 text-muted">{t(none)}</p>
       ) : (
-        <Table label={t(title)}>
-          <TableHead heads={heads.map(t)} />
-          <tbody>{(all ? rows : rows.slice(0, first)).map(children)}</tbody>
+        <Table label={t(title)} heads={heads.map(t)}>
+          {(all ? rows : rows.slice(0, first)).map(children)}
         </Table>
       )}
       {rows.length > first && !all ? (

@@ -47,7 +47,7 @@ export function EndWork({ clusterId, ending, end, onEnded, onClose }: Props) {
           {about}
         </pre>
         <p>{t(means)}</p>
-        {error ? <ErrorNotice error={error} /> : null}
+        <ErrorNotice error={error} />
       </div>
     </ConfirmDialog>
   );

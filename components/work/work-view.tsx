@@ -1,8 +1,8 @@
 'use client';
 
-import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { readShown, shownError } from '@/components/config/requests';
+import { Pending } from '@/components/config/pending';
+import { shownError, useRead } from '@/components/config/requests';
 import { SearchField } from '@/components/config/search-field';
 import type { Action } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
@@ -10,7 +10,6 @@ import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { EmptyState } from '@/components/ui/panel';
-import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/i18n/client';
 import type { EndWorkInput, Work } from '@/lib/work/types';
 import { type Ending, EndWork } from './end-work';
@@ -56,17 +55,10 @@ export function WorkView({ clusterId, end, mayEnd }: Props) {
   const [text, setText] = useState('');
   const [asked, setAsked] = useState<Ending>();
   const [ended, setEnded] = useState<ReadonlySet<string>>(new Set());
-  const { data, error, refetch } = useQuery({
-    queryKey: ['work', clusterId],
-    queryFn: () => readShown<Work>(`/api/clusters/${clusterId}/work`),
+  const { data, error, refetch } = useRead<Work>(['work', clusterId], `/api/clusters/${clusterId}/work`, {
     refetchInterval: renewMs,
   });
-  if (!data)
-    return error ? (
-      <ErrorNotice error={shownError(error)} />
-    ) : (
-      <Spinner label={t({ en: 'loading…', zh: '正在查询各节点…' })} />
-    );
+  if (!data) return <Pending error={error} label={{ en: 'loading…', zh: '正在查询各节点…' }} />;
   if (data.nodes === 0)
     return (
       <EmptyState title={t({ en: 'No node is running', zh: '当前没有运行中的节点' })}>

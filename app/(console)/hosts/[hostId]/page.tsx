@@ -57,7 +57,7 @@ export default async function HostPage({ params }: { params: Promise<{ hostId: s
         }
       />
       <div className="flex flex-col gap-4">
-        {host.lastError ? <ErrorNotice error={host.lastError} /> : null}
+        <ErrorNotice error={host.lastError} />
         <HostChecks host={host} mayOperate={mayOperate} check={checkHostsAction} fix={fixHostAction} />
         {host.facts ? <FactsPanel facts={host.facts} at={host.factsAt} /> : null}
       </div>

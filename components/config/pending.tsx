@@ -1,0 +1,15 @@
+'use client';
+
+import { ErrorNotice } from '@/components/ui/error-notice';
+import { Spinner } from '@/components/ui/spinner';
+import { useT } from '@/lib/i18n/client';
+import type { Text } from '@/lib/text';
+import { shownError } from './requests';
+
+const loading: Text = { en: 'Loading…', zh: '正在读取…' };
+
+/** Stands in for what was asked for: why it has not come, or that it is on its way. */
+export function Pending({ error, label = loading }: { error: unknown; label?: Text }) {
+  const t = useT();
+  return error ? <ErrorNotice error={shownError(error)} /> : <Spinner label={t(label)} />;
+}

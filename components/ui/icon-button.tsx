@@ -1,0 +1,14 @@
+import type { LucideIcon } from 'lucide-react';
+import type { ComponentProps } from 'react';
+import { Button } from './button';
+
+type Props = ComponentProps<typeof Button> & { icon: LucideIcon; label: string };
+
+/** A small button in a row, which shows nothing but its icon. */
+export function IconButton({ icon: Icon, label, ...rest }: Props) {
+  return (
+    <Button kind="quiet" small aria-label={label} {...rest}>
+      <Icon aria-hidden className="size-3.5" />
+    </Button>
+  );
+}
