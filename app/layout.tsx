@@ -1,9 +1,10 @@
 import type { Metadata } from 'next';
 import { headers } from 'next/headers';
 import type { ReactNode } from 'react';
+import { ToastProvider } from '@/components/ui/toast';
+import { LocaleProvider } from '@/lib/i18n/client';
 import { getLocale, getTheme, getZone } from '@/lib/i18n/locale';
 import './globals.css';
-import { Providers } from './providers';
 
 export const metadata: Metadata = { title: { default: 'DolphinDB Deck', template: '%s · DolphinDB Deck' } };
 
@@ -24,9 +25,9 @@ export default async function RootLayout({ children }: { children: ReactNode }) 
         <script nonce={nonce} suppressHydrationWarning dangerouslySetInnerHTML={{ __html: followSystem }} />
       </head>
       <body className="font-sans">
-        <Providers locale={locale} zone={await getZone()}>
-          {children}
-        </Providers>
+        <LocaleProvider locale={locale} zone={await getZone()}>
+          <ToastProvider>{children}</ToastProvider>
+        </LocaleProvider>
       </body>
     </html>
   );

@@ -9,55 +9,52 @@ import { deletePattern, PatternInput, savePattern } from '@/lib/alerts/log-patte
 import { RuleInput, resetRule, saveRule } from '@/lib/alerts/rules';
 import { testChannel } from '@/lib/alerts/test-channel';
 import { defineAction } from '@/lib/auth/action';
+import { asChange } from '../change';
 
+const rules = '/alerts/rules';
+const channels = '/alerts/channels';
 const Id = z.object({ id: z.string() });
 
 export const acknowledgeAlertAction = defineAction('operator', Id, ({ id }, { actor }) =>
   acknowledgeAlert(id, actor),
 );
 
-export const saveRuleAction = defineAction('administrator', RuleInput, async (rule, { actor }) => {
-  await saveRule(rule, actor);
-  revalidatePath('/alerts/rules');
-});
+export const saveRuleAction = defineAction('administrator', RuleInput, asChange(saveRule, rules));
 
 export const resetRuleAction = defineAction(
   'administrator',
   RuleInput.pick({ kind: true }),
   async ({ kind }, { actor }) => {
     await resetRule(kind, actor);
-    revalidatePath('/alerts/rules');
+    revalidatePath(rules);
   },
 );
 
-export const savePatternAction = defineAction('administrator', PatternInput, async (pattern, { actor }) => {
-  await savePattern(pattern, actor);
-  revalidatePath('/alerts/rules');
-});
+export const savePatternAction = defineAction('administrator', PatternInput, asChange(savePattern, rules));
 
 export const deletePatternAction = defineAction('administrator', Id, async ({ id }, { actor }) => {
   await deletePattern(id, actor);
-  revalidatePath('/alerts/rules');
+  revalidatePath(rules);
 });
 
-export const createChannelAction = defineAction('administrator', ChannelInput, async (input, { actor }) => {
-  const id = await createChannel(input, actor);
-  revalidatePath('/alerts/channels');
-  return id;
-});
+export const createChannelAction = defineAction(
+  'administrator',
+  ChannelInput,
+  asChange(createChannel, channels),
+);
 
 export const updateChannelAction = defineAction(
   'administrator',
   Id.extend({ channel: ChannelInput }),
   async ({ id, channel }, { actor }) => {
     await updateChannel(id, channel, actor);
-    revalidatePath('/alerts/channels');
+    revalidatePath(channels);
   },
 );
 
 export const deleteChannelAction = defineAction('administrator', Id, async ({ id }, { actor }) => {
   await deleteChannel(id, actor);
-  revalidatePath('/alerts/channels');
+  revalidatePath(channels);
 });
 
 export const testChannelAction = defineAction('administrator', Id, ({ id }, { actor }) =>

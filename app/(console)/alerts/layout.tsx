@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
-import { AlertsTabs } from '@/components/alerts/alerts-tabs';
+import { LinkTabs } from '@/components/ui/link-tabs';
 import { PageHeader } from '@/components/ui/panel';
 import { getT } from '@/lib/i18n/locale';
 
@@ -8,6 +8,12 @@ export const metadata: Metadata = { title: 'Alerts · 告警' };
 
 export default async function AlertsLayout({ children }: { children: ReactNode }) {
   const t = await getT();
+  const tabs = [
+    { href: '/alerts', label: t({ en: 'Open', zh: '当前告警' }) },
+    { href: '/alerts/history', label: t({ en: 'History', zh: '历史' }) },
+    { href: '/alerts/rules', label: t({ en: 'Rules', zh: '规则' }) },
+    { href: '/alerts/channels', label: t({ en: 'Channels', zh: '通知渠道' }) },
+  ];
   return (
     <>
       <PageHeader
@@ -18,7 +24,7 @@ export default async function AlertsLayout({ children }: { children: ReactNode }
         })}
       />
       <div className="flex flex-col gap-4">
-        <AlertsTabs />
+        <LinkTabs label={t({ en: 'Alerts', zh: '告警' })} tabs={tabs} />
         {children}
       </div>
     </>

@@ -11,10 +11,11 @@ import { deleteCluster } from '@/lib/operations/delete-cluster';
 import { createDraft } from '@/lib/operations/deploy/create-draft';
 import { auditPreCheck, fixForCluster, preCheckCluster } from '@/lib/operations/deploy/pre-check';
 import { updateDraft } from '@/lib/operations/deploy/update-draft';
+import { asChange } from '../change';
 
-export const createDraftAction = defineAction('operator', CreateDraftInput, (input, { actor }) =>
-  createDraft(input, actor),
-);
+const Id = z.object({ id: z.string() });
+
+export const createDraftAction = defineAction('operator', CreateDraftInput, asChange(createDraft));
 
 export const updateDraftAction = defineAction('operator', UpdateDraftInput, async (input, { actor }) => {
   const revision = await updateDraft(input, actor);
@@ -39,7 +40,7 @@ export const renewAccountAction = defineAction('operator', RenewAccountInput, as
 export const deleteClusterAction = defineAction(
   'operator',
   z.object({ id: z.string(), typed: z.string().max(200).optional() }),
-  (input, { actor }) => deleteCluster(input, actor),
+  asChange(deleteCluster),
 );
 
 const maxLicenceChars = 200_000;
@@ -50,18 +51,14 @@ export const addLicenceAction = defineAction(
   ({ fileName, base64 }, { actor }) => addLicence({ fileName, bytes: Buffer.from(base64, 'base64') }, actor),
 );
 
-export const preCheckAction = defineAction(
-  'operator',
-  z.object({ id: z.string() }),
-  async ({ id }, { actor }) => {
-    const report = await preCheckCluster(id);
-    await auditPreCheck(id, report, actor);
-    return report;
-  },
-);
+export const preCheckAction = defineAction('operator', Id, async ({ id }, { actor }) => {
+  const report = await preCheckCluster(id);
+  await auditPreCheck(id, report, actor);
+  return report;
+});
 
 export const fixAction = defineAction(
   'operator',
   z.object({ clusterId: z.string(), address: z.string().max(253), fix: z.string().max(60) }),
-  (input, { actor }) => fixForCluster(input, actor),
+  asChange(fixForCluster),
 );

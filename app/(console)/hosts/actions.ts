@@ -12,13 +12,12 @@ import { createCredential } from '@/lib/hosts/credentials';
 import { acceptHostKey, offeredKey } from '@/lib/hosts/host-key';
 import { expandPorts } from '@/lib/hosts/port-list';
 import { AddHostsInput, UpdateHostInput } from '@/lib/hosts/schemas';
+import { asChange } from '../change';
 
 const Id = z.object({ id: z.string() });
 const Ids = z.object({ ids: z.array(z.string()).max(256) });
 
-export const addHostsAction = defineAction('operator', AddHostsInput, (input, { actor }) =>
-  addHosts(input, actor),
-);
+export const addHostsAction = defineAction('operator', AddHostsInput, asChange(addHosts));
 
 /** What an operator types serves the hosts that this operator names. */
 export const createOwnCredentialAction = defineAction(
@@ -34,9 +33,7 @@ export const createOwnCredentialAction = defineAction(
 
 export const deleteHostAction = defineAction('operator', Id, ({ id }, { actor }) => deleteHost(id, actor));
 
-export const updateHostAction = defineAction('operator', UpdateHostInput, (input, { actor }) =>
-  updateHost(input, actor),
-);
+export const updateHostAction = defineAction('operator', UpdateHostInput, asChange(updateHost));
 
 /** Asks each host for its key; a host that does not answer is left out of `keys` and named in `silent`, with what kept Deck from it. */
 export const offeredKeyAction = defineAction('operator', Ids, async ({ ids }) => {
@@ -62,7 +59,7 @@ export const checkHostsAction = defineAction('operator', Ids, ({ ids }) => check
 export const fixHostAction = defineAction(
   'operator',
   z.object({ hostId: z.string(), fix: z.string().max(60) }),
-  (input, { actor }) => fixHost(input, actor),
+  asChange(fixHost),
 );
 
 export const checkBetweenAction = defineAction(

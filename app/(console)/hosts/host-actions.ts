@@ -1,4 +1,9 @@
 import type { HostActions } from '@/components/host/actions';
+import type { ForHosts } from '@/components/host/use-host-choice';
+import type { SessionUser } from '@/lib/auth/session';
+import { listHosts } from '@/lib/hosts/queries';
+import { credentialChoices } from '@/lib/hosts/ties';
+import { hasRole } from '@/lib/roles';
 import {
   acceptHostKeyAction,
   addHostsAction,
@@ -19,3 +24,9 @@ export const hostActions: HostActions = {
   accept: acceptHostKeyAction,
   createCredential: createOwnCredentialAction,
 };
+
+/** Gives what a page needs on which this user chooses hosts. */
+export async function hostChoices({ id, role }: SessionUser): Promise<ForHosts> {
+  const [initial, credentials] = await Promise.all([listHosts(), credentialChoices({ userId: id, role })]);
+  return { initial, credentials, hostActions, mayRoute: hasRole(role, 'administrator') };
+}

@@ -5,28 +5,23 @@ import { z } from 'zod';
 import { defineAction } from '@/lib/auth/action';
 import { deletePackage, registerDownload, registerImage } from '@/lib/packages/packages';
 import { RegisterDownloadInput, RegisterImageInput } from '@/lib/packages/schemas';
+import { asChange } from '../change';
+
+const Id = z.object({ id: z.string() });
 
 export const registerDownloadAction = defineAction(
   'operator',
   RegisterDownloadInput,
-  async (input, { actor }) => {
-    const id = await registerDownload(input, actor);
-    revalidatePath('/packages');
-    return id;
-  },
+  asChange(registerDownload, '/packages'),
 );
 
-export const registerImageAction = defineAction('operator', RegisterImageInput, async (input, { actor }) => {
-  const id = await registerImage(input, actor);
-  revalidatePath('/packages');
-  return id;
-});
-
-export const deletePackageAction = defineAction(
+export const registerImageAction = defineAction(
   'operator',
-  z.object({ id: z.string() }),
-  async ({ id }, { actor }) => {
-    await deletePackage(id, actor);
-    revalidatePath('/packages');
-  },
+  RegisterImageInput,
+  asChange(registerImage, '/packages'),
 );
+
+export const deletePackageAction = defineAction('operator', Id, async ({ id }, { actor }) => {
+  await deletePackage(id, actor);
+  revalidatePath('/packages');
+});

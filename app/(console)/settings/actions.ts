@@ -17,15 +17,15 @@ import {
   saveDownloadBase,
   saveImageRepository,
 } from '@/lib/settings/settings';
+import { asChange } from '../change';
+
+const page = '/settings';
+const Id = z.object({ id: z.string() });
 
 export const createCredentialAction = defineAction(
   'administrator',
   CredentialInput,
-  async (input, { actor }) => {
-    const id = await createCredential(input, actor);
-    revalidatePath('/settings');
-    return id;
-  },
+  asChange(createCredential, page),
 );
 
 export const updateCredentialAction = defineAction(
@@ -33,45 +33,31 @@ export const updateCredentialAction = defineAction(
   z.object({ id: z.string(), credential: CredentialInput }),
   async ({ id, credential }, { actor }) => {
     await updateCredential(id, credential, actor);
-    revalidatePath('/settings');
+    revalidatePath(page);
   },
 );
 
-export const savePlacesAction = defineAction('administrator', SavePlacesInput, async (input, { actor }) => {
-  await savePlaces(input, actor);
-  revalidatePath('/settings');
+export const savePlacesAction = defineAction('administrator', SavePlacesInput, asChange(savePlaces, page));
+
+export const deleteCredentialAction = defineAction('administrator', Id, async ({ id }, { actor }) => {
+  await deleteCredential(id, actor);
+  revalidatePath(page);
 });
 
-export const deleteCredentialAction = defineAction(
-  'administrator',
-  z.object({ id: z.string() }),
-  async ({ id }, { actor }) => {
-    await deleteCredential(id, actor);
-    revalidatePath('/settings');
-  },
-);
-
-export const createUserAction = defineAction('administrator', CreateUserInput, async (input, { actor }) => {
-  await createUser(input, actor);
-  revalidatePath('/settings');
-});
+export const createUserAction = defineAction('administrator', CreateUserInput, asChange(createUser, page));
 
 export const updateUserAction = defineAction('administrator', UpdateUserInput, async (input, { actor }) => {
   await updateUser(input, actor);
   if (input.disabled || input.password || input.role === 'viewer')
     await endScriptsOf(input.id, actor.userName);
-  revalidatePath('/settings');
+  revalidatePath(page);
 });
 
-export const deleteUserAction = defineAction(
-  'administrator',
-  z.object({ id: z.string() }),
-  async ({ id }, { actor }) => {
-    await deleteUser(id, actor);
-    await endScriptsOf(id, actor.userName);
-    revalidatePath('/settings');
-  },
-);
+export const deleteUserAction = defineAction('administrator', Id, async ({ id }, { actor }) => {
+  await deleteUser(id, actor);
+  await endScriptsOf(id, actor.userName);
+  revalidatePath(page);
+});
 
 export const saveDownloadBaseAction = defineAction(
   'administrator',
@@ -79,7 +65,7 @@ export const saveDownloadBaseAction = defineAction(
   async ({ base, images }, { actor }) => {
     await saveDownloadBase(base, actor);
     await saveImageRepository(images, actor);
-    revalidatePath('/settings');
+    revalidatePath(page);
   },
 );
 

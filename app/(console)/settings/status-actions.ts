@@ -5,14 +5,12 @@ import { z } from 'zod';
 import { defineAction } from '@/lib/auth/action';
 import { createMetricsToken, removeMetricsToken } from '@/lib/settings/metrics-token';
 import { StatusSettings, saveStatusSettings } from '@/lib/settings/status';
+import { asChange } from '../change';
 
 export const saveStatusSettingsAction = defineAction(
   'administrator',
   StatusSettings,
-  async (input, { actor }) => {
-    await saveStatusSettings(input, actor);
-    revalidatePath('/settings');
-  },
+  asChange(saveStatusSettings, '/settings'),
 );
 
 export const createMetricsTokenAction = defineAction(

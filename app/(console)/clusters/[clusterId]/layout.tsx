@@ -1,5 +1,4 @@
 import { redirect } from 'next/navigation';
-import type { ReactNode } from 'react';
 import { ClusterHeader } from '@/components/cluster/cluster-header';
 import { ClusterTabs } from '@/components/cluster/cluster-tabs';
 import { LiveNotices } from '@/components/cluster/live-notices';
@@ -12,15 +11,11 @@ import { firstPicture, servesHttps } from '@/lib/overview/first-picture';
 import { hasRole } from '@/lib/roles';
 import { clusterAttention } from '@/lib/status/attention';
 import { statusOf } from '@/lib/status/status';
+import type { ClusterLayoutProps } from '../../page-props';
 import { deleteClusterAction, renewAccountAction } from '../actions';
 import { clusterOr404 } from './cluster';
 
-interface Props {
-  children: ReactNode;
-  params: Promise<{ clusterId: string }>;
-}
-
-export default async function ClusterLayout({ children, params }: Props) {
+export default async function ClusterLayout({ children, params }: ClusterLayoutProps) {
   const user = await pageUser('viewer');
   const { clusterId } = await params;
   const cluster = await clusterOr404(clusterId);

@@ -3,22 +3,15 @@ import { QueriesProvider } from '@/components/form/queries-provider';
 import { PageHeader } from '@/components/ui/panel';
 import { NewCluster } from '@/components/wizard/new-cluster';
 import { pageUser } from '@/lib/auth/session';
-import { listHosts } from '@/lib/hosts/queries';
-import { credentialChoices } from '@/lib/hosts/ties';
 import { getT } from '@/lib/i18n/locale';
-import { hasRole } from '@/lib/roles';
-import { hostActions } from '../../hosts/host-actions';
+import { hostChoices } from '../../hosts/host-actions';
 import { createDraftAction } from '../actions';
 
 export const metadata: Metadata = { title: 'New cluster · 新建集群' };
 
 export default async function NewClusterPage() {
   const user = await pageUser('operator');
-  const [t, hosts, credentials] = await Promise.all([
-    getT(),
-    listHosts(),
-    credentialChoices({ userId: user.id, role: user.role }),
-  ]);
+  const [t, forHosts] = await Promise.all([getT(), hostChoices(user)]);
   return (
     <>
       <PageHeader
@@ -29,13 +22,7 @@ export default async function NewClusterPage() {
         })}
       />
       <QueriesProvider>
-        <NewCluster
-          initial={hosts}
-          mayRoute={hasRole(user.role, 'administrator')}
-          credentials={credentials}
-          hostActions={hostActions}
-          create={createDraftAction}
-        />
+        <NewCluster {...forHosts} create={createDraftAction} />
       </QueriesProvider>
     </>
   );

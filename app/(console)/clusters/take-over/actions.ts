@@ -5,6 +5,7 @@ import { defineAction } from '@/lib/auth/action';
 import { lookForClusters } from '@/lib/operations/take-over/look';
 import { reviewTakeOver, TakeOverInput, takeOver } from '@/lib/operations/take-over/take-over';
 import { lookView } from '@/lib/operations/take-over/view';
+import { asChange } from '../../change';
 
 /** What runs on hosts of the inventory; changes nothing there. */
 export const lookForClustersAction = defineAction(
@@ -20,5 +21,5 @@ export const reviewTakeOverAction = defineAction('operator', TakeOverInput, revi
 export const takeOverAction = defineAction(
   'operator',
   TakeOverInput.extend({ accepted: z.array(z.string().max(100_000)).max(1000) }),
-  (input, { actor }) => takeOver(input, actor),
+  asChange(takeOver),
 );

@@ -3,22 +3,15 @@ import { QueriesProvider } from '@/components/form/queries-provider';
 import { TakeOver } from '@/components/take-over/take-over';
 import { PageHeader } from '@/components/ui/panel';
 import { pageUser } from '@/lib/auth/session';
-import { listHosts } from '@/lib/hosts/queries';
-import { credentialChoices } from '@/lib/hosts/ties';
 import { getT } from '@/lib/i18n/locale';
-import { hasRole } from '@/lib/roles';
-import { hostActions } from '../../hosts/host-actions';
+import { hostChoices } from '../../hosts/host-actions';
 import { lookForClustersAction, reviewTakeOverAction, takeOverAction } from './actions';
 
 export const metadata: Metadata = { title: 'Take over a cluster · 接管集群' };
 
 export default async function TakeOverPage() {
   const user = await pageUser('operator');
-  const [t, hosts, credentials] = await Promise.all([
-    getT(),
-    listHosts(),
-    credentialChoices({ userId: user.id, role: user.role }),
-  ]);
+  const [t, forHosts] = await Promise.all([getT(), hostChoices(user)]);
   return (
     <>
       <PageHeader
@@ -30,10 +23,7 @@ export default async function TakeOverPage() {
       />
       <QueriesProvider>
         <TakeOver
-          initial={hosts}
-          mayRoute={hasRole(user.role, 'administrator')}
-          credentials={credentials}
-          hostActions={hostActions}
+          {...forHosts}
           actions={{
             look: lookForClustersAction,
             review: reviewTakeOverAction,

@@ -1,28 +1,18 @@
 import type { Metadata } from 'next';
-import { notFound } from 'next/navigation';
 import { RunPage } from '@/components/run/run-page';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { pageUser } from '@/lib/auth/session';
-import { isAppError } from '@/lib/errors';
 import { getT } from '@/lib/i18n/locale';
 import { type WizardStep, wizardStepAfter } from '@/lib/operations/deploy/wizard-steps';
 import { shownCluster } from '@/lib/operations/shown';
 import { hasRole } from '@/lib/roles';
 import { getRunView } from '@/lib/runs/queries';
+import { or404 } from '../../or-404';
 import { cancelRunAction, resumeRunAction, wishRunAction } from '../actions';
 
 export const metadata: Metadata = { title: 'Run · 运行' };
-
-async function viewOr404(runId: string) {
-  try {
-    return await getRunView(runId);
-  } catch (error) {
-    if (isAppError(error) && error.code === 'NOT-FOUND') notFound();
-    throw error;
-  }
-}
 
 /** An upgrade is not over with its run. */
 async function UpgradeLink({ clusterId }: { clusterId: string }) {
@@ -92,7 +82,7 @@ async function AfterDeploy({ clusterId, step }: { clusterId: string; step: Wizar
 export default async function RunRoute({ params }: { params: Promise<{ runId: string }> }) {
   const user = await pageUser('viewer');
   const { runId } = await params;
-  const run = await viewOr404(runId);
+  const run = await or404(getRunView(runId));
   const step = run.kind === 'deploy' ? wizardStepAfter(run.stages.map((s) => s.key)) : undefined;
   const next = step ? <AfterDeploy clusterId={run.clusterId} step={step} /> : undefined;
   const moved = run.stages.some(({ key }) => key === 'carry');

@@ -3,14 +3,10 @@ import { auditCsv } from '@/lib/audit/export';
 import { AuditFilter } from '@/lib/audit/queries';
 import { defineRoute } from '@/lib/auth/route';
 import { getLocale } from '@/lib/i18n/locale';
+import { download } from '../../download';
 
 /** The filtered audit trail as a file. */
 export const GET = defineRoute('viewer', AuditFilter, async (filter, { actor }) => {
   const lines = Readable.from(await auditCsv(filter, await getLocale(), actor));
-  return new Response(Readable.toWeb(lines) as ReadableStream<Uint8Array>, {
-    headers: {
-      'Content-Type': 'text/csv; charset=utf-8',
-      'Content-Disposition': `attachment; filename="audit-${new Date().toISOString().slice(0, 10)}.csv"`,
-    },
-  });
+  return download(`audit-${new Date().toISOString().slice(0, 10)}.csv`, 'text/csv', lines);
 });

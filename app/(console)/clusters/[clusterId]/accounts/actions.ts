@@ -12,28 +12,17 @@ import {
 } from '@/lib/accounts/accounts';
 import { AccountRef, GroupInput, NewAccount, NewPassword, RightChange } from '@/lib/accounts/types';
 import { defineAction } from '@/lib/auth/action';
+import { asChange } from '../../../change';
 
-export const createAccountAction = defineAction('administrator', NewAccount, (input, { actor }) =>
-  createAccount(input, actor),
+export const createAccountAction = defineAction('administrator', NewAccount, asChange(createAccount));
+export const resetAccountPasswordAction = defineAction(
+  'administrator',
+  NewPassword,
+  asChange(resetAccountPassword),
 );
-export const resetAccountPasswordAction = defineAction('administrator', NewPassword, (input, { actor }) =>
-  resetAccountPassword(input, actor),
-);
-export const disableAccountAction = defineAction('administrator', AccountRef, (input, { actor }) =>
-  disableAccount(input, actor),
-);
-export const deleteAccountAction = defineAction('administrator', AccountRef, (input, { actor }) =>
-  deleteAccount(input, actor),
-);
-export const changeRightAction = defineAction('administrator', RightChange, (input, { actor }) =>
-  changeRight(input, actor),
-);
-export const createGroupAction = defineAction('administrator', GroupInput, (input, { actor }) =>
-  createGroup(input, actor),
-);
-export const setMembersAction = defineAction('administrator', GroupInput, (input, { actor }) =>
-  setMembers(input, actor),
-);
-export const deleteGroupAction = defineAction('administrator', AccountRef, (input, { actor }) =>
-  deleteGroup(input, actor),
-);
+export const disableAccountAction = defineAction('administrator', AccountRef, asChange(disableAccount));
+export const deleteAccountAction = defineAction('administrator', AccountRef, asChange(deleteAccount));
+export const changeRightAction = defineAction('administrator', RightChange, asChange(changeRight));
+export const createGroupAction = defineAction('administrator', GroupInput, asChange(createGroup));
+export const setMembersAction = defineAction('administrator', GroupInput, asChange(setMembers));
+export const deleteGroupAction = defineAction('administrator', AccountRef, asChange(deleteGroup));

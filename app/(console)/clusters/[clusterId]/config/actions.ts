@@ -8,6 +8,7 @@ import { AdoptInput, DriftInput, IgnoreInput, RevisionInput } from '@/lib/operat
 import { nodesOfRevision } from '@/lib/operations/nodes/back';
 import { ignoreDrift } from '@/lib/revisions/drift';
 import { discardRevision, revertTo } from '@/lib/revisions/history';
+import { asChange } from '../../../change';
 
 /** What brings a revision back, for the review, refused where it cannot be done; nothing is written yet. */
 export const revertAction = defineAction('operator', RevisionInput, async ({ clusterId, number }) => {
@@ -23,9 +24,7 @@ export const discardAction = defineAction('operator', RevisionInput, ({ clusterI
 /** What taking over would come to; nothing is stored yet. */
 export const reviewAdoptionAction = defineAction('operator', DriftInput, (input) => reviewAdoption(input));
 
-export const adoptDriftAction = defineAction('operator', AdoptInput, (input, { actor }) =>
-  adoptDrift(input, actor),
-);
+export const adoptDriftAction = defineAction('operator', AdoptInput, asChange(adoptDrift));
 
 /** What brings back what is stored, for the review; nothing is written yet. */
 export const restoreDriftAction = defineAction('operator', DriftInput, async (input) =>

@@ -1,4 +1,3 @@
-import type { ReactNode } from 'react';
 import { ChangeBar } from '@/components/config/change-bar';
 import { ConfigProvider } from '@/components/config/config-provider';
 import { ReviewDialog } from '@/components/config/review-dialog';
@@ -8,6 +7,7 @@ import { Notice } from '@/components/ui/notice';
 import { pageUser } from '@/lib/auth/session';
 import { getT } from '@/lib/i18n/locale';
 import { hasRole } from '@/lib/roles';
+import type { ClusterLayoutProps } from '../../../page-props';
 import { clusterOr404 } from '../cluster';
 import {
   adoptDriftAction,
@@ -18,13 +18,7 @@ import {
   reviewAdoptionAction,
 } from './actions';
 
-export default async function ConfigLayout({
-  children,
-  params,
-}: {
-  children: ReactNode;
-  params: Promise<{ clusterId: string }>;
-}) {
+export default async function ConfigLayout({ children, params }: ClusterLayoutProps) {
   const user = await pageUser('viewer');
   const { clusterId } = await params;
   const [cluster, t] = await Promise.all([clusterOr404(clusterId), getT()]);

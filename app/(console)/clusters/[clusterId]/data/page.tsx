@@ -3,16 +3,12 @@ import { DataTab } from '@/components/data/data-tab';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { pageUser } from '@/lib/auth/session';
 import { nodesOf } from '@/lib/topology/nodes';
+import type { ClusterPageProps, SearchProps } from '../../../page-props';
 import { clusterOr404 } from '../cluster';
 
 export const metadata: Metadata = { title: 'Data · 数据' };
 
-interface Props {
-  params: Promise<{ clusterId: string }>;
-  searchParams: Promise<{ without?: string | string[] }>;
-}
-
-export default async function DataPage({ params, searchParams }: Props) {
+export default async function DataPage({ params, searchParams }: ClusterPageProps & SearchProps) {
   await pageUser('viewer');
   const { id, spec } = await clusterOr404((await params).clusterId);
   const { without } = await searchParams;

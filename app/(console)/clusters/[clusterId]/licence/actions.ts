@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import { defineAction } from '@/lib/auth/action';
 import { storeKept } from '@/lib/operations/licence/host-files';
+import { asChange } from '../../../change';
 
 const Id = z.string().max(64);
 
@@ -10,5 +11,5 @@ const Id = z.string().max(64);
 export const storeKeptAction = defineAction(
   'operator',
   z.object({ clusterId: Id, hostId: Id, dir: z.string().max(1000), name: z.string().max(100) }),
-  (kept, { actor }) => storeKept(kept, actor),
+  asChange(storeKept),
 );

@@ -3,16 +3,12 @@ import { QueriesProvider } from '@/components/form/queries-provider';
 import { Workspace } from '@/components/query/workspace';
 import { pageUser } from '@/lib/auth/session';
 import { TableRef } from '@/lib/data/types';
+import type { ClusterPageProps, SearchProps } from '../../../page-props';
 import { clusterOr404 } from '../cluster';
 
 export const metadata: Metadata = { title: 'Query · 查询' };
 
-interface Props {
-  params: Promise<{ clusterId: string }>;
-  searchParams: Promise<Record<string, string | string[] | undefined>>;
-}
-
-export default async function QueryPage({ params, searchParams }: Props) {
+export default async function QueryPage({ params, searchParams }: ClusterPageProps & SearchProps) {
   const user = await pageUser('operator');
   const { id, spec } = await clusterOr404((await params).clusterId);
   const table = TableRef.omit({ mark: true }).safeParse(await searchParams);

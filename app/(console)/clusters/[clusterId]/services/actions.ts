@@ -3,10 +3,11 @@
 import { z } from 'zod';
 import { defineAction } from '@/lib/auth/action';
 import { letComeBack } from '@/lib/operations/services/come-back';
+import { asChange } from '../../../change';
 
 /** Whether the controllers start data and compute nodes by themselves. */
 export const letComeBackAction = defineAction(
   'operator',
   z.object({ clusterId: z.string().max(64), on: z.boolean() }),
-  (input, { actor }) => letComeBack(input, actor),
+  asChange(letComeBack),
 );

@@ -3,7 +3,6 @@
 import { defineAction } from '@/lib/auth/action';
 import { EndWorkInput } from '@/lib/work/types';
 import { endWork } from '@/lib/work/work';
+import { asChange } from '../../../change';
 
-export const endWorkAction = defineAction('operator', EndWorkInput, (input, { actor }) =>
-  endWork(input, actor),
-);
+export const endWorkAction = defineAction('operator', EndWorkInput, asChange(endWork));

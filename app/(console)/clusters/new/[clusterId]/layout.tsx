@@ -1,15 +1,12 @@
-import type { ReactNode } from 'react';
+import type { Metadata } from 'next';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { WizardEdits } from '@/components/wizard/wizard-edits';
 import { pageUser } from '@/lib/auth/session';
+import type { ClusterLayoutProps } from '../../../page-props';
 
-export default async function WizardLayout({
-  children,
-  params,
-}: {
-  children: ReactNode;
-  params: Promise<{ clusterId: string }>;
-}) {
+export const metadata: Metadata = { title: 'Deploy · 部署' };
+
+export default async function WizardLayout({ children, params }: ClusterLayoutProps) {
   const user = await pageUser('operator');
   const { clusterId } = await params;
   return (

@@ -3,6 +3,7 @@ import { defineRoute } from '@/lib/auth/route';
 import { getLocale } from '@/lib/i18n/locale';
 import { logTextStream } from '@/lib/runs/log-download';
 import { getRunPlan, logPage } from '@/lib/runs/queries';
+import { download } from '../../../download';
 
 const Query = z.object({
   runId: z.string(),
@@ -17,9 +18,9 @@ export const GET = defineRoute('viewer', Query, async ({ runId, format, step, af
   await getRunPlan(runId);
   const only = step === undefined ? {} : { stepKey: step };
   if (format === 'json') return logPage(runId, { after, limit, ...only });
-  const headers = {
-    'Content-Type': 'text/plain; charset=utf-8',
-    'Content-Disposition': `attachment; filename="run-${runId}.log"`,
-  };
-  return new Response(logTextStream(runId, { after, ...only }, await getLocale()), { headers });
+  return download(
+    `run-${runId}.log`,
+    'text/plain',
+    logTextStream(runId, { after, ...only }, await getLocale()),
+  );
 });

@@ -2,14 +2,11 @@ import { z } from 'zod';
 import { defineRoute } from '@/lib/auth/route';
 import { getRunPlan } from '@/lib/runs/queries';
 import { planScript } from '@/lib/runs/script';
+import { download } from '../../../download';
 
 /** The run's plan as a shell script to download; it holds whole configuration files, with the values that viewers may not see. */
 export const GET = defineRoute('operator', z.object({ runId: z.string() }), async ({ runId }) => {
   const plan = await getRunPlan(runId);
   const name = `${plan.kind.replace(/[^a-z0-9-]/gi, '-')}.sh`;
-  const headers = {
-    'Content-Type': 'text/x-shellscript; charset=utf-8',
-    'Content-Disposition': `attachment; filename="${name}"`,
-  };
-  return new Response(planScript(plan), { headers });
+  return download(name, 'text/x-shellscript', planScript(plan));
 });

@@ -5,16 +5,12 @@ import { QueriesProvider } from '@/components/form/queries-provider';
 import { pageUser } from '@/lib/auth/session';
 import { TableRef } from '@/lib/data/types';
 import { hasRole } from '@/lib/roles';
+import type { ClusterPageProps, SearchProps } from '../../../../page-props';
 import { clusterOr404 } from '../../cluster';
 
 export const metadata: Metadata = { title: 'Table · 数据表' };
 
-interface Props {
-  params: Promise<{ clusterId: string }>;
-  searchParams: Promise<Record<string, string | string[] | undefined>>;
-}
-
-export default async function TablePage({ params, searchParams }: Props) {
+export default async function TablePage({ params, searchParams }: ClusterPageProps & SearchProps) {
   const user = await pageUser('viewer');
   const { id } = await clusterOr404((await params).clusterId);
   const table = TableRef.omit({ mark: true }).safeParse(await searchParams);

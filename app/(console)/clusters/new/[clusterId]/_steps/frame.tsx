@@ -6,43 +6,34 @@ import { PageHeader } from '@/components/ui/panel';
 import { StepsNav } from '@/components/wizard/steps-nav';
 import { pageUser } from '@/lib/auth/session';
 import { lintDraft } from '@/lib/clusters/lint-draft';
-import { isAppError } from '@/lib/errors';
 import { getT } from '@/lib/i18n/locale';
 import { doneWizardSteps } from '@/lib/operations/deploy/step-state';
 import { type WizardSlug, wizardSteps } from '@/lib/operations/deploy/wizard-steps';
 import { editedDraft } from '@/lib/operations/shown';
-import type { RoleName } from '@/lib/roles';
+import type { Text } from '@/lib/text';
+import { or404 } from '../../../../or-404';
+import type { ClusterPageProps } from '../../../../page-props';
 import { deleteClusterAction } from '../../../actions';
 import { type StepData, settledSteps } from './data';
 
 /** Steps whose choices are fixed once the cluster is deployed. */
 const chosenBefore: WizardSlug[] = ['download', 'licence', 'configuration'];
 
-async function draftOr404(id: string, reader: RoleName) {
-  try {
-    return await editedDraft(id, reader);
-  } catch (error) {
-    if (isAppError(error) && error.code === 'NOT-FOUND') notFound();
-    throw error;
-  }
-}
-
-export interface StepProps {
-  params: Promise<{ clusterId: string }>;
+interface Props extends ClusterPageProps {
+  slug: WizardSlug;
+  /** The short help text on the why of the step. */
+  why: Text;
+  body: (data: StepData) => ReactNode | Promise<ReactNode>;
 }
 
 /** What all steps share: title, the steps with their state, and the notice for a deployed cluster; each step is a route of its own, so that a page loads its own code alone. */
-export async function WizardFrame({
-  params,
-  slug,
-  body: Body,
-}: StepProps & { slug: WizardSlug; body: (data: StepData) => ReactNode | Promise<ReactNode> }) {
+export async function WizardFrame({ params, slug, why, body: Body }: Props) {
   const { role } = await pageUser('operator');
   const { clusterId } = await params;
   const index = wizardSteps.findIndex((s) => s.slug === slug);
   const step = wizardSteps[index];
   if (!step) notFound();
-  const cluster = await draftOr404(clusterId, role);
+  const cluster = await or404(editedDraft(clusterId, role));
   const [t, done, findings] = await Promise.all([getT(), doneWizardSteps(clusterId), lintDraft(clusterId)]);
   const settled = settledSteps(cluster, findings);
   const body = await Body({ cluster, done, settled, findings });
@@ -67,7 +58,10 @@ export async function WizardFrame({
               })}
             </Notice>
           ) : null}
-          {body}
+          <div className="flex flex-col gap-4">
+            <p className="max-w-3xl text-muted">{t(why)}</p>
+            {body}
+          </div>
         </div>
       </div>
     </>

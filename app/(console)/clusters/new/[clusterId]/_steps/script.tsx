@@ -3,12 +3,8 @@ import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { ScriptConsole } from '@/components/wizard/script-console';
-import { Summary } from '@/components/wizard/summary';
 import { WayOn } from '@/components/wizard/way-on';
-import { Why } from '@/components/wizard/why';
 import { getT } from '@/lib/i18n/locale';
-import { createDatabaseScripts, queryScripts } from '@/lib/operations/deploy/tutorial-scripts';
-import type { Text } from '@/lib/text';
 import { nodesOf } from '@/lib/topology/nodes';
 import type { StepData } from './data';
 
@@ -29,19 +25,18 @@ async function NotStarted({ clusterId }: { clusterId: string }) {
 
 interface Scripted extends StepData {
   step: 'database' | 'query';
-  why: Text;
   on: 'datanode' | 'computenode';
   scripts: ComponentProps<typeof ScriptConsole>['scripts'];
   children?: ReactNode;
 }
 
-async function ScriptStep({ cluster, done, step, why, on, scripts, children }: Scripted) {
+/** A step of the tutorial: its scripts, and the way on. */
+export async function ScriptStep({ cluster, done, step, on, scripts, children }: Scripted) {
   const t = await getT();
   const started = done.includes('start') || cluster.deployed;
   const isLast = step === 'query';
   return (
-    <div className="flex flex-col gap-4">
-      <Why>{t(why)}</Why>
+    <>
       {started ? null : <NotStarted clusterId={cluster.id} />}
       <ScriptConsole
         clusterId={cluster.id}
@@ -68,38 +63,6 @@ async function ScriptStep({ cluster, done, step, why, on, scripts, children }: S
           </Link>
         )}
       </WayOn>
-    </div>
-  );
-}
-
-export function DatabaseStep(data: StepData) {
-  return (
-    <ScriptStep
-      {...data}
-      step="database"
-      why={{
-        en: 'A data node stores data and can compute too. This script creates a database partitioned by day with one table, generates one day of one-minute bars for 5,000 securities and appends them.',
-        zh: '数据节点既存储数据也可用于计算。以下脚本创建按日分区的数据库和分区表，模拟 5000 只股票一天的 1 分钟 K 线并写入。',
-      }}
-      on="datanode"
-      scripts={createDatabaseScripts}
-    />
-  );
-}
-
-export function QueryStep(data: StepData) {
-  return (
-    <ScriptStep
-      {...data}
-      step="query"
-      why={{
-        en: 'A compute node stores nothing: it loads the table’s metadata and computes on what the data nodes hold, so that heavy queries do not slow down writing.',
-        zh: '计算节点不存储数据：它只加载表的元数据，并对数据节点上的数据进行计算，从而避免繁重查询影响写入。',
-      }}
-      on="computenode"
-      scripts={queryScripts}
-    >
-      {data.done.includes('query') ? <Summary cluster={data.cluster} /> : null}
-    </ScriptStep>
+    </>
   );
 }

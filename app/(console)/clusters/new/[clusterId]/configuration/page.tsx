@@ -1,9 +1,32 @@
-import type { Metadata } from 'next';
-import { ConfigurationStep } from '../_steps/configuration';
-import { type StepProps, WizardFrame } from '../_steps/frame';
+import { ConfigurationEditor } from '@/components/wizard/configuration-editor';
+import { RunStep } from '@/components/wizard/run-step';
+import { checkDraft } from '@/lib/operations/deploy/check-draft';
+import type { ClusterPageProps } from '../../../../page-props';
+import { updateDraftAction } from '../../../actions';
+import type { StepData } from '../_steps/data';
+import { WizardFrame } from '../_steps/frame';
 
-export const metadata: Metadata = { title: 'Deploy · 部署' };
+const why = {
+  en: 'Four files describe the cluster: controller.cfg and agent.cfg belong to one server each; cluster.nodes and cluster.cfg must be equal on all controllers. In a high-availability cluster the last two are read only at the first start, then the Raft group owns them, so they had better be right now.',
+  zh: '集群由四个文件描述：controller.cfg 与 agent.cfg 各属一台服务器；cluster.nodes 与 cluster.cfg 在所有控制节点上必须相同。高可用集群仅在首次启动时读取后两个文件，之后由 Raft 组管理，因此务必在此确认无误。',
+};
 
-export default function ConfigurationPage({ params }: StepProps) {
-  return <WizardFrame params={params} slug="configuration" body={ConfigurationStep} />;
+async function ConfigurationStep({ cluster, done, settled }: StepData) {
+  const check = await checkDraft(cluster.id, cluster.spec);
+  return (
+    <>
+      <ConfigurationEditor cluster={cluster} initialCheck={check} save={updateDraftAction} />
+      <RunStep
+        clusterId={cluster.id}
+        until="configuration"
+        done={done.includes('configuration')}
+        settled={settled}
+        activeRun={cluster.activeRun}
+      />
+    </>
+  );
+}
+
+export default function ConfigurationPage({ params }: ClusterPageProps) {
+  return <WizardFrame params={params} slug="configuration" why={why} body={ConfigurationStep} />;
 }

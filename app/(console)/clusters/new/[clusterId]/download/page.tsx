@@ -1,9 +1,60 @@
-import type { Metadata } from 'next';
-import { DownloadStep } from '../_steps/download';
-import { type StepProps, WizardFrame } from '../_steps/frame';
+import { FindingList } from '@/components/ui/finding-list';
+import { Panel } from '@/components/ui/panel';
+import { DownloadForm } from '@/components/wizard/download-form';
+import { RunStep } from '@/components/wizard/run-step';
+import { listHosts } from '@/lib/hosts/queries';
+import { getT } from '@/lib/i18n/locale';
+import { listPackages } from '@/lib/packages/packages';
+import { downloadBase, imageRepository } from '@/lib/settings/settings';
+import { registerDownloadAction, registerImageAction } from '../../../../packages/actions';
+import type { ClusterPageProps } from '../../../../page-props';
+import { updateDraftAction } from '../../../actions';
+import { isOfDirectory, type StepData } from '../_steps/data';
+import { WizardFrame } from '../_steps/frame';
 
-export const metadata: Metadata = { title: 'Deploy · 部署' };
+const why = {
+  en: 'Every server gets the same package or image, in the same directory: one version everywhere is what the cluster needs to work, and equal paths make every later upgrade the same on all servers.',
+  zh: '每台服务器都在相同目录使用同一个安装包或镜像：集群要求所有节点版本一致，路径一致也便于以后统一升级。',
+};
 
-export default function DownloadPage({ params }: StepProps) {
-  return <WizardFrame params={params} slug="download" body={DownloadStep} />;
+async function DownloadStep({ cluster, done, settled, findings }: StepData) {
+  const [t, packages, hosts, base, repository] = await Promise.all([
+    getT(),
+    listPackages(),
+    listHosts(),
+    downloadBase(),
+    imageRepository(),
+  ]);
+  const claimed = findings.filter(isOfDirectory);
+  return (
+    <>
+      <DownloadForm
+        cluster={cluster}
+        packages={packages}
+        hosts={hosts}
+        base={base}
+        save={updateDraftAction}
+        register={registerDownloadAction}
+        repository={repository}
+        registerImage={registerImageAction}
+      />
+      {claimed.length > 0 ? (
+        <Panel title={t({ en: 'Fix these first', zh: '需先修正' })}>
+          <FindingList findings={claimed} />
+        </Panel>
+      ) : null}
+      <RunStep
+        clusterId={cluster.id}
+        until="download"
+        image={cluster.image}
+        done={done.includes('download')}
+        settled={settled}
+        activeRun={cluster.activeRun}
+      />
+    </>
+  );
+}
+
+export default function DownloadPage({ params }: ClusterPageProps) {
+  return <WizardFrame params={params} slug="download" why={why} body={DownloadStep} />;
 }

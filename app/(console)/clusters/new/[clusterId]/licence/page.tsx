@@ -1,9 +1,51 @@
-import type { Metadata } from 'next';
-import { type StepProps, WizardFrame } from '../_steps/frame';
-import { LicenceStep } from '../_steps/licence';
+import { Notice } from '@/components/ui/notice';
+import { LicenceForm } from '@/components/wizard/licence-form';
+import { RunStep } from '@/components/wizard/run-step';
+import { getT } from '@/lib/i18n/locale';
+import { listLicences } from '@/lib/licences/licences';
+import type { ClusterPageProps } from '../../../../page-props';
+import { addLicenceAction, updateDraftAction } from '../../../actions';
+import type { StepData } from '../_steps/data';
+import { WizardFrame } from '../_steps/frame';
 
-export const metadata: Metadata = { title: 'Deploy · 部署' };
+const licenceRules = /^V-(LIC|RES-0[1569])/;
 
-export default function LicencePage({ params }: StepProps) {
-  return <WizardFrame params={params} slug="licence" body={LicenceStep} />;
+const why = {
+  en: 'The licence decides how many nodes, cores and how much memory the cluster may use; it must be the same file on every server. The community licence inside the package covers three nodes, so a three-server high-availability cluster needs an enterprise licence.',
+  zh: '授权许可决定集群可用的节点数、CPU 核数与内存，且每台服务器上的文件必须相同。安装包自带的社区版授权许可仅支持 3 个节点，三服务器高可用集群需要企业版授权许可。',
+};
+
+async function LicenceStep({ cluster, done, settled, findings }: StepData) {
+  const [t, licences] = await Promise.all([getT(), listLicences()]);
+  return (
+    <>
+      {cluster.image && cluster.licenceId === undefined ? (
+        <Notice>
+          {t({
+            en: 'For a first look you can go on without a file: the nodes then use the community licence of the image.',
+            zh: '快速体验时可跳过此步：节点将使用镜像自带的社区版授权许可。',
+          })}
+        </Notice>
+      ) : null}
+      <LicenceForm
+        cluster={cluster}
+        licences={licences}
+        findings={findings.filter((f) => licenceRules.test(f.rule))}
+        add={addLicenceAction}
+        save={updateDraftAction}
+      />
+      <RunStep
+        clusterId={cluster.id}
+        until="licence"
+        done={done.includes('licence')}
+        settled={settled}
+        hasWork={cluster.licenceId !== undefined || !cluster.image}
+        activeRun={cluster.activeRun}
+      />
+    </>
+  );
+}
+
+export default function LicencePage({ params }: ClusterPageProps) {
+  return <WizardFrame params={params} slug="licence" why={why} body={LicenceStep} />;
 }

@@ -1,9 +1,23 @@
-import type { Metadata } from 'next';
-import { type StepProps, WizardFrame } from '../_steps/frame';
-import { QueryStep } from '../_steps/script';
+import { Summary } from '@/components/wizard/summary';
+import { queryScripts } from '@/lib/operations/deploy/tutorial-scripts';
+import type { ClusterPageProps } from '../../../../page-props';
+import type { StepData } from '../_steps/data';
+import { WizardFrame } from '../_steps/frame';
+import { ScriptStep } from '../_steps/script';
 
-export const metadata: Metadata = { title: 'Deploy · 部署' };
+const why = {
+  en: 'A compute node stores nothing: it loads the table’s metadata and computes on what the data nodes hold, so that heavy queries do not slow down writing.',
+  zh: '计算节点不存储数据：它只加载表的元数据，并对数据节点上的数据进行计算，从而避免繁重查询影响写入。',
+};
 
-export default function QueryPage({ params }: StepProps) {
-  return <WizardFrame params={params} slug="query" body={QueryStep} />;
+function QueryStep(data: StepData) {
+  return (
+    <ScriptStep {...data} step="query" on="computenode" scripts={queryScripts}>
+      {data.done.includes('query') ? <Summary cluster={data.cluster} /> : null}
+    </ScriptStep>
+  );
+}
+
+export default function QueryPage({ params }: ClusterPageProps) {
+  return <WizardFrame params={params} slug="query" why={why} body={QueryStep} />;
 }

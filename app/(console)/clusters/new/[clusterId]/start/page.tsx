@@ -1,9 +1,48 @@
-import type { Metadata } from 'next';
-import { type StepProps, WizardFrame } from '../_steps/frame';
-import { StartStep } from '../_steps/start';
+import { AccountPanel } from '@/components/wizard/account-panel';
+import { PreCheckPanel } from '@/components/wizard/pre-check-panel';
+import { RunStep } from '@/components/wizard/run-step';
+import { StartSummary } from '@/components/wizard/start-summary';
+import { pageUser } from '@/lib/auth/session';
+import { nodeStates } from '@/lib/installations/node-states';
+import { hasRole } from '@/lib/roles';
+import type { ClusterPageProps } from '../../../../page-props';
+import { confirmAccountAction, fixAction, preCheckAction, updateDraftAction } from '../../../actions';
+import type { StepData } from '../_steps/data';
+import { WizardFrame } from '../_steps/frame';
 
-export const metadata: Metadata = { title: 'Deploy · 部署' };
+const why = {
+  en: 'Controllers come first, because they elect the leader that everything else obeys; then the agents, which start processes on their servers; then, through the leader, the data and compute nodes. Each is proven by its process, its port, its log and what the leader reports.',
+  zh: '先启动控制节点，由它们选举出 leader；再启动代理节点，负责在各服务器上启停进程；最后通过 leader 启动数据节点和计算节点。每个节点都以进程、端口、日志和 leader 报告的状态共同确认。',
+};
 
-export default function StartPage({ params }: StepProps) {
-  return <WizardFrame params={params} slug="start" body={StartStep} />;
+async function StartStep({ cluster, done, settled, findings }: StepData) {
+  const isDone = done.includes('start');
+  const [user, states] = await Promise.all([
+    pageUser('operator'),
+    isDone ? nodeStates(cluster.id) : undefined,
+  ]);
+  const errors = findings.filter((f) => f.severity === 'error');
+  return (
+    <>
+      {isDone ? null : <PreCheckPanel clusterId={cluster.id} check={preCheckAction} fix={fixAction} />}
+      <StartSummary cluster={cluster} errors={errors} states={states} />
+      <AccountPanel
+        key={cluster.revision}
+        cluster={cluster}
+        save={updateDraftAction}
+        confirm={hasRole(user.role, 'administrator') ? confirmAccountAction : undefined}
+      />
+      <RunStep
+        clusterId={cluster.id}
+        until="start"
+        done={isDone}
+        settled={settled}
+        activeRun={cluster.activeRun}
+      />
+    </>
+  );
+}
+
+export default function StartPage({ params }: ClusterPageProps) {
+  return <WizardFrame params={params} slug="start" why={why} body={StartStep} />;
 }

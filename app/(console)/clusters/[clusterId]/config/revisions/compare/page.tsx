@@ -2,14 +2,11 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { ComparePage } from '@/components/config/compare-page';
 import { pageUser } from '@/lib/auth/session';
+import type { SearchProps } from '../../../../../page-props';
 
 export const metadata: Metadata = { title: 'Compare revisions · 比较修订' };
 
-export default async function CompareRevisionsPage({
-  searchParams,
-}: {
-  searchParams: Promise<Record<string, string | string[] | undefined>>;
-}) {
+export default async function CompareRevisionsPage({ searchParams }: SearchProps) {
   await pageUser('viewer');
   const { from, to } = await searchParams;
   const [a, b] = [from, to].map((text) =>
