@@ -36,14 +36,14 @@ interface Props {
   groupActions: GroupActions;
 }
 
-function AccountLine(props: {
-  account: ClusterAccount;
+interface Deeds {
   mayChange: boolean;
-  onRights: () => void;
-  onReset: () => void;
+  onRights: (name: string) => void;
+  onReset: (name: string) => void;
   onEnd: (ending: Ending) => void;
-}) {
-  const { account, mayChange, onRights, onReset, onEnd } = props;
+}
+
+function AccountLine({ account, mayChange, onRights, onReset, onEnd }: Deeds & { account: ClusterAccount }) {
   const t = useT();
   const { name, isAdmin, groups, rights, own, disabled } = account;
   return (
@@ -63,14 +63,14 @@ function AccountLine(props: {
           <span className="inline-flex gap-2">
             <Button
               small
-              onClick={onRights}
+              onClick={() => onRights(name)}
               aria-label={t({ en: `Rights of ${name}`, zh: `${name} 的权限` })}
             >
               {t({ en: 'Rights…', zh: '权限…' })}
             </Button>
             <Button
               small
-              onClick={onReset}
+              onClick={() => onReset(name)}
               aria-label={t({ en: `New password for ${name}`, zh: `重设 ${name} 的密码` })}
             >
               {t({ en: 'New password…', zh: '重设密码…' })}
@@ -101,15 +101,8 @@ function AccountLine(props: {
   );
 }
 
-function AccountsTable(props: {
-  accounts: ClusterAccount[];
-  mayChange: boolean;
-  onAdd: () => void;
-  onRights: (name: string) => void;
-  onReset: (name: string) => void;
-  onEnd: (ending: Ending) => void;
-}) {
-  const { accounts, mayChange, onAdd, onRights, onReset, onEnd } = props;
+function AccountsTable(props: Deeds & { accounts: ClusterAccount[]; onAdd: () => void }) {
+  const { accounts, mayChange, onAdd } = props;
   const t = useT();
   const heads = [
     t({ en: 'Account', zh: '账户' }),
@@ -139,14 +132,7 @@ function AccountsTable(props: {
       ) : (
         <Table label={t({ en: 'Accounts of the cluster', zh: '集群账户' })} heads={heads}>
           {accounts.map((account) => (
-            <AccountLine
-              key={account.name}
-              account={account}
-              mayChange={mayChange}
-              onRights={() => onRights(account.name)}
-              onReset={() => onReset(account.name)}
-              onEnd={onEnd}
-            />
+            <AccountLine key={account.name} {...props} account={account} />
           ))}
         </Table>
       )}
@@ -192,14 +178,12 @@ export function AccountsView(props: Props) {
       />
       {data.accounts.length > 0 ? <AccessPanel clusterId={clusterId} {...data} /> : null}
       <Dialog open={adding} onClose={() => setAdding(false)} title={t({ en: 'Add account', zh: '添加账户' })}>
-        {adding ? (
-          <AddAccount
-            clusterId={clusterId}
-            groups={data.groups.map(({ name }) => name)}
-            create={create}
-            done={close}
-          />
-        ) : null}
+        <AddAccount
+          clusterId={clusterId}
+          groups={data.groups.map(({ name }) => name)}
+          create={create}
+          done={close}
+        />
       </Dialog>
       <Dialog
         open={entitled !== undefined}

@@ -85,3 +85,9 @@ export function AlertWords({ alert, remedy }: { alert: AlertRow; remedy?: boolea
     </>
   );
 }
+
+export function EnabledBadge({ enabled }: { enabled: boolean }) {
+  const t = useT();
+  if (enabled) return <Badge tone="running">{t({ en: 'on', zh: '启用' })}</Badge>;
+  return <Badge tone="stopped">{t({ en: 'off', zh: '停用' })}</Badge>;
+}

@@ -7,6 +7,7 @@ import { useWhen } from '@/components/ui/time';
 import type { ChannelRow } from '@/lib/alerts/channel-schemas';
 import type { Severity } from '@/lib/alerts/types';
 import { useT } from '@/lib/i18n/client';
+import { EnabledBadge } from './alert-cells';
 import { languageNames, leastNames, presetNames } from './words';
 
 interface Actions {
@@ -70,14 +71,14 @@ export function ChannelTable({ rows, actions }: { rows: ChannelRow[]; actions?: 
 function ChannelState({ row }: { row: ChannelRow }) {
   const t = useT();
   const when = useWhen();
-  if (!row.enabled) return <Badge tone="stopped">{t({ en: 'off', zh: '停用' })}</Badge>;
+  if (!row.enabled) return <EnabledBadge enabled={false} />;
   const { lastError, lastDeliveredAt, waiting } = row;
   return (
     <>
       {lastError ? (
         <Badge tone="failed">{t({ en: 'failing', zh: '发送失败' })}</Badge>
       ) : (
-        <Badge tone="running">{t({ en: 'on', zh: '启用' })}</Badge>
+        <EnabledBadge enabled />
       )}
       {lastError ? <p className="break-all font-mono text-[12px]">{lastError}</p> : null}
       {waiting > 0 ? (

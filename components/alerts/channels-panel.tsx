@@ -34,7 +34,9 @@ export function ChannelsPanel({ rows, mayEdit, create, update, remove, test }: P
     setTested({ name });
     trial.run({ id });
   };
-  const add = (
+  const testing = trial.busy ? tested?.name : undefined;
+  const actions = { edit: setEditing, remove: setRemoving, test: tryOut, testing };
+  const add = mayEdit && (
     <Button small onClick={() => setEditing('new')}>
       <Send aria-hidden className="size-4" />
       {t({ en: 'Add channel', zh: '添加渠道' })}
@@ -45,31 +47,16 @@ export function ChannelsPanel({ rows, mayEdit, create, update, remove, test }: P
     <div className="flex flex-col gap-3">
       {tested?.outcome ? <TestNotice name={tested.name} outcome={tested.outcome} /> : null}
       <ErrorNotice error={trial.error} />
-      <Panel title={title} actions={mayEdit ? add : undefined}>
+      <Panel title={title} actions={add}>
         {rows.length === 0 ? (
-          <EmptyState
-            title={t({ en: 'No channels yet', zh: '还没有通知渠道' })}
-            action={mayEdit ? add : undefined}
-          >
+          <EmptyState title={t({ en: 'No channels yet', zh: '还没有通知渠道' })} action={add}>
             {t({
               en: 'Without a channel alerts are only shown here. Send them by e-mail or to a webhook: WeCom, DingTalk, Feishu, Slack, or JSON to a system of your own.',
               zh: '没有渠道时，告警只在此处显示。可通过邮件或 Webhook 发送：企业微信、钉钉、飞书、Slack，或以 JSON 发送到自有系统。',
             })}
           </EmptyState>
         ) : (
-          <ChannelTable
-            rows={rows}
-            actions={
-              mayEdit
-                ? {
-                    edit: setEditing,
-                    remove: setRemoving,
-                    test: tryOut,
-                    testing: trial.busy ? tested?.name : undefined,
-                  }
-                : undefined
-            }
-          />
+          <ChannelTable rows={rows} actions={mayEdit ? actions : undefined} />
         )}
       </Panel>
       <Dialog

@@ -4,14 +4,13 @@ import { Plus } from 'lucide-react';
 import { useState } from 'react';
 import { RemoveDialog } from '@/components/form/remove-dialog';
 import type { Action } from '@/components/form/use-action';
-import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import type { LogPattern, PatternInput } from '@/lib/alerts/log-patterns';
 import { useT } from '@/lib/i18n/client';
-import { SeverityBadge } from './alert-cells';
+import { EnabledBadge, SeverityBadge } from './alert-cells';
 import { type ClusterNodes, LogPatternForm } from './log-pattern-form';
 
 interface Props {
@@ -116,11 +115,7 @@ function PatternCells({ pattern }: { pattern: LogPattern }) {
         {nodes.length > 0 ? <p className="text-[13px] text-muted">{nodes.join(', ')}</p> : null}
       </Td>
       <Td>
-        {enabled ? (
-          <Badge tone="running">{t({ en: 'on', zh: '启用' })}</Badge>
-        ) : (
-          <Badge tone="stopped">{t({ en: 'off', zh: '停用' })}</Badge>
-        )}
+        <EnabledBadge enabled={enabled} />
       </Td>
       <Td>
         <SeverityBadge severity={severity} />

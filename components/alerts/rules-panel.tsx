@@ -2,7 +2,6 @@
 
 import { useState } from 'react';
 import { type Action, useAction } from '@/components/form/use-action';
-import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -12,7 +11,7 @@ import { kinds } from '@/lib/alerts/kinds';
 import type { RuleRow } from '@/lib/alerts/rules';
 import type { AlertKind } from '@/lib/alerts/types';
 import { useT } from '@/lib/i18n/client';
-import { SeverityBadge } from './alert-cells';
+import { EnabledBadge, SeverityBadge } from './alert-cells';
 import { RuleForm, type SaveRule } from './rule-form';
 
 interface Props {
@@ -92,11 +91,7 @@ function RuleCells({ rule }: { rule: RuleRow }) {
         <p className="text-[13px] text-muted">{t(explanation)}</p>
       </Td>
       <Td>
-        {rule.enabled ? (
-          <Badge tone="running">{t({ en: 'on', zh: '启用' })}</Badge>
-        ) : (
-          <Badge tone="stopped">{t({ en: 'off', zh: '停用' })}</Badge>
-        )}
+        <EnabledBadge enabled={rule.enabled} />
       </Td>
       <Td>{hasOwnSeverity ? '–' : <SeverityBadge severity={rule.severity} />}</Td>
       <Td className="whitespace-nowrap">{limit ? `${rule.threshold} ${t(limit.unit)}` : '–'}</Td>

@@ -36,15 +36,9 @@ function Fact({ name, children }: { name: string; children: ReactNode }) {
   );
 }
 
-function LeaderFact({
-  clusterId,
-  status,
-  https,
-}: {
-  clusterId: string;
-  status: ClusterStatus;
-  https: boolean;
-}) {
+type Seen = { clusterId: string; status: ClusterStatus };
+
+function LeaderFact({ clusterId, status, https }: Seen & { https: boolean }) {
   const t = useT();
   const when = useWhen();
   const { leader, leaderSince } = status;
@@ -150,13 +144,10 @@ function UpgradeFact({ clusterId, upgrade }: { clusterId: string; upgrade: Clust
 }
 
 /** Says whether everything about a cluster is well, not only its nodes. */
-function isWell(
-  { quorum, ...status }: ClusterStatus,
-  { findings, drift, upgrade }: ClusterAttention,
-): boolean {
+function isWell(status: ClusterStatus, { findings, drift, upgrade }: ClusterAttention): boolean {
   return (
-    leadership({ quorum, ...status }) === 'led' &&
-    (!quorum || quorumState(quorum) === 'complete') &&
+    leadership(status) === 'led' &&
+    (!status.quorum || quorumState(status.quorum) === 'complete') &&
     findings.errors + findings.warnings + (drift?.count ?? 0) === 0 &&
     !upgrade &&
     status.nodes.every(({ restartFor }) => restartFor === undefined)
@@ -164,15 +155,7 @@ function isWell(
 }
 
 /** How many nodes run: red while one is away, green only when nothing at all needs attention. */
-function NodesBadge({
-  clusterId,
-  status,
-  attention,
-}: {
-  clusterId: string;
-  status: ClusterStatus;
-  attention: ClusterAttention;
-}) {
+function NodesBadge({ clusterId, status, attention }: Seen & { attention: ClusterAttention }) {
   const t = useT();
   const { openAlerts: alerts = 0, activeRun } = useLiveGlance(clusterId) ?? {};
   const { running, state } = nodesState(status);

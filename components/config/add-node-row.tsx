@@ -1,9 +1,6 @@
 'use client';
 
-import { Plus } from 'lucide-react';
 import { useState } from 'react';
-import { Button } from '@/components/ui/button';
-import { cx } from '@/components/ui/cx';
 import { Form } from '@/components/ui/form';
 import { parameter } from '@/lib/config/catalogue';
 import { addEntry, entriesIn } from '@/lib/config/edit';
@@ -12,8 +9,8 @@ import { checkValue } from '@/lib/config/value-check';
 import { useT } from '@/lib/i18n/client';
 import { isQualifier, isSettingName, isValue } from '@/lib/topology/names';
 import { fieldText, keyOf } from '@/lib/topology/node-rows';
-import { Meant } from './add-parameter';
-import { cellClass } from './parameter-input';
+import { AddButton, Meant } from './add-parameter';
+import { CellInput } from './parameter-input';
 import { defaultText } from './parameter-row';
 
 interface Props {
@@ -50,56 +47,31 @@ export function AddNodeRow({ text, aliases, names, onText }: Props) {
     setName('');
     setValue('');
   };
-  const field = (
-    label: string,
-    width: string,
-    typed: string,
-    onType: (typed: string) => void,
-    more: { placeholder: string; list?: string },
-  ) => (
-    <input
-      className={cx(cellClass, width)}
-      aria-label={label}
-      value={typed}
-      onChange={(event) => onType(event.target.value)}
-      autoComplete="off"
-      spellCheck={false}
-      {...more}
-    />
-  );
   return (
     <Form className="flex flex-wrap items-center gap-2 border-line border-t px-3 py-3" onSubmit={add}>
-      {field(
-        t({ en: 'Qualifier of the new line', zh: '新配置行的限定词' }),
-        'w-32',
-        qualifier,
-        (typed) => setQualifier(fieldText(typed)),
-        { placeholder: t({ en: 'all nodes', zh: '全部节点' }) },
-      )}
-      {field(
-        t({ en: 'Name in the new line', zh: '新配置行的名称' }),
-        'w-64',
-        name,
-        (typed) => setName(fieldText(typed)),
-        { placeholder: t({ en: 'Parameter name', zh: '参数名' }), list: names },
-      )}
-      {field(t({ en: 'Value in the new line', zh: '新配置行的取值' }), 'w-64', value, setValue, {
-        placeholder: defaultText(known) || t({ en: 'Value', zh: '取值' }),
-      })}
-      <Button
-        type="submit"
-        small
-        blocked={
-          !usable &&
-          t({
-            en: 'Enter a parameter that is not set yet and a valid value.',
-            zh: '请输入尚未设置的参数及有效的值。',
-          })
-        }
-      >
-        <Plus aria-hidden className="size-3.5" />
-        {t({ en: 'Add', zh: '添加' })}
-      </Button>
+      <CellInput
+        className="w-32"
+        aria-label={t({ en: 'Qualifier of the new line', zh: '新配置行的限定词' })}
+        placeholder={t({ en: 'all nodes', zh: '全部节点' })}
+        value={qualifier}
+        onChange={({ target }) => setQualifier(fieldText(target.value))}
+      />
+      <CellInput
+        className="w-64"
+        aria-label={t({ en: 'Name in the new line', zh: '新配置行的名称' })}
+        placeholder={t({ en: 'Parameter name', zh: '参数名' })}
+        list={names}
+        value={name}
+        onChange={({ target }) => setName(fieldText(target.value))}
+      />
+      <CellInput
+        className="w-64"
+        aria-label={t({ en: 'Value in the new line', zh: '新配置行的取值' })}
+        placeholder={defaultText(known) || t({ en: 'Value', zh: '取值' })}
+        value={value}
+        onChange={({ target }) => setValue(target.value)}
+      />
+      <AddButton usable={usable} />
       <span className="text-[13px] text-muted" aria-live="polite">
         {problem ? (
           t(problem.text)

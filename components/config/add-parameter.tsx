@@ -3,14 +3,13 @@
 import { Plus } from 'lucide-react';
 import { useId, useState } from 'react';
 import { Button } from '@/components/ui/button';
-import { cx } from '@/components/ui/cx';
 import { Form } from '@/components/ui/form';
 import { type CfgName, isKnownName, parameter, parametersFor } from '@/lib/config/catalogue';
 import { nearestName } from '@/lib/config/nearest';
 import { checkValue } from '@/lib/config/value-check';
 import { useT } from '@/lib/i18n/client';
 import { isSettingName, isValue } from '@/lib/topology/names';
-import { cellClass } from './parameter-input';
+import { CellInput } from './parameter-input';
 import { defaultText } from './parameter-row';
 
 interface Props {
@@ -41,41 +40,24 @@ export function AddParameter({ file, taken, onAdd }: Props) {
   };
   return (
     <Form className="flex flex-wrap items-center gap-2 border-line border-t px-4 py-3" onSubmit={add}>
-      <input
-        className={cx(cellClass, 'w-60')}
+      <CellInput
+        className="w-60"
         list={id}
         aria-label={t({ en: 'Name of a parameter to add', zh: '要添加的参数名' })}
         placeholder={t({ en: 'Parameter name', zh: '参数名' })}
         value={name}
         onChange={(event) => setName(event.target.value.trim())}
-        autoComplete="off"
-        spellCheck={false}
       />
       <ParameterNames id={id} file={file} taken={taken} />
-      <input
-        className={cx(cellClass, 'w-60')}
+      <CellInput
+        className="w-60"
         aria-label={t({ en: 'Value of the parameter to add', zh: '要添加的参数取值' })}
         placeholder={defaultText(known) || t({ en: 'Value', zh: '取值' })}
         aria-invalid={problem?.certain || undefined}
         value={value}
         onChange={(event) => setValue(event.target.value)}
-        autoComplete="off"
-        spellCheck={false}
       />
-      <Button
-        type="submit"
-        small
-        blocked={
-          !usable &&
-          t({
-            en: 'Enter a parameter that is not set yet and a valid value.',
-            zh: '请输入尚未设置的参数及有效的值。',
-          })
-        }
-      >
-        <Plus aria-hidden className="size-3.5" />
-        {t({ en: 'Add', zh: '添加' })}
-      </Button>
+      <AddButton usable={usable} />
       <span className="text-[13px] text-muted" aria-live="polite">
         {problem ? (
           t(problem.text)
@@ -86,6 +68,27 @@ export function AddParameter({ file, taken, onAdd }: Props) {
         )}
       </span>
     </Form>
+  );
+}
+
+/** Sends the form of a new parameter, once that is `usable`. */
+export function AddButton({ usable }: { usable: boolean }) {
+  const t = useT();
+  return (
+    <Button
+      type="submit"
+      small
+      blocked={
+        !usable &&
+        t({
+          en: 'Enter a parameter that is not set yet and a valid value.',
+          zh: '请输入尚未设置的参数及有效的值。',
+        })
+      }
+    >
+      <Plus aria-hidden className="size-3.5" />
+      {t({ en: 'Add', zh: '添加' })}
+    </Button>
   );
 }
 

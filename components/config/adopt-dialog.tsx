@@ -1,5 +1,6 @@
 'use client';
 
+import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
@@ -19,17 +20,22 @@ interface Props {
   documentKey: string;
   review: AdoptReview;
   onClose: () => void;
-  onAdopted: () => void;
 }
 
 /** The last look at what was changed outside Deck before it becomes a revision: differences, findings, restarts, note. */
-export function AdoptDialog({ documentKey: key, review, onClose, onAdopted }: Props) {
+export function AdoptDialog({ documentKey: key, review, onClose }: Props) {
   const t = useT();
-  const { clusterId, actions } = useConfig();
+  const client = useQueryClient();
+  const { clusterId, actions, refetch } = useConfig();
   const [note, setNote] = useState('');
   const adopting = useAction(actions.adopt, {
     success: { en: 'Taken over as a new revision.', zh: '已采纳为新修订。' },
-    done: onAdopted,
+    done: () => {
+      onClose();
+      for (const name of ['config-drift', 'config-revisions'])
+        void client.invalidateQueries({ queryKey: [name, clusterId] });
+      refetch();
+    },
   });
   const { diffs, findings, restart, shown } = review;
   return (
@@ -80,7 +86,7 @@ export function AdoptDialog({ documentKey: key, review, onClose, onAdopted }: Pr
           value={note}
           onChange={(event) => setNote(event.target.value)}
         />
-        <DialogFooter onClose={onClose} {...(adopting.error ? { error: adopting.error } : {})}>
+        <DialogFooter onClose={onClose} error={adopting.error}>
           <Button type="submit" kind="primary" busy={adopting.busy}>
             {t({ en: 'Adopt', zh: '采纳' })}
           </Button>

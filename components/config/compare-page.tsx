@@ -6,8 +6,9 @@ import { Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/i18n/client';
-import type { DocumentDiff, RevisionSummary, RevisionView } from '@/lib/revisions/types';
+import type { DocumentDiff, RevisionView } from '@/lib/revisions/types';
 import { diffLines } from '@/lib/runs/diff';
+import type { Text } from '@/lib/text';
 import { useConfig } from './config-provider';
 import { DocumentDiffs } from './document-diffs';
 import { useRevision, useRevisions } from './history';
@@ -26,6 +27,7 @@ function differences(from: RevisionView, to: RevisionView): DocumentDiff[] {
 /** What differs between any two revisions. */
 export function ComparePage({ from, to }: { from: number; to: number }) {
   const t = useT();
+  const when = useWhen();
   const router = useRouter();
   const { clusterId } = useConfig();
   const all = useRevisions(clusterId);
@@ -34,24 +36,29 @@ export function ComparePage({ from, to }: { from: number; to: number }) {
   const go = (left: number, right: number) =>
     router.replace(`/clusters/${clusterId}/config/revisions/compare?from=${left}&to=${right}`);
   const revisions = all.data?.revisions ?? [];
+  const choice = (label: Text, value: number, onPick: (number: number) => void) => (
+    <select
+      aria-label={t(label)}
+      className={cellClass}
+      value={value}
+      onChange={(event) => onPick(Number(event.target.value))}
+    >
+      {revisions.some((r) => r.number === value) ? null : <option value={value}>{value}</option>}
+      {revisions.map((r) => (
+        <option key={r.number} value={r.number}>
+          {r.number} · {r.author} · {when.time(r.createdAt)}
+        </option>
+      ))}
+    </select>
+  );
   return (
     <Panel
       title={
         <span className="flex flex-wrap items-center gap-2">
           {t({ en: 'From', zh: '从' })}
-          <Pick
-            label={t({ en: 'From revision', zh: '起始修订' })}
-            revisions={revisions}
-            value={from}
-            onPick={(n) => go(n, to)}
-          />
+          {choice({ en: 'From revision', zh: '起始修订' }, from, (n) => go(n, to))}
           {t({ en: 'to', zh: '到' })}
-          <Pick
-            label={t({ en: 'To revision', zh: '目标修订' })}
-            revisions={revisions}
-            value={to}
-            onPick={(n) => go(from, n)}
-          />
+          {choice({ en: 'To revision', zh: '目标修订' }, to, (n) => go(from, n))}
         </span>
       }
     >
@@ -64,34 +71,5 @@ export function ComparePage({ from, to }: { from: number; to: number }) {
         </div>
       )}
     </Panel>
-  );
-}
-
-function Pick({
-  label,
-  revisions,
-  value,
-  onPick,
-}: {
-  label: string;
-  revisions: RevisionSummary[];
-  value: number;
-  onPick: (number: number) => void;
-}) {
-  const when = useWhen();
-  return (
-    <select
-      aria-label={label}
-      className={cellClass}
-      value={value}
-      onChange={(event) => onPick(Number(event.target.value))}
-    >
-      {revisions.some((r) => r.number === value) ? null : <option value={value}>{value}</option>}
-      {revisions.map((r) => (
-        <option key={r.number} value={r.number}>
-          {r.number} · {r.author} · {when.time(r.createdAt)}
-        </option>
-      ))}
-    </select>
   );
 }

@@ -26,6 +26,7 @@ const fileOf = ({ kind }: CurrentDocument): FileName =>
 
 function Files({ documents, node }: { documents: CurrentDocument[]; node: string | undefined }) {
   const t = useT();
+  const { drafts } = useConfig();
   const asked = documents.find((d) => d.alias === node && d.kind === fileOf(d));
   const [file, setFile] = useState<FileName>(asked ? fileOf(asked) : 'controller.cfg');
   const [scope, setScope] = useState(asked?.alias ?? everyone);
@@ -48,7 +49,27 @@ function Files({ documents, node }: { documents: CurrentDocument[]; node: string
             setScope(everyone);
           }}
         />
-        <Scope file={file} all={all} scope={one ? scope : everyone} onScope={setScope} />
+        <label className="flex items-center gap-2 text-[13px]">
+          {t({ en: 'Edit', zh: '编辑' })}
+          <select
+            aria-label={t({ en: 'What to edit', zh: '编辑范围' })}
+            className={cellClass}
+            value={one ? scope : everyone}
+            onChange={(event) => setScope(event.target.value)}
+          >
+            <option value={everyone}>
+              {file === 'controller.cfg'
+                ? t({ en: 'all controllers together', zh: '全部控制节点（统一）' })
+                : t({ en: 'all agents together', zh: '全部代理节点（统一）' })}
+            </option>
+            {all.map((d) => (
+              <option key={d.key} value={d.alias}>
+                {d.alias}
+                {drafts[d.key] ? ' •' : ''}
+              </option>
+            ))}
+          </select>
+        </label>
         <ChoiceBar
           label={t({ en: 'View', zh: '视图' })}
           value={view}
@@ -62,54 +83,10 @@ function Files({ documents, node }: { documents: CurrentDocument[]; node: string
       <DocumentSources documents={all} />
       <LiveFindings of={(finding) => finding.file?.startsWith(file) ?? false} />
       {view === 'form' ? (
-        <ParameterForm
-          key={`${file} ${scope}`}
-          file={file}
-          documents={shown}
-          all={all}
-          onScope={(alias) => setScope(alias)}
-        />
+        <ParameterForm key={`${file} ${scope}`} file={file} documents={shown} all={all} onScope={setScope} />
       ) : (
         shown.map((d) => <RawView key={d.key} document={d} />)
       )}
     </div>
-  );
-}
-
-function Scope({
-  file,
-  all,
-  scope,
-  onScope,
-}: {
-  file: FileName;
-  all: CurrentDocument[];
-  scope: string;
-  onScope: (scope: string) => void;
-}) {
-  const t = useT();
-  const { drafts } = useConfig();
-  return (
-    <label className="flex items-center gap-2 text-[13px]">
-      {t({ en: 'Edit', zh: '编辑' })}
-      <select
-        aria-label={t({ en: 'What to edit', zh: '编辑范围' })}
-        className={cellClass}
-        value={scope}
-        onChange={(event) => onScope(event.target.value)}
-      >
-        <option value={everyone}>
-          {file === 'controller.cfg'
-            ? t({ en: 'all controllers together', zh: '全部控制节点（统一）' })
-            : t({ en: 'all agents together', zh: '全部代理节点（统一）' })}
-        </option>
-        {all.map((d) => (
-          <option key={d.key} value={d.alias}>
-            {d.alias}
-            {drafts[d.key] ? ' •' : ''}
-          </option>
-        ))}
-      </select>
-    </label>
   );
 }

@@ -1,6 +1,5 @@
 'use client';
 
-import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useAction } from '@/components/form/use-action';
 import { useBegin } from '@/components/operation/operations-provider';
@@ -22,6 +21,7 @@ interface Props {
 
 /** One document that does not say the same everywhere, and what can be done about it. */
 export function DocumentDrift({ documentKey: key, items, onReport }: Props) {
+  const t = useT();
   const { clusterId, mayEdit, actions } = useConfig();
   const [adopting, setAdopting] = useState<AdoptReview>();
   const looking = useAction(actions.reviewAdoption, { done: setAdopting });
@@ -35,7 +35,17 @@ export function DocumentDrift({ documentKey: key, items, onReport }: Props) {
       actions={
         mayEdit ? (
           <>
-            <AdoptButton busy={looking.busy} onClick={() => looking.run({ clusterId, keys: [key] })} />
+            <Button
+              small
+              busy={looking.busy}
+              title={t({
+                en: 'What the cluster has becomes the stored configuration; nothing is written.',
+                zh: '以集群现有内容作为保存的配置，不写入任何文件。',
+              })}
+              onClick={() => looking.run({ clusterId, keys: [key] })}
+            >
+              {t({ en: 'Adopt', zh: '采纳' })}
+            </Button>
             <RestoreButton documentKey={key} />
           </>
         ) : undefined
@@ -44,47 +54,10 @@ export function DocumentDrift({ documentKey: key, items, onReport }: Props) {
       <ErrorNotice error={failed} />
       <DriftTable items={items} busy={ignoring.busy} {...(mayEdit ? { onIgnore: ignore } : {})} />
       {adopting ? (
-        <Adopting documentKey={key} review={adopting} onClose={() => setAdopting(undefined)} />
+        <AdoptDialog documentKey={key} review={adopting} onClose={() => setAdopting(undefined)} />
       ) : null}
     </Panel>
   );
-}
-
-function AdoptButton({ busy, onClick }: { busy: boolean; onClick: () => void }) {
-  const t = useT();
-  return (
-    <Button
-      small
-      busy={busy}
-      title={t({
-        en: 'What the cluster has becomes the stored configuration; nothing is written.',
-        zh: '以集群现有内容作为保存的配置，不写入任何文件。',
-      })}
-      onClick={onClick}
-    >
-      {t({ en: 'Adopt', zh: '采纳' })}
-    </Button>
-  );
-}
-
-function Adopting({
-  documentKey,
-  review,
-  onClose,
-}: {
-  documentKey: string;
-  review: AdoptReview;
-  onClose: () => void;
-}) {
-  const client = useQueryClient();
-  const { clusterId, refetch } = useConfig();
-  const adopted = () => {
-    onClose();
-    for (const name of ['config-drift', 'config-revisions'])
-      void client.invalidateQueries({ queryKey: [name, clusterId] });
-    refetch();
-  };
-  return <AdoptDialog documentKey={documentKey} review={review} onClose={onClose} onAdopted={adopted} />;
 }
 
 function RestoreButton({ documentKey: key }: { documentKey: string }) {

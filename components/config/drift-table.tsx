@@ -35,17 +35,9 @@ export function DriftTable({ items, busy, onIgnore }: Props) {
   );
 }
 
-function Row({
-  item,
-  withGroup,
-  busy,
-  onIgnore,
-}: {
-  item: DriftItem;
-  withGroup: boolean;
-  busy: boolean | undefined;
-  onIgnore: Props['onIgnore'];
-}) {
+type RowProps = Omit<Props, 'items'> & { item: DriftItem; withGroup: boolean };
+
+function Row({ item, withGroup, busy, onIgnore }: RowProps) {
   const t = useT();
   const when = useWhen();
   const { name, stored, group, files, ignored } = item;

@@ -13,7 +13,7 @@ import { Meant } from './add-parameter';
 import { AppliesTo } from './applies-to';
 import { OnlineButton } from './online-dialog';
 import { CommitInput, ParameterInput } from './parameter-input';
-import { defaultText, Problem } from './parameter-row';
+import { defaultText, effectOf, Problem } from './parameter-row';
 
 interface Props {
   row: NodeRow;
@@ -85,7 +85,7 @@ export function NodeRowLine({ row, total, names, editable, present, onRename, on
             {t({ en: 'before', zh: '修改前' })} {isSecret(name) ? '•••' : present}
           </p>
         ) : null}
-        <Effect row={row} />
+        {parameter ? <p className="text-[12px] text-muted">{t(effectOf(parameter))}</p> : null}
       </Td>
       <Td className="w-44">
         <AppliesTo row={row} total={total} />
@@ -94,18 +94,6 @@ export function NodeRowLine({ row, total, names, editable, present, onRename, on
         {editable ? <Buttons row={row} present={present} onValue={onValue} onRemove={onRemove} /> : null}
       </Td>
     </tr>
-  );
-}
-
-function Effect({ row: { parameter } }: { row: NodeRow }) {
-  const t = useT();
-  if (!parameter) return null;
-  return (
-    <p className="text-[12px] text-muted">
-      {parameter.onlineEffective
-        ? t({ en: 'takes effect online', zh: '可在线生效' })
-        : t({ en: 'restart', zh: '重启生效' })}
-    </p>
   );
 }
 

@@ -57,6 +57,8 @@ function OnlineDialog({ parameter, value, stored, aliases, onKeep, onClose }: Pr
   const chosen = aliases.filter((alias) => !left.includes(alias));
   const isStored = stored !== undefined && typed.trim() === stored;
   const usable = chosen.length > 0 && typed.trim() !== '' && !problem?.certain;
+  const blocked =
+    !usable && t({ en: 'Select nodes and enter a valid value.', zh: '请选择节点并输入有效的值。' });
   return (
     <Dialog open onClose={onClose} title={t({ en: `Set ${name} without restart`, zh: `不重启设置 ${name}` })}>
       <Form
@@ -101,23 +103,13 @@ function OnlineDialog({ parameter, value, stored, aliases, onKeep, onClose }: Pr
         </Notice>
         <ErrorNotice error={setting.error} />
         <div className="flex flex-wrap justify-end gap-2">
-          <Button
-            type="submit"
-            kind={isStored ? 'primary' : 'plain'}
-            busy={setting.busy}
-            blocked={
-              !usable && t({ en: 'Select nodes and enter a valid value.', zh: '请选择节点并输入有效的值。' })
-            }
-          >
+          <Button type="submit" kind={isStored ? 'primary' : 'plain'} busy={setting.busy} blocked={blocked}>
             {isStored ? t({ en: 'Set now', zh: '立即设置' }) : t({ en: 'Set now only', zh: '仅立即设置' })}
           </Button>
           {isStored ? null : (
             <Button
               kind="primary"
-              blocked={
-                !usable &&
-                t({ en: 'Select nodes and enter a valid value.', zh: '请选择节点并输入有效的值。' })
-              }
+              blocked={blocked}
               onClick={() => {
                 onKeep(typed.trim());
                 update((before) => ({ ...before, online: true }));

@@ -53,27 +53,14 @@ export function ParameterForm({ file, documents, all, onScope }: Props) {
     const shown = open.length > 0 ? open : documents;
     return formRows(file, form(shown)).map((row) => ({ row, others: everywhere.get(row.name) ?? row }));
   }, [file, documents, open, all, drafts]);
-  const set = (name: string, value: string | undefined) =>
-    editMany(
-      Object.fromEntries(
-        open.map((d) => [
-          d.key,
-          withEntry(d.key, drafts[d.key]?.base ?? d.text, text(d.key) ?? d.text, name, value),
-        ]),
-      ),
-    );
-  const undo = (row: FormRow) =>
-    editMany(
-      Object.fromEntries(
-        open.map((d) => {
-          const present = row.values.find((v) => v.key === d.key)?.present;
-          return [
-            d.key,
-            withEntry(d.key, drafts[d.key]?.base ?? d.text, text(d.key) ?? d.text, row.name, present),
-          ];
-        }),
-      ),
-    );
+  const setEach = (name: string, valueIn: (key: string) => string | undefined) => {
+    const edited = (d: CurrentDocument) =>
+      withEntry(d.key, drafts[d.key]?.base ?? d.text, text(d.key) ?? d.text, name, valueIn(d.key));
+    editMany(Object.fromEntries(open.map((d) => [d.key, edited(d)])));
+  };
+  const set = (name: string, value: string | undefined) => setEach(name, () => value);
+  const undo = (row: FormRow) => setEach(row.name, (key) => row.values.find((v) => v.key === key)?.present);
+  const taken = rows.filter(({ row }) => row.set).map(({ row }) => row.name);
   const groups = byCategory(rows.map(({ row, others }) => ({ ...row, others })));
   const shown = groups
     .map(
@@ -97,8 +84,8 @@ export function ParameterForm({ file, documents, all, onScope }: Props) {
           </label>
           <Badge>
             {t({
-              en: `${rows.filter((r) => r.row.set).length} of ${rows.length} set`,
-              zh: `已设置 ${rows.filter((r) => r.row.set).length} / ${rows.length}`,
+              en: `${taken.length} of ${rows.length} set`,
+              zh: `已设置 ${taken.length} / ${rows.length}`,
             })}
           </Badge>
         </div>
@@ -126,13 +113,7 @@ export function ParameterForm({ file, documents, all, onScope }: Props) {
             </ul>
           </section>
         ))}
-        {open.length > 0 ? (
-          <AddParameter
-            file={file}
-            taken={rows.filter((r) => r.row.set).map((r) => r.row.name)}
-            onAdd={set}
-          />
-        ) : null}
+        {open.length > 0 ? <AddParameter file={file} taken={taken} onAdd={set} /> : null}
       </Panel>
     </div>
   );

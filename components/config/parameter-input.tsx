@@ -10,6 +10,11 @@ import { useT } from '@/lib/i18n/client';
 export const cellClass =
   'h-7 min-w-0 scroll-mb-20 rounded border border-line-strong bg-panel px-1.5 font-mono text-[13px] placeholder:text-muted disabled:opacity-60 aria-invalid:border-failed';
 
+/** A text input in a dense row, for names and values that no browser should complete or correct. */
+export function CellInput({ className, ...rest }: InputHTMLAttributes<HTMLInputElement>) {
+  return <input className={cx(cellClass, className)} autoComplete="off" spellCheck={false} {...rest} />;
+}
+
 interface TypedInputProps
   extends Omit<InputHTMLAttributes<HTMLInputElement>, 'value' | 'onChange' | 'onBlur' | 'onFocus'> {
   value: string;
@@ -20,15 +25,12 @@ interface TypedInputProps
 }
 
 /** A text input that shows what is being typed, also where the document drops it: blanks at the end, nothing at all. */
-export function TypedInput({ value, onType, onEmpty, className, ...rest }: TypedInputProps) {
+export function TypedInput({ value, onType, onEmpty, ...rest }: TypedInputProps) {
   const [typed, setTyped] = useState<string>();
   return (
-    <input
+    <CellInput
       {...rest}
-      className={cx(cellClass, className)}
       value={typed ?? value}
-      autoComplete="off"
-      spellCheck={false}
       onFocus={() => setTyped(value)}
       onChange={(event) => {
         setTyped(event.target.value);
@@ -47,7 +49,6 @@ export function TypedInput({ value, onType, onEmpty, className, ...rest }: Typed
 export function CommitInput({
   value,
   onType,
-  className,
   clean,
   ...rest
 }: Omit<TypedInputProps, 'onEmpty'> & { clean: (typed: string) => string }) {
@@ -57,12 +58,9 @@ export function CommitInput({
     setTyped(undefined);
   };
   return (
-    <input
+    <CellInput
       {...rest}
-      className={cx(cellClass, className)}
       value={typed ?? value}
-      autoComplete="off"
-      spellCheck={false}
       onChange={(event) => setTyped(clean(event.target.value))}
       onKeyDown={(event) => {
         if (event.key === 'Enter') commit();

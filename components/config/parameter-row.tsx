@@ -11,6 +11,7 @@ import { nearestName } from '@/lib/config/nearest';
 import { isSecret } from '@/lib/config/secret-values';
 import { checkValue, type ValueProblem } from '@/lib/config/value-check';
 import { useT } from '@/lib/i18n/client';
+import type { Text } from '@/lib/text';
 import { OnlineButton } from './online-dialog';
 import { ParameterInput } from './parameter-input';
 
@@ -33,6 +34,10 @@ export function defaultText(parameter: Parameter | undefined): string {
     ? (parameter?.defaultExpr ?? '')
     : String(known);
 }
+
+/** When a new value takes effect. */
+export const effectOf = ({ onlineEffective }: Parameter): Text =>
+  onlineEffective ? { en: 'takes effect online', zh: '可在线生效' } : { en: 'restart', zh: '重启生效' };
 
 /** What is wrong with a value, where an input names it as its description. */
 export function Problem({ id, problem }: { id: string; problem: ValueProblem }) {
@@ -112,13 +117,7 @@ function EffectBadge({ row }: { row: FormRow }) {
   const t = useT();
   if (!row.parameter)
     return <Badge tone="attention">{t({ en: 'not in the catalogue', zh: '不在参数目录中' })}</Badge>;
-  return (
-    <span className="text-[12px] text-muted">
-      {row.parameter.onlineEffective
-        ? t({ en: 'takes effect online', zh: '可在线生效' })
-        : t({ en: 'restart', zh: '重启生效' })}
-    </span>
-  );
+  return <span className="text-[12px] text-muted">{t(effectOf(row.parameter))}</span>;
 }
 
 function RowButtons({ row, onChange, onUndo }: Pick<Props, 'row' | 'onChange' | 'onUndo'>) {

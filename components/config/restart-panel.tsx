@@ -1,10 +1,22 @@
 'use client';
 
 import { Panel } from '@/components/ui/panel';
+import { Radios } from '@/components/ui/radios';
 import { useT } from '@/lib/i18n/client';
 import type { ConfigReview } from '@/lib/revisions/types';
 import { useConfig } from './config-provider';
 import { RestartList } from './restart-list';
+
+const moments = {
+  later: {
+    en: 'Restart later; the nodes stay marked until then',
+    zh: '稍后重启，期间节点带有“需重启”标记',
+  },
+  rolling: {
+    en: 'Restart exactly these nodes now, one after the other, keeping quorum and replicas',
+    zh: '立即逐个滚动重启以上节点，过程中保持法定人数与副本可用',
+  },
+};
 
 /** Which nodes have to be restarted and why, what can take effect without, and the choice of when. */
 export function RestartPanel({ review }: { review: ConfigReview }) {
@@ -27,36 +39,17 @@ export function RestartPanel({ review }: { review: ConfigReview }) {
             <RestartList nodes={review.restart} />
             <fieldset className="flex flex-col gap-1">
               <legend className="sr-only">{t({ en: 'When to restart', zh: '何时重启' })}</legend>
-              <Choice
-                checked={session.restart === 'later'}
-                onChange={() => update((before) => ({ ...before, restart: 'later' }))}
-                text={t({
-                  en: 'Restart later; the nodes stay marked until then',
-                  zh: '稍后重启，期间节点带有“需重启”标记',
-                })}
-              />
-              <Choice
-                checked={session.restart === 'rolling'}
-                onChange={() => update((before) => ({ ...before, restart: 'rolling' }))}
-                text={t({
-                  en: 'Restart exactly these nodes now, one after the other, keeping quorum and replicas',
-                  zh: '立即逐个滚动重启以上节点，过程中保持法定人数与副本可用',
-                })}
+              <Radios
+                name="restart"
+                words={moments}
+                value={session.restart}
+                onChange={(restart) => update((before) => ({ ...before, restart }))}
               />
             </fieldset>
           </>
         )}
       </div>
     </Panel>
-  );
-}
-
-function Choice({ checked, onChange, text }: { checked: boolean; onChange: () => void; text: string }) {
-  return (
-    <label className="flex items-center gap-2">
-      <input type="radio" name="restart" checked={checked} onChange={onChange} />
-      {text}
-    </label>
   );
 }
 

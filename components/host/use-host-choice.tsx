@@ -5,9 +5,11 @@ import { Plus } from 'lucide-react';
 import { useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
+import { Panel } from '@/components/ui/panel';
 import type { CredentialChoice } from '@/lib/hosts/credential-schemas';
 import type { HostRow } from '@/lib/hosts/schemas';
 import { useT } from '@/lib/i18n/client';
+import type { Text } from '@/lib/text';
 import type { HostActions } from './actions';
 import type { Asking } from './host-dialogs';
 import { hostsQuery } from './queries';
@@ -45,16 +47,21 @@ export function useHostChoice(
     setAsking(next);
   };
   const reload = () => client.invalidateQueries(hostsQuery);
-  const addFirst = (
-    <AddHosts
-      credentials={credentials}
-      actions={hostActions}
-      jumps={mayRoute ? hosts : undefined}
-      done={(ids) => {
-        void reload();
-        ask(ids);
-      }}
-    />
+  const addFirst = (lead: Text) => (
+    <Panel className="max-w-2xl" title={t({ en: 'First add the servers', zh: '请先添加服务器' })}>
+      <div className="flex flex-col gap-3 p-4">
+        <p className="text-muted">{t(lead)}</p>
+        <AddHosts
+          credentials={credentials}
+          actions={hostActions}
+          jumps={mayRoute ? hosts : undefined}
+          done={(ids) => {
+            void reload();
+            ask(ids);
+          }}
+        />
+      </div>
+    </Panel>
   );
   const dialogs = asking && (
     <HostDialogs
@@ -67,5 +74,6 @@ export function useHostChoice(
       onChanged={reload}
     />
   );
-  return { hosts, chosen, setChosen, add, addFirst, dialogs };
+  const blocked = chosen.length === 0 && t({ en: 'Select at least one host.', zh: '请至少选择一台主机。' });
+  return { hosts, chosen, setChosen, blocked, add, addFirst, dialogs };
 }

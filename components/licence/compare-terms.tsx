@@ -11,76 +11,36 @@ import { termWords } from './words';
 
 type Change = 'better' | 'worse' | 'other' | undefined;
 
-interface Row {
-  name: Text;
-  show: (terms: LicenceTerms) => ReactNode;
-  change: (before: LicenceTerms, after: LicenceTerms) => Change;
-}
+type Compare<T> = (was: T, is: T) => Change;
 
-const differs =
-  (of: (terms: LicenceTerms) => unknown) =>
-  (before: LicenceTerms, after: LicenceTerms): Change =>
-    of(before) === of(after) ? undefined : 'other';
+const differs: Compare<unknown> = (was, is) => (was === is ? undefined : 'other');
+const differsWhereKnown: Compare<unknown> = (was, is) =>
+  was === null || is === null ? undefined : differs(was, is);
+const grows: Compare<number | string> = (was, is) => (was === is ? undefined : is > was ? 'better' : 'worse');
+const widens: Compare<number | null> = (was, is) => grows(limitOf(was), limitOf(is));
 
-const differsWhereKnown =
-  (of: (terms: LicenceTerms) => unknown) =>
-  (before: LicenceTerms, after: LicenceTerms): Change =>
-    of(before) === null || of(after) === null ? undefined : differs(of)(before, after);
+/** The row of one term. */
+const row = <K extends keyof LicenceTerms>(
+  name: Text,
+  key: K,
+  compare: Compare<LicenceTerms[K]>,
+  show: (value: LicenceTerms[K]) => ReactNode,
+) => ({
+  name,
+  show: (terms: LicenceTerms) => show(terms[key]),
+  change: (before: LicenceTerms, after: LicenceTerms) => compare(before[key], after[key]),
+});
 
-const grows =
-  (of: (terms: LicenceTerms) => number | null) =>
-  (before: LicenceTerms, after: LicenceTerms): Change => {
-    const [was, is] = [limitOf(of(before)), limitOf(of(after))];
-    return was === is ? undefined : is > was ? 'better' : 'worse';
-  };
-
-const rowsAt = (at: number): Row[] => [
-  { name: termWords.client, show: ({ client }) => client, change: differs(({ client }) => client) },
-  {
-    name: termWords.kind,
-    show: ({ authorization }) => <Kind kind={authorization} />,
-    change: differs(({ authorization }) => authorization),
-  },
-  {
-    name: termWords.expiration,
-    show: ({ expiration }) => <Expiry last={expiration} at={at} />,
-    change: (before, after) =>
-      before.expiration === after.expiration
-        ? undefined
-        : after.expiration > before.expiration
-          ? 'better'
-          : 'worse',
-  },
-  {
-    name: termWords.nodes,
-    show: ({ maxNodes }) => <Limit value={maxNodes} />,
-    change: grows(({ maxNodes }) => maxNodes),
-  },
-  {
-    name: termWords.cores,
-    show: ({ maxCoresPerNode }) => <Limit value={maxCoresPerNode} />,
-    change: grows(({ maxCoresPerNode }) => maxCoresPerNode),
-  },
-  {
-    name: termWords.memory,
-    show: ({ maxMemoryPerNodeGb }) => <Limit value={maxMemoryPerNodeGb} unit=" GB" />,
-    change: grows(({ maxMemoryPerNodeGb }) => maxMemoryPerNodeGb),
-  },
-  {
-    name: termWords.version,
-    show: (terms) => <UpTo version={terms.version} />,
-    change: differs(({ version }) => version),
-  },
-  {
-    name: termWords.bound,
-    show: ({ bindCpu }) => <YesNo value={bindCpu} />,
-    change: differsWhereKnown(({ bindCpu }) => bindCpu),
-  },
-  {
-    name: termWords.modules,
-    show: ({ modules }) => <Modules code={modules} />,
-    change: differsWhereKnown(({ modules }) => modules),
-  },
+const rowsAt = (at: number) => [
+  row(termWords.client, 'client', differs, (client) => client),
+  row(termWords.kind, 'authorization', differs, (kind) => <Kind kind={kind} />),
+  row(termWords.expiration, 'expiration', grows, (last) => <Expiry last={last} at={at} />),
+  row(termWords.nodes, 'maxNodes', widens, (most) => <Limit value={most} />),
+  row(termWords.cores, 'maxCoresPerNode', widens, (most) => <Limit value={most} />),
+  row(termWords.memory, 'maxMemoryPerNodeGb', widens, (most) => <Limit value={most} unit=" GB" />),
+  row(termWords.version, 'version', differs, (version) => <UpTo version={version} />),
+  row(termWords.bound, 'bindCpu', differsWhereKnown, (bound) => <YesNo value={bound} />),
+  row(termWords.modules, 'modules', differsWhereKnown, (code) => <Modules code={code} />),
 ];
 
 function Modules({ code }: { code: number | null }) {

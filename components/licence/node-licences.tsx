@@ -70,17 +70,11 @@ function NodeRow({ node, at }: { node: NodeLicence; at: number }) {
 /** What every node has loaded. */
 export function NodeLicences({ nodes, at }: { nodes: NodeLicence[]; at: number }) {
   const t = useT();
-  const { client, kind, expiration, nodes: count, cores, memory, version } = termWords;
+  const terms = ['client', 'kind', 'expiration', 'nodes', 'cores', 'memory', 'version'] as const;
   const heads = [
     { en: 'Node', zh: '节点' },
     { en: 'State', zh: '状态' },
-    client,
-    kind,
-    expiration,
-    count,
-    cores,
-    memory,
-    version,
+    ...terms.map((term) => termWords[term]),
   ];
   const title = t({ en: 'Loaded by the nodes', zh: '节点已加载的授权许可' });
   return (

@@ -2,13 +2,13 @@
 
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
+import { Radios } from '@/components/ui/radios';
 import { useT } from '@/lib/i18n/client';
 import type { LicenceRow } from '@/lib/licences/licences';
 import type { InputOf } from '@/lib/operations/kinds';
 import { ChooseLicence } from './choose-licence';
 import { CompareTerms } from './compare-terms';
 import { Prediction } from './prediction';
-import { RestartChoice } from './restart-choice';
 import type { AddLicence } from './use-licence-upload';
 
 interface Props {
@@ -19,6 +19,18 @@ interface Props {
   initial: string;
   onClose: () => void;
 }
+
+/** How the nodes that need a restart get it. */
+const restarts = {
+  rolling: {
+    en: 'Rolling: node by node, the leader last, so that a cluster with replicas stays available',
+    zh: '滚动重启：逐个节点进行，leader 最后；有副本的集群保持可用',
+  },
+  full: {
+    en: 'Whole cluster: stopped and started again in the safe order',
+    zh: '整体重启：按安全顺序停止并重新启动整个集群',
+  },
+};
 
 /** Chooses a licence, shows what every node would do with it, and begins the run. Mount it to open it. */
 export function ReplaceDialog({ clusterId, licences, add, initial, onClose }: Props) {
@@ -39,7 +51,10 @@ export function ReplaceDialog({ clusterId, licences, add, initial, onClose }: Pr
           <CompareTerms candidate={candidate} {...(running && { running })} />
           <Prediction nodes={prediction.nodes} />
           {prediction.nodes.some(({ way }) => way === 'restart') ? (
-            <RestartChoice value={restart} onChange={setRestart} />
+            <fieldset className="flex flex-col gap-1">
+              <legend className="mb-1 font-medium">{t({ en: 'Restart', zh: '重启方式' })}</legend>
+              <Radios name="restart" words={restarts} value={restart} onChange={setRestart} />
+            </fieldset>
           ) : null}
         </>
       )}

@@ -9,7 +9,9 @@ import { NodeState } from './node-state';
 import { UsageBar } from './usage-bar';
 import { nodeRoleWords } from './words';
 
-function NodeCard({ node, onOpen }: { node: NodeStatus; onOpen: (alias: string) => void }) {
+type Opening = { onOpen: (alias: string) => void };
+
+function NodeCard({ node, onOpen }: Opening & { node: NodeStatus }) {
   const t = useT();
   const [cpu, memory, disk] = [cpuUsage(node), memoryUsage(node), diskUsage(node)];
   const bars = [
@@ -40,15 +42,7 @@ function NodeCard({ node, onOpen }: { node: NodeStatus; onOpen: (alias: string) 
   );
 }
 
-function HostCard({
-  group,
-  name,
-  onOpen,
-}: {
-  group: HostGroup;
-  name?: string;
-  onOpen: (alias: string) => void;
-}) {
+function HostCard({ group, name, onOpen }: Opening & { group: HostGroup; name?: string }) {
   const t = useT();
   const complete = group.running === group.nodes.length;
   return (

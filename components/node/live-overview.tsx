@@ -83,7 +83,7 @@ export function LiveOverview({ clusterId, spec, hostIds, https, mayOperate }: Pr
         rows={rows}
         total={nodes.length}
         columns={columns}
-        {...(view.sort ? { sort: view.sort } : {})}
+        sort={view.sort}
         onSort={sortBy}
         {...(mayOperate ? { selection } : {})}
         onOpen={open}

@@ -25,16 +25,14 @@ export function ConsoleLink({
   clusterId,
   node,
   https,
-  children,
 }: {
   clusterId: string;
   node: NodeStatus;
   https: boolean;
-  children?: string;
 }) {
   const t = useT();
   const host = useViewerHost();
-  const words = children ?? t({ en: 'DolphinDB web console', zh: '自带 Web 控制台' });
+  const words = t({ en: 'DolphinDB web console', zh: '自带 Web 控制台' });
   const icon = <ExternalLink aria-hidden className="size-3.5" />;
   if (node.health === 'stopped') return null;
   if (node.isLeader === false || node.throughSsh)

@@ -5,13 +5,9 @@ import { Button } from '@/components/ui/button';
 import { useT } from '@/lib/i18n/client';
 import type { NodeStatus } from '@/lib/status/types';
 
-/** What the toolbar of a selection gives to the actions on nodes. */
-export interface SelectionActionsProps {
+interface Props {
   clusterId: string;
   selected: NodeStatus[];
-}
-
-interface Props extends SelectionActionsProps {
   /** Selected nodes that the filters hide. */
   hidden: number;
   onClear: () => void;

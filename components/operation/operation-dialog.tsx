@@ -7,6 +7,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { FindingList } from '@/components/ui/finding-list';
+import { Form } from '@/components/ui/form';
 import { Spinner } from '@/components/ui/spinner';
 import { forbids, keyOf } from '@/lib/finding';
 import { useT } from '@/lib/i18n/client';
@@ -82,10 +83,8 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
   const why = seen ? whyNotYet(seen, said) : whyUnseen(input, looking.error);
   return (
     <Frame open wide onClose={onClose} title={title}>
-      <form
-        className="flex flex-col gap-3"
-        onSubmit={(event) => {
-          event.preventDefault();
+      <Form
+        onSubmit={() => {
           if (input && !why) beginning.begin(kind, { ...input, ...aside }, { accepted, word: said.word });
         }}
       >
@@ -113,7 +112,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
             {t(typeof verb === 'function' ? verb(shown) : verb)}
           </Button>
         </DialogFooter>
-      </form>
+      </Form>
     </Frame>
   );
 }

@@ -19,52 +19,48 @@ interface Props {
 
 /** The two ways to a package: upload a zip, or name a version that the hosts download. */
 export function AddPackage({ base, register, done }: Props) {
-  return (
-    <div className="grid gap-6 p-4 lg:grid-cols-2">
-      <UploadForm kind="zip" done={done} />
-      <DownloadForm base={base} register={register} done={done} />
-    </div>
-  );
-}
-
-function DownloadForm({ base, register, done }: Props) {
   const t = useT();
   const [version, setVersion] = useState('');
   const [arch, setArch] = useState<'x86_64' | 'aarch64'>('x86_64');
   const { run, busy, error } = useAction(register, { done });
   return (
-    <Form className="flex flex-col items-start gap-3" onSubmit={() => run({ version, arch })}>
-      <h3 className="font-medium">{t({ en: 'Let the hosts download a version', zh: '由主机按版本下载' })}</h3>
-      <p className="text-muted">
-        {t({ en: 'Each host downloads it from', zh: '各主机从以下地址下载：' })}{' '}
-        <span className="break-all font-mono text-[13px]">{base}</span>
-      </p>
-      <TextField
-        className="w-full"
-        label={t({ en: 'Version', zh: '版本' })}
-        mono
-        required
-        placeholder="2.00.11.3"
-        value={version}
-        onChange={(e) => setVersion(e.target.value)}
-        help={t({
-          en: 'With a variant: 2.00.11.3_ABI or 2.00.11.3_JIT.',
-          zh: '带变体：2.00.11.3_ABI 或 2.00.11.3_JIT。',
-        })}
-      />
-      <SelectField
-        className="w-full"
-        label={t({ en: 'Architecture', zh: '架构' })}
-        value={arch}
-        onChange={(e) => setArch(e.target.value as typeof arch)}
-      >
-        <option value="x86_64">x86_64 (Linux64)</option>
-        <option value="aarch64">aarch64 (ARM64)</option>
-      </SelectField>
-      <ErrorNotice error={error} />
-      <Button type="submit" busy={busy}>
-        {t({ en: 'Add version', zh: '添加版本' })}
-      </Button>
-    </Form>
+    <div className="grid gap-6 p-4 lg:grid-cols-2">
+      <UploadForm kind="zip" done={done} />
+      <Form className="flex flex-col items-start gap-3" onSubmit={() => run({ version, arch })}>
+        <h3 className="font-medium">
+          {t({ en: 'Let the hosts download a version', zh: '由主机按版本下载' })}
+        </h3>
+        <p className="text-muted">
+          {t({ en: 'Each host downloads it from', zh: '各主机从以下地址下载：' })}{' '}
+          <span className="break-all font-mono text-[13px]">{base}</span>
+        </p>
+        <TextField
+          className="w-full"
+          label={t({ en: 'Version', zh: '版本' })}
+          mono
+          required
+          placeholder="2.00.11.3"
+          value={version}
+          onChange={(e) => setVersion(e.target.value)}
+          help={t({
+            en: 'With a variant: 2.00.11.3_ABI or 2.00.11.3_JIT.',
+            zh: '带变体：2.00.11.3_ABI 或 2.00.11.3_JIT。',
+          })}
+        />
+        <SelectField
+          className="w-full"
+          label={t({ en: 'Architecture', zh: '架构' })}
+          value={arch}
+          onChange={(e) => setArch(e.target.value as typeof arch)}
+        >
+          <option value="x86_64">x86_64 (Linux64)</option>
+          <option value="aarch64">aarch64 (ARM64)</option>
+        </SelectField>
+        <ErrorNotice error={error} />
+        <Button type="submit" busy={busy}>
+          {t({ en: 'Add version', zh: '添加版本' })}
+        </Button>
+      </Form>
+    </div>
   );
 }

@@ -7,6 +7,7 @@ import { Badge } from '@/components/ui/badge';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ErrorNotice, type ShownError } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
+import { PageButtons } from '@/components/ui/page-buttons';
 import { formatDuration } from '@/lib/format/units';
 import { useT } from '@/lib/i18n/client';
 import { asTable, type DdbValue } from '@/lib/query/as-table';
@@ -89,24 +90,14 @@ function Result({ clusterId, ran, rows, chart, onChart, initial }: Props & { ini
           zh: `第 ${from}–${to} 行，共 ${table.total} 行`,
         })}
         {table.total > table.rows.length ? (
-          <>
-            <Button
-              small
-              blocked={table.offset === 0 && t({ en: 'This is the first page.', zh: '已是第一页。' })}
-              busy={busy}
-              onClick={() => go(Math.max(0, table.offset - rows))}
-            >
-              {t({ en: 'Previous', zh: '上一页' })}
-            </Button>
-            <Button
-              small
-              blocked={to >= table.total && t({ en: 'This is the last page.', zh: '已是最后一页。' })}
-              busy={busy}
-              onClick={() => go(to)}
-            >
-              {t({ en: 'Next', zh: '下一页' })}
-            </Button>
-          </>
+          <PageButtons
+            offset={table.offset}
+            shown={table.rows.length}
+            total={table.total}
+            size={rows}
+            busy={busy}
+            onGo={go}
+          />
         ) : null}
         {shellId && !variable ? (
           <a

@@ -18,7 +18,7 @@ interface Props {
 }
 
 /** Stages as rows, hosts as columns; each cell is a step with its state, time and silence. */
-export function RunGrid({ run, now, chosen, onChoose }: Props) {
+export function RunGrid({ run, ...rest }: Props) {
   const t = useT();
   const hosts = [
     ...new Set(run.stages.flatMap((stage) => stage.steps.map((step) => step.host ?? ''))),
@@ -51,14 +51,7 @@ export function RunGrid({ run, now, chosen, onChoose }: Props) {
           </thead>
           <tbody>
             {run.stages.map((stage) => (
-              <StageRow
-                key={stage.key}
-                stage={stage}
-                hosts={hosts}
-                now={now}
-                chosen={chosen}
-                onChoose={onChoose}
-              />
+              <StageRow key={stage.key} stage={stage} hosts={hosts} {...rest} />
             ))}
           </tbody>
         </Table>

@@ -16,12 +16,7 @@ function addLines(before: LogLine[], more: LogLine[]): LogLine[] {
 }
 
 /** Follows one run over its event stream, which comes back by itself and goes on after the last line seen. */
-export function useRunStream(initial: RunView): {
-  run: RunView;
-  lines: LogLine[];
-  link: LinkState;
-  clockSkewMs: number;
-} {
+export function useRunStream(initial: RunView) {
   const [run, setRun] = useState(initial);
   const [lines, setLines] = useState<LogLine[]>([]);
   const [link, setLink] = useState<LinkState>('connecting');

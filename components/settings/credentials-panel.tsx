@@ -29,19 +29,16 @@ export function CredentialsPanel({ rows, mayEdit, create, update, savePlaces, re
   const [placing, setPlacing] = useState<CredentialRow>();
   const [removing, setRemoving] = useState<CredentialRow>();
   const close = () => setEditing(undefined);
-  const add = (
+  const add = mayEdit && (
     <Button small onClick={() => setEditing('new')}>
       <KeyRound aria-hidden className="size-4" />
       {t({ en: 'Add credential', zh: '添加凭据' })}
     </Button>
   );
   return (
-    <Panel title={t({ en: 'Credentials for hosts', zh: '主机凭据' })} actions={mayEdit ? add : undefined}>
+    <Panel title={t({ en: 'Credentials for hosts', zh: '主机凭据' })} actions={add}>
       {rows.length === 0 ? (
-        <EmptyState
-          title={t({ en: 'No credentials yet', zh: '还没有凭据' })}
-          action={mayEdit ? add : undefined}
-        >
+        <EmptyState title={t({ en: 'No credentials yet', zh: '还没有凭据' })} action={add}>
           {t({
             en: 'Deck logs in to hosts with these. Secrets are encrypted with a key that is kept outside the database.',
             zh: 'Deck 使用凭据登录主机。机密信息以数据库之外的密钥加密保存。',

@@ -1,28 +1,17 @@
 'use client';
 
 import { useState } from 'react';
-import { Button } from '@/components/ui/button';
-import { Dialog } from '@/components/ui/dialog';
-import { DialogFooter } from '@/components/ui/dialog-footer';
 import { CheckboxField, Options, SelectField, TextField } from '@/components/ui/field';
-import { FindingList } from '@/components/ui/finding-list';
-import { Form } from '@/components/ui/form';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/i18n/client';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
-import type { NewNode, NodesWish } from '@/lib/topology/change-nodes';
+import type { NewNode } from '@/lib/topology/change-nodes';
 import { nextHostName, suggestHostNodes } from '@/lib/topology/change-nodes-defaults';
 import { changeFindings, forbidsPart } from '@/lib/topology/change-nodes-findings';
 import type { HostSpec } from '@/lib/topology/spec';
 import { NodeRows } from './node-rows';
-
-interface Props {
-  view: SetupView;
-  wish: NodesWish;
-  onClose: () => void;
-  onChange: (wish: NodesWish) => void;
-}
+import { WishDialog, type WishProps } from './wish-dialog';
 
 interface Choice {
   address: string;
@@ -36,7 +25,7 @@ interface Choice {
 const whole = (text: string) => Math.min(20, Math.max(0, Math.trunc(Number(text)) || 0));
 
 /** Puts a host of the inventory with its agent and nodes into the change. */
-export default function AddHostDialog({ view, wish, onClose, onChange }: Props) {
+export default function AddHostDialog({ view, wish, onClose, onChange }: WishProps) {
   const t = useT();
   const free = view.candidates.filter(({ address }) => !wish.hosts.some((host) => host.address === address));
   const zones = [...new Set(view.spec.nodes.flatMap((node) => node.zone ?? []))];
@@ -71,52 +60,43 @@ export default function AddHostDialog({ view, wish, onClose, onChange }: Props) 
   const findings = choice.address ? changeFindings(view.spec, wished, view) : [];
   const blocking = forbidsPart(findings);
   const problems = free.filter((each) => each.problem);
+  const why = (!choice.address || nodes.length === 0 || blocking) && {
+    en: 'Choose a host and nodes, and fix any errors.',
+    zh: '请选择主机和节点，并修正错误。',
+  };
   return (
-    <Dialog open wide onClose={onClose} title={t({ en: 'Add a host', zh: '添加主机' })}>
-      <Form className="flex flex-col gap-4" onSubmit={() => onChange(wished)}>
-        {free.length === 0 ? (
-          <Notice
-            title={t({ en: 'The inventory has no other host.', zh: '主机清单中没有其他主机。' })}
-            action={
-              <Link className="text-accent underline" href="/hosts">
-                {t({ en: 'Hosts', zh: '主机' })}
-              </Link>
-            }
-          >
-            {t({
-              en: 'Add it under Hosts first, accept its key and check it.',
-              zh: '请先在“主机”中添加，确认密钥并完成检查。',
-            })}
-          </Notice>
-        ) : null}
-        <HostFields view={view} free={free} zones={zones} choice={choice} choose={choose} />
-        <NodeRows nodes={nodes} onChange={setNodes} />
-        {problems.length > 0 ? (
-          <ul className="text-[13px] text-muted">
-            {problems.map((each) => (
-              <li key={each.id}>
-                <span className="font-mono">{each.address}</span>: {each.problem ? t(each.problem) : null}
-              </li>
-            ))}
-          </ul>
-        ) : null}
-        <div aria-live="polite">
-          <FindingList findings={findings} />
-        </div>
-        <DialogFooter onClose={onClose}>
-          <Button
-            type="submit"
-            kind="primary"
-            blocked={
-              (!choice.address || nodes.length === 0 || blocking) &&
-              t({ en: 'Choose a host and nodes, and fix any errors.', zh: '请选择主机和节点，并修正错误。' })
-            }
-          >
-            {t({ en: 'Add to pending changes', zh: '加入变更' })}
-          </Button>
-        </DialogFooter>
-      </Form>
-    </Dialog>
+    <WishDialog
+      title={{ en: 'Add a host', zh: '添加主机' }}
+      {...{ findings, why, onClose }}
+      onAdd={() => onChange(wished)}
+    >
+      {free.length === 0 ? (
+        <Notice
+          title={t({ en: 'The inventory has no other host.', zh: '主机清单中没有其他主机。' })}
+          action={
+            <Link className="text-accent underline" href="/hosts">
+              {t({ en: 'Hosts', zh: '主机' })}
+            </Link>
+          }
+        >
+          {t({
+            en: 'Add it under Hosts first, accept its key and check it.',
+            zh: '请先在“主机”中添加，确认密钥并完成检查。',
+          })}
+        </Notice>
+      ) : null}
+      <HostFields view={view} free={free} zones={zones} choice={choice} choose={choose} />
+      <NodeRows nodes={nodes} onChange={setNodes} />
+      {problems.length > 0 ? (
+        <ul className="text-[13px] text-muted">
+          {problems.map((each) => (
+            <li key={each.id}>
+              <span className="font-mono">{each.address}</span>: {each.problem ? t(each.problem) : null}
+            </li>
+          ))}
+        </ul>
+      ) : null}
+    </WishDialog>
   );
 }
 

@@ -2,12 +2,7 @@
 
 import { useState } from 'react';
 import { roleWords } from '@/components/node/role-words';
-import { Button } from '@/components/ui/button';
-import { Dialog } from '@/components/ui/dialog';
-import { DialogFooter } from '@/components/ui/dialog-footer';
 import { CheckboxField, Options, SelectField, TextField } from '@/components/ui/field';
-import { FindingList } from '@/components/ui/finding-list';
-import { Form } from '@/components/ui/form';
 import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
 import { useT } from '@/lib/i18n/client';
@@ -18,13 +13,7 @@ import { changeFindings, forbidsPart } from '@/lib/topology/change-nodes-finding
 import { isWorker } from '@/lib/topology/nodes';
 import type { Role } from '@/lib/topology/spec';
 import { NodeRows } from './node-rows';
-
-interface Props {
-  view: SetupView;
-  wish: NodesWish;
-  onClose: () => void;
-  onChange: (wish: NodesWish) => void;
-}
+import { WishDialog, type WishProps } from './wish-dialog';
 
 const roles: Role[] = ['datanode', 'computenode', 'agent', 'controller'];
 const MOST_EACH = 20;
@@ -46,7 +35,7 @@ function suggested(view: SetupView, wish: NodesWish, choice: Choice): NewNode[] 
 }
 
 /** Puts nodes on hosts of the cluster into the change. */
-export default function AddNodesDialog({ view, wish, onClose, onChange }: Props) {
+export default function AddNodesDialog({ view, wish, onClose, onChange }: WishProps) {
   const t = useT();
   const hosts = [...view.spec.hosts, ...wish.hosts];
   const [choice, setChoice] = useState<Choice>(() => ({
@@ -66,77 +55,68 @@ export default function AddNodesDialog({ view, wish, onClose, onChange }: Props)
   const withZone = zones.length > 0 && isWorker(choice);
   const wished = { ...wish, add: [...wish.add, ...nodes] };
   const findings = changeFindings(view.spec, wished, view);
+  const why = (nodes.length === 0 || forbidsPart(findings)) && {
+    en: 'Add a node and fix any errors.',
+    zh: '请添加节点并修正错误。',
+  };
   return (
-    <Dialog open wide onClose={onClose} title={t({ en: 'Add nodes', zh: '添加节点' })}>
-      <Form className="flex flex-col gap-4" onSubmit={() => onChange(wished)}>
-        <div className="flex flex-wrap gap-4">
-          <SelectField
-            label={t({ en: 'Role', zh: '类型' })}
-            className="w-44"
-            value={choice.role}
-            onChange={(e) => choose({ role: e.target.value as Role })}
-          >
-            <WordOptions words={roleWords} of={roles} />
-          </SelectField>
+    <WishDialog
+      title={{ en: 'Add nodes', zh: '添加节点' }}
+      {...{ findings, why, onClose }}
+      onAdd={() => onChange(wished)}
+    >
+      <div className="flex flex-wrap gap-4">
+        <SelectField
+          label={t({ en: 'Role', zh: '类型' })}
+          className="w-44"
+          value={choice.role}
+          onChange={(e) => choose({ role: e.target.value as Role })}
+        >
+          <WordOptions words={roleWords} of={roles} />
+        </SelectField>
+        <TextField
+          label={t({ en: 'Number on each host', zh: '每台主机的数量' })}
+          className="w-48"
+          type="number"
+          min={1}
+          max={MOST_EACH}
+          value={choice.each}
+          onChange={(e) =>
+            choose({ each: Math.min(MOST_EACH, Math.max(1, Math.trunc(Number(e.target.value)) || 1)) })
+          }
+        />
+        {choice.role === 'computenode' ? (
           <TextField
-            label={t({ en: 'Number on each host', zh: '每台主机的数量' })}
-            className="w-48"
-            type="number"
-            min={1}
-            max={MOST_EACH}
-            value={choice.each}
-            onChange={(e) =>
-              choose({ each: Math.min(MOST_EACH, Math.max(1, Math.trunc(Number(e.target.value)) || 1)) })
-            }
+            label={t({ en: 'Compute group (optional)', zh: '计算组（可选）' })}
+            className="w-52"
+            value={choice.computeGroup}
+            onChange={(e) => choose({ computeGroup: e.target.value.trim() })}
           />
-          {choice.role === 'computenode' ? (
-            <TextField
-              label={t({ en: 'Compute group (optional)', zh: '计算组（可选）' })}
-              className="w-52"
-              value={choice.computeGroup}
-              onChange={(e) => choose({ computeGroup: e.target.value.trim() })}
-            />
-          ) : null}
-          {withZone ? (
-            <SelectField
-              label="Zone"
-              className="w-40"
-              value={choice.zone}
-              onChange={(e) => choose({ zone: e.target.value })}
-            >
-              <Options of={zones} />
-            </SelectField>
-          ) : null}
-        </div>
-        <fieldset className="flex flex-wrap gap-x-5 gap-y-1">
-          <legend className="mb-1 font-medium">{t({ en: 'Hosts', zh: '主机' })}</legend>
-          {hosts.map((host) => (
-            <CheckboxField
-              key={host.address}
-              checked={choice.hosts.includes(host.address)}
-              onChange={() => choose({ hosts: toggled(choice.hosts, host.address) })}
-            >
-              {host.name} <span className="font-mono text-[13px] text-muted">{host.address}</span>
-            </CheckboxField>
-          ))}
-        </fieldset>
-        <NodeRows nodes={nodes} onChange={setNodes} />
-        <div aria-live="polite">
-          <FindingList findings={findings} />
-        </div>
-        <DialogFooter onClose={onClose}>
-          <Button
-            type="submit"
-            kind="primary"
-            blocked={
-              (nodes.length === 0 || forbidsPart(findings)) &&
-              t({ en: 'Add a node and fix any errors.', zh: '请添加节点并修正错误。' })
-            }
+        ) : null}
+        {withZone ? (
+          <SelectField
+            label="Zone"
+            className="w-40"
+            value={choice.zone}
+            onChange={(e) => choose({ zone: e.target.value })}
           >
-            {t({ en: 'Add to pending changes', zh: '加入变更' })}
-          </Button>
-        </DialogFooter>
-      </Form>
-    </Dialog>
+            <Options of={zones} />
+          </SelectField>
+        ) : null}
+      </div>
+      <fieldset className="flex flex-wrap gap-x-5 gap-y-1">
+        <legend className="mb-1 font-medium">{t({ en: 'Hosts', zh: '主机' })}</legend>
+        {hosts.map((host) => (
+          <CheckboxField
+            key={host.address}
+            checked={choice.hosts.includes(host.address)}
+            onChange={() => choose({ hosts: toggled(choice.hosts, host.address) })}
+          >
+            {host.name} <span className="font-mono text-[13px] text-muted">{host.address}</span>
+          </CheckboxField>
+        ))}
+      </fieldset>
+      <NodeRows nodes={nodes} onChange={setNodes} />
+    </WishDialog>
   );
 }

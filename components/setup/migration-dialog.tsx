@@ -1,30 +1,18 @@
 'use client';
 
 import { useState } from 'react';
-import { Button } from '@/components/ui/button';
-import { Dialog } from '@/components/ui/dialog';
-import { DialogFooter } from '@/components/ui/dialog-footer';
 import { CheckboxField, SelectField } from '@/components/ui/field';
-import { FindingList } from '@/components/ui/finding-list';
-import { Form } from '@/components/ui/form';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/i18n/client';
-import type { SetupView } from '@/lib/operations/nodes/schemas';
 import type { Text } from '@/lib/text';
-import type { NodesWish } from '@/lib/topology/change-nodes';
 import { changeFindings, forbidsPart } from '@/lib/topology/change-nodes-findings';
 import { ChangePicture } from './change-picture';
 import type { Migration } from './migrations';
 import { placesOf, targetsOf } from './places';
+import { WishDialog, type WishProps } from './wish-dialog';
 
-interface Props {
-  view: SetupView;
-  wish: NodesWish;
-  migration: Migration;
-  onClose: () => void;
-  onChange: (wish: NodesWish) => void;
-}
+type Props = WishProps & { migration: Migration };
 
 function choosing(counts?: number[]): Text {
   if (!counts) return { en: 'Choose one or more other hosts', zh: '请选择一台或多台其他主机' };
@@ -55,48 +43,38 @@ export default function MigrationDialog({ view, wish, migration, onClose, onChan
       on ? [...(counts?.[0] === 1 ? [] : now), address] : now.filter((each) => each !== address),
     );
   return (
-    <Dialog open wide onClose={onClose} title={t(migration.title)}>
-      <Form className="flex flex-col gap-4" onSubmit={() => onChange(wished)}>
-        <p>{t(migration.about)}</p>
-        {replaces ? (
-          <SelectField
-            label={t({ en: 'Server to replace', zh: '要替换的服务器' })}
-            className="w-72"
-            value={replaced}
-            onChange={(e) => setReplaced(e.target.value)}
-          >
-            <option value="">{t({ en: 'Choose…', zh: '请选择…' })}</option>
-            {view.spec.hosts.map(({ name, address }) => (
-              <option key={address} value={address}>{`${name} (${address})`}</option>
-            ))}
-          </SelectField>
-        ) : null}
-        <fieldset className="flex flex-wrap gap-x-5 gap-y-1">
-          <legend className="mb-1 font-medium">{t(choosing(counts))}</legend>
-          {hosts.map(({ address, problem }) => (
-            <CheckboxField
-              key={address}
-              checked={chosen.includes(address)}
-              disabled={problem !== undefined}
-              onChange={(on) => choose(address, on)}
-            >
-              <span className="font-mono text-[13px]">{address}</span>
-              {problem ? <span className="text-muted"> ({t(problem)})</span> : null}
-            </CheckboxField>
+    <WishDialog title={migration.title} {...{ findings, why, onClose }} onAdd={() => onChange(wished)}>
+      <p>{t(migration.about)}</p>
+      {replaces ? (
+        <SelectField
+          label={t({ en: 'Server to replace', zh: '要替换的服务器' })}
+          className="w-72"
+          value={replaced}
+          onChange={(e) => setReplaced(e.target.value)}
+        >
+          <option value="">{t({ en: 'Choose…', zh: '请选择…' })}</option>
+          {view.spec.hosts.map(({ name, address }) => (
+            <option key={address} value={address}>{`${name} (${address})`}</option>
           ))}
-        </fieldset>
-        {hosts.filter(({ problem }) => !problem).length < (counts?.[0] ?? 2) ? <TooFewHosts /> : null}
-        {changes ? <ChangePicture spec={view.spec} wish={wished} /> : null}
-        <div aria-live="polite">
-          <FindingList findings={findings} />
-        </div>
-        <DialogFooter onClose={onClose}>
-          <Button type="submit" kind="primary" blocked={why && t(why)}>
-            {t({ en: 'Add to pending changes', zh: '加入变更' })}
-          </Button>
-        </DialogFooter>
-      </Form>
-    </Dialog>
+        </SelectField>
+      ) : null}
+      <fieldset className="flex flex-wrap gap-x-5 gap-y-1">
+        <legend className="mb-1 font-medium">{t(choosing(counts))}</legend>
+        {hosts.map(({ address, problem }) => (
+          <CheckboxField
+            key={address}
+            checked={chosen.includes(address)}
+            disabled={problem !== undefined}
+            onChange={(on) => choose(address, on)}
+          >
+            <span className="font-mono text-[13px]">{address}</span>
+            {problem ? <span className="text-muted"> ({t(problem)})</span> : null}
+          </CheckboxField>
+        ))}
+      </fieldset>
+      {hosts.filter(({ problem }) => !problem).length < (counts?.[0] ?? 2) ? <TooFewHosts /> : null}
+      {changes ? <ChangePicture spec={view.spec} wish={wished} /> : null}
+    </WishDialog>
   );
 }
 

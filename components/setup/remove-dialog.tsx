@@ -6,17 +6,11 @@ import { DialogFooter } from '@/components/ui/dialog-footer';
 import { FindingList } from '@/components/ui/finding-list';
 import { useT } from '@/lib/i18n/client';
 import { consequencesOf } from '@/lib/operations/nodes/consequences';
-import type { SetupView } from '@/lib/operations/nodes/schemas';
-import { changeWay, ledBy, type NodesWish } from '@/lib/topology/change-nodes';
+import { changeWay, ledBy } from '@/lib/topology/change-nodes';
 import { changeFindings, forbidsPart } from '@/lib/topology/change-nodes-findings';
+import type { WishProps } from './wish-dialog';
 
-interface Props {
-  view: SetupView;
-  wish: NodesWish;
-  selected: string[];
-  onClose: () => void;
-  onChange: (wish: NodesWish) => void;
-}
+type Props = WishProps & { selected: string[] };
 
 /** Says what removing the chosen nodes means before they go into the change. */
 export default function RemoveDialog({ view, wish, selected, onClose, onChange }: Props) {

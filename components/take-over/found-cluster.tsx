@@ -40,7 +40,7 @@ interface Props {
 /** A cluster that was found: its nodes, what does not fit, and the way into Deck. */
 export function FoundCluster({ cluster, hostIds, actions }: Props) {
   const t = useT();
-  const { here, nodes, ha, findings } = cluster;
+  const { here, nodes, ha } = cluster;
   const controllers = nodes.filter(({ role }) => role === 'controller').map(({ alias }) => alias);
   return (
     <Panel
@@ -60,13 +60,13 @@ export function FoundCluster({ cluster, hostIds, actions }: Props) {
           </Link>
         </p>
       ) : (
-        <TakeOverForm cluster={cluster} hostIds={hostIds} actions={actions} findings={findings} />
+        <TakeOverForm cluster={cluster} hostIds={hostIds} actions={actions} />
       )}
     </Panel>
   );
 }
 
-function TakeOverForm({ cluster, hostIds, actions, findings }: Props & Pick<FoundView, 'findings'>) {
+function TakeOverForm({ cluster, hostIds, actions }: Props) {
   const t = useT();
   const router = useRouter();
   const why = useId();
@@ -85,7 +85,7 @@ function TakeOverForm({ cluster, hostIds, actions, findings }: Props & Pick<Foun
     setReview(undefined);
     setSaid(nothingSaid);
   };
-  const shown = review?.findings ?? findings;
+  const shown = review?.findings ?? cluster.findings;
   const notes = shown.filter(({ accept }) => accept !== 'answer');
   const forbidden = shown.some(forbids);
   const error = taking.error ?? reviewing.error;

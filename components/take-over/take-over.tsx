@@ -18,7 +18,7 @@ import { FoundCluster } from './found-cluster';
 /** Finds running clusters on hosts of the inventory, and takes them over. */
 export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOverActions }) {
   const t = useT();
-  const { hosts, chosen, setChosen, add, addFirst, dialogs } = useHostChoice(forHosts, (all) => {
+  const { hosts, chosen, setChosen, blocked, add, addFirst, dialogs } = useHostChoice(forHosts, (all) => {
     const free = all.filter(({ clusters }) => clusters.length === 0);
     return free.length > 0 ? free : all;
   });
@@ -30,29 +30,15 @@ export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOve
   return (
     <div className="flex flex-col gap-4">
       {hosts.length === 0 ? (
-        <Panel className="max-w-2xl" title={t({ en: 'First add the servers', zh: '请先添加服务器' })}>
-          <div className="flex flex-col gap-3 p-4">
-            <p className="text-muted">
-              {t({
-                en: 'Add every server of the cluster, with a login of the user that DolphinDB runs as.',
-                zh: '请添加集群的所有服务器，并使用运行 DolphinDB 的用户登录。',
-              })}
-            </p>
-            {addFirst}
-          </div>
-        </Panel>
+        addFirst({
+          en: 'Add every server of the cluster, with a login of the user that DolphinDB runs as.',
+          zh: '请添加集群的所有服务器，并使用运行 DolphinDB 的用户登录。',
+        })
       ) : (
         <Form className="flex max-w-3xl flex-col gap-3" onSubmit={() => looking.run({ hostIds: chosen })}>
           <HostChoice hosts={hosts} chosen={chosen} onChange={setChosen} />
           <div className="flex gap-2">
-            <Button
-              type="submit"
-              kind="primary"
-              busy={looking.busy}
-              blocked={
-                chosen.length === 0 && t({ en: 'Select at least one host.', zh: '请至少选择一台主机。' })
-              }
-            >
+            <Button type="submit" kind="primary" busy={looking.busy} blocked={blocked}>
               <Search aria-hidden className="size-4" />
               {found
                 ? t({ en: 'Look again', zh: '重新查看' })

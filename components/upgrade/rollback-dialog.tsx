@@ -5,24 +5,14 @@ import { OperationDialog } from '@/components/operation/operation-dialog';
 import { useT } from '@/lib/i18n/client';
 import type { UpgradeView } from '@/lib/operations/upgrade/view';
 
-function About({ kept }: { kept: boolean }) {
-  const t = useT();
-  return (
-    <p>
-      {t(
-        kept
-          ? {
-              en: 'Programs and configuration are put back from the backup of this upgrade. What is newer is moved aside on the hosts, never deleted.',
-              zh: '程序和配置将从本次升级的备份恢复。较新的内容会移到主机上的旁置目录，不会删除。',
-            }
-          : {
-              en: 'Programs, metadata and configuration are put back from the backup of this upgrade. What is newer is moved aside on the hosts, never deleted. Metadata also holds users, rights, function views and scheduled jobs: changes to them since then are taken back as well, and Deck does not look for them.',
-              zh: '程序、元数据和配置将从本次升级的备份恢复。较新的内容会移到主机上的旁置目录，不会删除。元数据还包含用户、权限、函数视图和定时作业：此后对它们的修改也会被撤销，Deck 不检查此类修改。',
-            },
-      )}
-    </p>
-  );
-}
+const metadataKept = {
+  en: 'Programs and configuration are put back from the backup of this upgrade. What is newer is moved aside on the hosts, never deleted.',
+  zh: '程序和配置将从本次升级的备份恢复。较新的内容会移到主机上的旁置目录，不会删除。',
+};
+const metadataPutBack = {
+  en: 'Programs, metadata and configuration are put back from the backup of this upgrade. What is newer is moved aside on the hosts, never deleted. Metadata also holds users, rights, function views and scheduled jobs: changes to them since then are taken back as well, and Deck does not look for them.',
+  zh: '程序、元数据和配置将从本次升级的备份恢复。较新的内容会移到主机上的旁置目录，不会删除。元数据还包含用户、权限、函数视图和定时作业：此后对它们的修改也会被撤销，Deck 不检查此类修改。',
+};
 
 interface Props {
   which: { clusterId: string; upgradeId: string };
@@ -45,7 +35,7 @@ export function RollbackDialog({ which, upgrade, onClose }: Props) {
       onClose={onClose}
       form={
         <>
-          <About kept={hasChoice && keepMetadata} />
+          <p>{t(hasChoice && keepMetadata ? metadataKept : metadataPutBack)}</p>
           {hasChoice ? (
             <label className="flex items-start gap-2">
               <input

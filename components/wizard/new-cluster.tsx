@@ -10,7 +10,6 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
-import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/i18n/client';
 
 interface Props extends ForHosts {
@@ -22,7 +21,7 @@ export function NewCluster({ create, ...forHosts }: Props) {
   const t = useT();
   const router = useRouter();
   const [name, setName] = useState('');
-  const { hosts, chosen, setChosen, add, addFirst, dialogs } = useHostChoice(forHosts, (all) =>
+  const { hosts, chosen, setChosen, blocked, add, addFirst, dialogs } = useHostChoice(forHosts, (all) =>
     all.filter(({ clusters }) => clusters.length === 0).slice(0, 3),
   );
   const { run, busy, error } = useAction(create, {
@@ -31,17 +30,10 @@ export function NewCluster({ create, ...forHosts }: Props) {
   return (
     <>
       {hosts.length === 0 ? (
-        <Panel className="max-w-2xl" title={t({ en: 'First add the servers', zh: '请先添加服务器' })}>
-          <div className="flex flex-col gap-3 p-4">
-            <p className="text-muted">
-              {t({
-                en: 'A high-availability cluster wants three servers or more.',
-                zh: '高可用集群建议使用三台或更多服务器。',
-              })}
-            </p>
-            {addFirst}
-          </div>
-        </Panel>
+        addFirst({
+          en: 'A high-availability cluster wants three servers or more.',
+          zh: '高可用集群建议使用三台或更多服务器。',
+        })
       ) : (
         <Form
           className="flex max-w-3xl flex-col gap-4"
@@ -67,14 +59,7 @@ export function NewCluster({ create, ...forHosts }: Props) {
           ) : null}
           <ErrorNotice error={error} />
           <div className="flex gap-2">
-            <Button
-              type="submit"
-              kind="primary"
-              busy={busy}
-              blocked={
-                chosen.length === 0 && t({ en: 'Select at least one host.', zh: '请至少选择一台主机。' })
-              }
-            >
+            <Button type="submit" kind="primary" busy={busy} blocked={blocked}>
               {t({ en: 'Create draft and continue', zh: '创建草稿并继续' })}
             </Button>
             {add}

@@ -4,11 +4,11 @@ import { useState } from 'react';
 import { Pending } from '@/components/config/pending';
 import { shownError, useRead } from '@/components/config/requests';
 import { SearchField } from '@/components/config/search-field';
+import { Missed } from '@/components/data/parts';
 import type { Action } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { Notice } from '@/components/ui/notice';
 import { EmptyState } from '@/components/ui/panel';
 import { useT } from '@/lib/i18n/client';
 import type { EndWorkInput, Work } from '@/lib/work/types';
@@ -33,20 +33,6 @@ function having<R extends object>(rows: R[], text: string): R[] {
     const all = Object.values(row).join(' ').toLowerCase();
     return words.every((word) => all.includes(word));
   });
-}
-
-function Missed({ missed }: Pick<Work, 'missed'>) {
-  const t = useT();
-  if (missed.length === 0) return null;
-  return (
-    <Notice kind="warning" title={t({ en: 'Some nodes did not answer', zh: '部分节点未返回信息' })}>
-      <ul>
-        {missed.map(({ node, why }) => (
-          <li key={node}>{t({ en: `${node}: ${why.en}`, zh: `${node}：${why.zh}` })}</li>
-        ))}
-      </ul>
-    </Notice>
-  );
 }
 
 /** Who runs what on a cluster now, what its background jobs came to, and who is connected. */
@@ -91,7 +77,7 @@ export function WorkView({ clusterId, end, mayEnd }: Props) {
         onChange={setText}
       />
       {error ? <ErrorNotice error={shownError(error)} /> : null}
-      <Missed missed={data.missed} />
+      <Missed missed={data.missed} title={{ en: 'Some nodes did not answer', zh: '部分节点未返回信息' }} />
       <RunningTable
         running={having(data.running, text)}
         jobs={having(data.jobs, text)}

@@ -44,7 +44,10 @@ export const deleteCredentialAction = defineAction('administrator', Id, async ({
   revalidatePath(page);
 });
 
-export const createUserAction = defineAction('administrator', CreateUserInput, asChange(createUser, page));
+export const createUserAction = defineAction('administrator', CreateUserInput, async (input, { actor }) => {
+  await createUser(input, actor);
+  revalidatePath(page);
+});
 
 export const updateUserAction = defineAction('administrator', UpdateUserInput, async (input, { actor }) => {
   await updateUser(input, actor);

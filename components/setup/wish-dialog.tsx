@@ -1,0 +1,51 @@
+'use client';
+
+import type { ReactNode } from 'react';
+import { Button } from '@/components/ui/button';
+import { Dialog } from '@/components/ui/dialog';
+import { DialogFooter } from '@/components/ui/dialog-footer';
+import { FindingList } from '@/components/ui/finding-list';
+import { Form } from '@/components/ui/form';
+import type { Finding } from '@/lib/finding';
+import { useT } from '@/lib/i18n/client';
+import type { SetupView } from '@/lib/operations/nodes/schemas';
+import type { Text } from '@/lib/text';
+import type { NodesWish } from '@/lib/topology/change-nodes';
+
+/** What the dialogs get that add to the pending change. */
+export interface WishProps {
+  view: SetupView;
+  wish: NodesWish;
+  onClose: () => void;
+  onChange: (wish: NodesWish) => void;
+}
+
+interface Props {
+  title: Text;
+  findings: Finding[];
+  /** Why it cannot be added yet. */
+  why: Text | false | undefined;
+  onAdd: () => void;
+  onClose: () => void;
+  children: ReactNode;
+}
+
+/** Asks for a part of a change, and shows what speaks against it meanwhile. Mount it to open it. */
+export function WishDialog({ title, findings, why, onAdd, onClose, children }: Props) {
+  const t = useT();
+  return (
+    <Dialog open wide onClose={onClose} title={t(title)}>
+      <Form className="flex flex-col gap-4" onSubmit={onAdd}>
+        {children}
+        <div aria-live="polite">
+          <FindingList findings={findings} />
+        </div>
+        <DialogFooter onClose={onClose}>
+          <Button type="submit" kind="primary" blocked={why && t(why)}>
+            {t({ en: 'Add to pending changes', zh: '加入变更' })}
+          </Button>
+        </DialogFooter>
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,22 @@
+'use client';
+
+import { useT } from '@/lib/i18n/client';
+import type { Text } from '@/lib/text';
+
+interface Props<Value extends string> {
+  name: string;
+  words: Record<Value, Text>;
+  value: Value;
+  onChange: (value: Value) => void;
+}
+
+/** A choice between values that have words, all of them in sight. */
+export function Radios<Value extends string>({ name, words, value, onChange }: Props<Value>) {
+  const t = useT();
+  return (Object.keys(words) as Value[]).map((each) => (
+    <label key={each} className="flex items-center gap-2">
+      <input type="radio" name={name} checked={each === value} onChange={() => onChange(each)} />
+      {t(words[each])}
+    </label>
+  ));
+}
