@@ -4,13 +4,12 @@ import { Button } from '@/components/ui/button';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/i18n/client';
 
-export default function ConsoleError({
-  error,
-  reset,
-}: {
+interface Props {
   error: Error & { digest?: string };
   reset: () => void;
-}) {
+}
+
+export default function ConsoleError({ error, reset }: Props) {
   const t = useT();
   return (
     <Notice

@@ -23,16 +23,14 @@ type Acknowledge = Action<{ id: string }, void>;
 /** Should the stream miss something, it is seen after this time. */
 const againMs = 5000;
 
-/** Open alerts, read again whenever the tab's event stream tells that their number changed. */
-export function OpenAlertsView({
-  initial,
-  mayAcknowledge,
-  acknowledge,
-}: {
+interface Props {
   initial: OpenAlerts;
   mayAcknowledge: boolean;
   acknowledge: Acknowledge;
-}) {
+}
+
+/** Open alerts, read again whenever the tab's event stream tells that their number changed. */
+export function OpenAlertsView({ initial, mayAcknowledge, acknowledge }: Props) {
   const t = useT();
   const counts = useAlertCounts();
   const query = useQuery({

@@ -68,15 +68,13 @@ function Details({ pairs }: { pairs: [string, string][] }) {
   );
 }
 
-export async function AuditTable({
-  rows,
-  filter,
-  next,
-}: {
+interface Props {
   rows: AuditRow[];
   filter: AuditFilter;
   next?: number;
-}) {
+}
+
+export async function AuditTable({ rows, filter, next }: Props) {
   const t = await getT();
   if (rows.length === 0)
     return <EmptyState title={t({ en: 'No entries match.', zh: '没有符合条件的记录。' })} />;

@@ -16,14 +16,13 @@ const quorumWords: Record<QuorumState, { tone: Tone; text: Text }> = {
   lost: { tone: 'failed', text: { en: 'lost', zh: '已丧失' } },
 };
 
-/** Raft members that answer, of all, with what that means. */
-export function QuorumBadge({
-  quorum,
-  short,
-}: {
+interface QuorumBadgeProps {
   quorum: { alive: number; total: number };
   short?: boolean;
-}) {
+}
+
+/** Raft members that answer, of all, with what that means. */
+export function QuorumBadge({ quorum, short }: QuorumBadgeProps) {
   const t = useT();
   const { tone, text } = quorumWords[quorumState(quorum)];
   const members = t({ en: `${quorum.alive} of ${quorum.total}`, zh: `${quorum.alive} / ${quorum.total}` });

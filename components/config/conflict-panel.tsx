@@ -75,15 +75,13 @@ export function ConflictPanel({ conflict }: { conflict: Conflict }) {
   );
 }
 
-function Entries({
-  conflict,
-  choices,
-  onChoose,
-}: {
+interface EntriesProps {
   conflict: Conflict;
   choices: Choices;
   onChoose: (choices: Choices) => void;
-}) {
+}
+
+function Entries({ conflict, choices, onChoose }: EntriesProps) {
   const t = useT();
   const absent = <span className="font-sans text-muted">{t({ en: 'not set', zh: '未设置' })}</span>;
   const heads = [

@@ -9,16 +9,14 @@ import { useT } from '@/lib/i18n/client';
 import { effectiveRows } from '@/lib/topology/node-rows';
 import { cellClass } from './parameter-input';
 
-/** Every value that one node gets, and the line that decides it; `first` is the node to begin with. */
-export function EffectiveView({
-  text,
-  aliases,
-  first,
-}: {
+interface Props {
   text: string;
   aliases: string[];
   first: string | undefined;
-}) {
+}
+
+/** Every value that one node gets, and the line that decides it; `first` is the node to begin with. */
+export function EffectiveView({ text, aliases, first }: Props) {
   const t = useT();
   const [chosen, setChosen] = useState(first);
   const alias = chosen !== undefined && aliases.includes(chosen) ? chosen : aliases[0];

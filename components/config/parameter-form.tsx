@@ -119,15 +119,13 @@ export function ParameterForm({ file, documents, all, onScope }: Props) {
   );
 }
 
-function Categories({
-  groups,
-  chosen,
-  onChoose,
-}: {
+interface CategoriesProps {
   groups: [string, FormRow[]][];
   chosen: string | undefined;
   onChoose: (category: string | undefined) => void;
-}) {
+}
+
+function Categories({ groups, chosen, onChoose }: CategoriesProps) {
   const t = useT();
   const item = (name: string | undefined, text: string, rows: FormRow[]) => {
     const count = rows.filter((row) => row.set).length;

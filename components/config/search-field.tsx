@@ -4,16 +4,14 @@ import { Search } from 'lucide-react';
 import { cx } from '@/components/ui/cx';
 import { cellClass } from './parameter-input';
 
-/** A small field to search in what is shown. */
-export function SearchField({
-  value,
-  onChange,
-  label,
-}: {
+interface Props {
   value: string;
   onChange: (value: string) => void;
   label: string;
-}) {
+}
+
+/** A small field to search in what is shown. */
+export function SearchField({ value, onChange, label }: Props) {
   return (
     <span className="relative">
       <Search aria-hidden className="absolute top-1.5 left-2 size-4 text-muted" />

@@ -15,17 +15,16 @@ function clusterOf(path: string): string | undefined {
   return id === 'new' ? undefined : id;
 }
 
+interface LiveProviderProps {
+  first: Pick<LiveState, 'glances' | 'alerts'>;
+  children: ReactNode;
+}
+
 /**
  * Holds the one event stream of the tab; it follows the cluster whose pages are open. A browser has few connections to one address, so while a part of the
  * page has a stream of its own, the rest is asked for every ten seconds: alerts, glances and the picture are a little older then.
  */
-export function LiveProvider({
-  first,
-  children,
-}: {
-  first: Pick<LiveState, 'glances' | 'alerts'>;
-  children: ReactNode;
-}) {
+export function LiveProvider({ first, children }: LiveProviderProps) {
   const [store] = useState(() => new LiveStore(first));
   const clusterId = clusterOf(usePathname());
   const shared = useSyncExternalStore(
@@ -41,14 +40,13 @@ export function LiveProvider({
   return <StoreContext value={store}>{children}</StoreContext>;
 }
 
-/** Brings the picture that the server knew while it made the page, so that the first paint has figures. */
-export function FirstPicture({
-  status,
-  children,
-}: {
+interface FirstPictureProps {
   status: ClusterStatus | undefined;
   children: ReactNode;
-}) {
+}
+
+/** Brings the picture that the server knew while it made the page, so that the first paint has figures. */
+export function FirstPicture({ status, children }: FirstPictureProps) {
   return <FirstContext value={status}>{children}</FirstContext>;
 }
 

@@ -98,18 +98,15 @@ export function LogsView({ clusterId, nodes, stops }: Props) {
   );
 }
 
-/** How many lines, how many matches, and whether following works. */
-function Status({
-  logs,
-  link,
-  shown,
-  query,
-}: {
+interface StatusProps {
   logs: NodeLog[];
   link: FollowLink;
   shown: number;
   query: LogQuery;
-}) {
+}
+
+/** How many lines, how many matches, and whether following works. */
+function Status({ logs, link, shown, query }: StatusProps) {
   const t = useT();
   const searched = logs.filter((log) => log.search);
   const matches = searched.reduce((n, log) => n + Math.max(log.search?.matches ?? 0, log.entries.length), 0);

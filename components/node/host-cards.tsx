@@ -71,16 +71,14 @@ function HostCard({ group, name, onOpen }: Opening & { group: HostGroup; name?: 
   );
 }
 
-/** A card a host, with the state and the use of CPU, memory and disk of each of its nodes. */
-export default function HostCards({
-  nodes,
-  hostNames,
-  onOpen,
-}: {
+interface Props {
   nodes: NodeStatus[];
   hostNames: Record<string, string>;
   onOpen: (alias: string) => void;
-}) {
+}
+
+/** A card a host, with the state and the use of CPU, memory and disk of each of its nodes. */
+export default function HostCards({ nodes, hostNames, onOpen }: Props) {
   return (
     <div className="grid grid-cols-[repeat(auto-fill,minmax(20rem,1fr))] gap-3 p-3">
       {byHost(nodes).map((group) => (

@@ -9,21 +9,17 @@ import type { ClusterSpec } from '@/lib/topology/spec';
 import { NodeState } from './node-state';
 import { TopologyPicture } from './topology-picture';
 
-/** The topology of the cluster with the live state of each node and the leader marked. */
-export default function LiveTopology({
-  spec,
-  nodes,
-  rows,
-  roles,
-  onOpen,
-}: {
+interface Props {
   spec: Pick<ClusterSpec, 'ha' | 'hosts' | 'nodes'>;
   nodes: NodeStatus[];
   /** Those of the nodes that the filters leave. */
   rows: NodeStatus[];
   roles: DdbRole[];
   onOpen: (alias: string) => void;
-}) {
+}
+
+/** The topology of the cluster with the live state of each node and the leader marked. */
+export default function LiveTopology({ spec, nodes, rows, roles, onOpen }: Props) {
   const t = useT();
   const overview = usePathname();
   const byAlias = new Map(nodes.map((node) => [node.alias, node]));

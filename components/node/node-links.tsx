@@ -20,16 +20,14 @@ export function useViewerHost(): string {
 
 const linkClass = 'inline-flex items-center gap-1 text-accent hover:underline';
 
-/** Opens the vendor's own console of a node; that of a controller which does not lead, or to which browsers do not get, goes by a page that says so. A stopped node has none: who answers there may be another cluster's. */
-export function ConsoleLink({
-  clusterId,
-  node,
-  https,
-}: {
+interface Props {
   clusterId: string;
   node: NodeStatus;
   https: boolean;
-}) {
+}
+
+/** Opens the vendor's own console of a node; that of a controller which does not lead, or to which browsers do not get, goes by a page that says so. A stopped node has none: who answers there may be another cluster's. */
+export function ConsoleLink({ clusterId, node, https }: Props) {
   const t = useT();
   const host = useViewerHost();
   const words = t({ en: 'DolphinDB web console', zh: '自带 Web 控制台' });

@@ -55,17 +55,14 @@ function headline({ nodes, host, outage }: Problem, t: (text: Text) => string, w
     : t({ en: `${names} stopped${en}`, zh: `${names} ${zh}停止` });
 }
 
-function Line({
-  grave,
-  title,
-  children,
-  actions,
-}: {
+interface LineProps {
   grave: boolean;
   title: ReactNode;
   children?: ReactNode;
   actions?: ReactNode;
-}) {
+}
+
+function Line({ grave, title, children, actions }: LineProps) {
   const Icon = grave ? XCircle : AlertTriangle;
   return (
     <li className="flex items-start gap-2 border-line border-t px-3 py-2 first:border-t-0">

@@ -23,13 +23,12 @@ export interface OperationActions {
 
 const OperationsContext = createContext<OperationActions | undefined>(undefined);
 
-export function OperationsProvider({
-  actions,
-  children,
-}: {
+interface Props {
   actions: OperationActions;
   children: ReactNode;
-}) {
+}
+
+export function OperationsProvider({ actions, children }: Props) {
   return <OperationsContext value={actions}>{children}</OperationsContext>;
 }
 

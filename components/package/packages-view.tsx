@@ -74,15 +74,13 @@ export function PackagesView({ packages, base, mayOperate, register, remove, ...
   );
 }
 
-function PackageTable({
-  packages,
-  mayOperate,
-  onRemove,
-}: {
+interface PackageTableProps {
   packages: PackageRow[];
   mayOperate: boolean;
   onRemove: (row: PackageRow) => void;
-}) {
+}
+
+function PackageTable({ packages, mayOperate, onRemove }: PackageTableProps) {
   const t = useT();
   const heads = [
     { en: 'Version', zh: '版本' },

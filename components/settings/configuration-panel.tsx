@@ -7,15 +7,13 @@ import { useT } from '@/lib/i18n/client';
 import type { ConfigurationSettings } from '@/lib/settings/configuration';
 import { SettingsForm } from './settings-form';
 
-export function ConfigurationPanel({
-  value,
-  mayEdit,
-  save,
-}: {
+interface Props {
   value: ConfigurationSettings;
   mayEdit: boolean;
   save: Action<ConfigurationSettings, void>;
-}) {
+}
+
+export function ConfigurationPanel({ value, mayEdit, save }: Props) {
   const t = useT();
   const [minutes, setMinutes] = useState(String(value.driftMinutes));
   return (

@@ -8,15 +8,13 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/i18n/client';
 
-export function MetricsPanel({
-  enabled,
-  create,
-  remove,
-}: {
+interface Props {
   enabled: boolean;
   create: Action<Record<string, never>, string>;
   remove: Action<Record<string, never>, void>;
-}) {
+}
+
+export function MetricsPanel({ enabled, create, remove }: Props) {
   const t = useT();
   const [token, setToken] = useState<string>();
   const made = useAction(create, { done: setToken });

@@ -39,15 +39,13 @@ const fields: { name: keyof StatusSettings; label: Text; help: Text; min: number
   },
 ];
 
-export function StatusPanel({
-  value,
-  mayEdit,
-  save,
-}: {
+interface Props {
   value: StatusSettings;
   mayEdit: boolean;
   save: Action<StatusSettings, void>;
-}) {
+}
+
+export function StatusPanel({ value, mayEdit, save }: Props) {
   const t = useT();
   const [form, setForm] = useState(() =>
     Object.fromEntries(fields.map(({ name }) => [name, String(value[name])])),

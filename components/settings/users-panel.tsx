@@ -95,19 +95,15 @@ export function UsersPanel({ rows, ownId, create, update, remove }: Props) {
   );
 }
 
-function UserLine({
-  row,
-  own,
-  update,
-  onReset,
-  onDelete,
-}: {
+interface UserLineProps {
   row: UserRow;
   own: boolean;
   update: Update;
   onReset: () => void;
   onDelete: () => void;
-}) {
+}
+
+function UserLine({ row, own, update, onReset, onDelete }: UserLineProps) {
   const t = useT();
   const { run, busy, error } = useAction(update, { success: { en: 'Saved.', zh: '已保存。' } });
   return (

@@ -100,20 +100,16 @@ export default function AddHostDialog({ view, wish, onClose, onChange }: WishPro
   );
 }
 
-/** Which host, and what it is to carry. */
-function HostFields({
-  view,
-  free,
-  zones,
-  choice,
-  choose,
-}: {
+interface HostFieldsProps {
   view: SetupView;
   free: SetupView['candidates'];
   zones: string[];
   choice: Choice;
   choose: (change: Partial<Choice>) => void;
-}) {
+}
+
+/** Which host, and what it is to carry. */
+function HostFields({ view, free, zones, choice, choose }: HostFieldsProps) {
   const t = useT();
   return (
     <>

@@ -5,16 +5,14 @@ import { useT } from '@/lib/i18n/client';
 import type { NodesWish } from '@/lib/topology/change-nodes';
 import type { NodesBack } from '@/lib/topology/change-nodes-back';
 
-/** What comes back of the revision, and what does not. */
-export function BroughtBack({
-  revision,
-  wish,
-  left,
-}: {
+interface Props {
   revision: number;
   wish: NodesWish;
   left: NodesBack['left'];
-}) {
+}
+
+/** What comes back of the revision, and what does not. */
+export function BroughtBack({ revision, wish, left }: Props) {
   const t = useT();
   const added = wish.add.map(({ alias }) => alias);
   return (

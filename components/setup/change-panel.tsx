@@ -7,18 +7,15 @@ import type { Finding } from '@/lib/finding';
 import { useT } from '@/lib/i18n/client';
 import type { NodesWish } from '@/lib/topology/change-nodes';
 
-/** The change so far, and what speaks against it. */
-export function ChangePanel({
-  wish,
-  findings,
-  onDiscard,
-  onReview,
-}: {
+interface Props {
   wish: NodesWish;
   findings: Finding[];
   onDiscard: () => void;
   onReview: () => void;
-}) {
+}
+
+/** The change so far, and what speaks against it. */
+export function ChangePanel({ wish, findings, onDiscard, onReview }: Props) {
   const t = useT();
   const moves = wish.add.filter(({ alias }) => wish.remove.includes(alias)).length;
   const [added, removed] = [wish.add.length - moves, wish.remove.length - moves];

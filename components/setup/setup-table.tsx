@@ -107,17 +107,14 @@ function State({ view, alias }: { view: SetupView; alias: string }) {
   );
 }
 
-function Mark({
-  alias,
-  how,
-  marked,
-  onUndo,
-}: {
+interface MarkProps {
   alias: string;
   how?: How;
   marked: boolean;
   onUndo?: () => void;
-}) {
+}
+
+function Mark({ alias, how, marked, onUndo }: MarkProps) {
   const t = useT();
   if (!how)
     return marked ? <Badge tone="attention">{t({ en: 'restart needed', zh: '需要重启' })}</Badge> : null;

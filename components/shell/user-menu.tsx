@@ -4,15 +4,13 @@ import { LogOut } from 'lucide-react';
 import { useT } from '@/lib/i18n/client';
 import type { Text } from '@/lib/text';
 
-export function UserMenu({
-  name,
-  role,
-  signOut,
-}: {
+interface Props {
   name: string;
   role: Text;
   signOut: () => Promise<void>;
-}) {
+}
+
+export function UserMenu({ name, role, signOut }: Props) {
   const t = useT();
   return (
     <form action={signOut} className="flex items-center justify-between gap-2">

@@ -55,13 +55,12 @@ export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOve
   );
 }
 
-function Found({
-  found: { hostIds, view },
-  actions,
-}: {
+interface FoundProps {
   found: { hostIds: string[]; view: LookView };
   actions: TakeOverActions;
-}) {
+}
+
+function Found({ found: { hostIds, view }, actions }: FoundProps) {
   const t = useT();
   const silent = view.findings.filter(({ rule }) => rule === 'TAKE-SILENT').length;
   return (

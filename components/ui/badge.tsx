@@ -22,16 +22,14 @@ const icons: Record<Tone, typeof Circle> = {
   plain: Info,
 };
 
-/** A state: colour, icon and word together, never colour alone. */
-export function Badge({
-  tone = 'plain',
-  children,
-  className,
-}: {
+interface Props {
   tone?: Tone;
   children: ReactNode;
   className?: string;
-}) {
+}
+
+/** A state: colour, icon and word together, never colour alone. */
+export function Badge({ tone = 'plain', children, className }: Props) {
   const Icon = icons[tone];
   return (
     <span

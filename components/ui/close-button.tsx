@@ -4,14 +4,13 @@ import { X } from 'lucide-react';
 import { useT } from '@/lib/i18n/client';
 import type { Text } from '@/lib/text';
 
-/** The cross that takes something off the screen. */
-export function CloseButton({
-  onClose,
-  label = { en: 'Close', zh: '关闭' },
-}: {
+interface Props {
   onClose: () => void;
   label?: Text;
-}) {
+}
+
+/** The cross that takes something off the screen. */
+export function CloseButton({ onClose, label = { en: 'Close', zh: '关闭' } }: Props) {
   const t = useT();
   return (
     <button type="button" onClick={onClose} aria-label={t(label)} className="rounded p-1 hover:bg-raised">

@@ -4,20 +4,16 @@ import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { CloseButton } from './close-button';
 import { cx } from './cx';
 
-/** A modal dialog on the browser's own element: focus stays inside, Escape closes, focus returns. */
-export function Dialog({
-  open,
-  onClose,
-  title,
-  children,
-  wide,
-}: {
+interface Props {
   open: boolean;
   onClose: () => void;
   title: ReactNode;
   children: ReactNode;
   wide?: boolean;
-}) {
+}
+
+/** A modal dialog on the browser's own element: focus stays inside, Escape closes, focus returns. */
+export function Dialog({ open, onClose, title, children, wide }: Props) {
   const ref = useRef<HTMLDialogElement>(null);
   const opener = useRef<Element>(null);
   const titleId = useId();

@@ -3,16 +3,14 @@
 import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { CloseButton } from './close-button';
 
-/** A panel from the right on the browser's own dialog: focus stays inside, Escape and a click beside it close, focus returns. */
-export function Drawer({
-  onClose,
-  title,
-  children,
-}: {
+interface Props {
   onClose: () => void;
   title: ReactNode;
   children: ReactNode;
-}) {
+}
+
+/** A panel from the right on the browser's own dialog: focus stays inside, Escape and a click beside it close, focus returns. */
+export function Drawer({ onClose, title, children }: Props) {
   const ref = useRef<HTMLDialogElement>(null);
   const titleId = useId();
   useEffect(() => {

@@ -14,18 +14,15 @@ const severities: Record<Severity, { tone: Tone; text: Text }> = {
 
 const fixIt: Text = { en: 'Fix it', zh: '一键处理' };
 
-/** Findings with what was seen, why it matters and what to do; `onFix` adds the button where Deck can do it. */
-export function FindingList({
-  findings,
-  onFix,
-  fixText = fixIt,
-  busy,
-}: {
+interface Props {
   findings: Finding[];
   onFix?: ((finding: Finding) => void) | undefined;
   fixText?: Text | undefined;
   busy?: boolean;
-}) {
+}
+
+/** Findings with what was seen, why it matters and what to do; `onFix` adds the button where Deck can do it. */
+export function FindingList({ findings, onFix, fixText = fixIt, busy }: Props) {
   const t = useT();
   const order: Severity[] = ['error', 'warning', 'info'];
   const sorted = [...findings].sort((a, b) => order.indexOf(a.severity) - order.indexOf(b.severity));

@@ -9,17 +9,14 @@ const looks = {
   error: { icon: XCircle, class: 'border-failed bg-failed-ground', ink: 'text-failed' },
 };
 
-export function Notice({
-  kind = 'info',
-  title,
-  children,
-  action,
-}: {
+interface Props {
   kind?: keyof typeof looks;
   title?: ReactNode;
   children?: ReactNode;
   action?: ReactNode;
-}) {
+}
+
+export function Notice({ kind = 'info', title, children, action }: Props) {
   const { icon: Icon, class: look, ink } = looks[kind];
   return (
     <div

@@ -1,17 +1,14 @@
 import type { ReactNode } from 'react';
 import { cx } from './cx';
 
-export function Panel({
-  title,
-  actions,
-  children,
-  className,
-}: {
+interface PanelProps {
   title?: ReactNode;
   actions?: ReactNode;
   children: ReactNode;
   className?: string;
-}) {
+}
+
+export function Panel({ title, actions, children, className }: PanelProps) {
   return (
     <section className={cx('rounded border border-line bg-panel', className)}>
       {title ? (
@@ -25,15 +22,13 @@ export function Panel({
   );
 }
 
-export function PageHeader({
-  title,
-  lead,
-  actions,
-}: {
+interface PageHeaderProps {
   title: ReactNode;
   lead?: ReactNode;
   actions?: ReactNode;
-}) {
+}
+
+export function PageHeader({ title, lead, actions }: PageHeaderProps) {
   return (
     <header className="mb-4 flex items-start justify-between gap-4">
       <div>
@@ -45,16 +40,14 @@ export function PageHeader({
   );
 }
 
-/** What a page shows before there is anything: what it is for and the first step. */
-export function EmptyState({
-  title,
-  children,
-  action,
-}: {
+interface EmptyStateProps {
   title: ReactNode;
   children?: ReactNode;
   action?: ReactNode;
-}) {
+}
+
+/** What a page shows before there is anything: what it is for and the first step. */
+export function EmptyState({ title, children, action }: EmptyStateProps) {
   return (
     <div className="flex flex-col items-center gap-3 px-6 py-12 text-center">
       <div className="font-semibold text-base">{title}</div>

@@ -6,16 +6,14 @@ import { useT } from '@/lib/i18n/client';
 import { following, type Suggestion, valueNow } from '@/lib/lint/advice';
 import type { ClusterSpec } from '@/lib/topology/spec';
 
-/** Values that host facts and licence suggest, each taken over with one click. */
-export function AdviceList({
-  advice,
-  spec,
-  onChange,
-}: {
+interface Props {
   advice: Suggestion[];
   spec: ClusterSpec;
   onChange: (spec: ClusterSpec) => void;
-}) {
+}
+
+/** Values that host facts and licence suggest, each taken over with one click. */
+export function AdviceList({ advice, spec, onChange }: Props) {
   const t = useT();
   const open = advice.filter((a) => valueNow(spec, a) !== a.value);
   if (open.length === 0) return null;

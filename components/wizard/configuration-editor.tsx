@@ -125,17 +125,14 @@ export function ConfigurationEditor({ cluster, initialCheck, save }: Props) {
   );
 }
 
-function Findings({
-  check: { findings, problems },
-  busy,
-  failed,
-  moveToFreePorts,
-}: {
+interface FindingsProps {
   check: DraftCheck;
   busy: boolean;
   failed: boolean;
   moveToFreePorts?: () => void;
-}) {
+}
+
+function Findings({ check: { findings, problems }, busy, failed, moveToFreePorts }: FindingsProps) {
   const t = useT();
   const errors = findings.filter((f) => f.severity === 'error').length + problems.length;
   return (

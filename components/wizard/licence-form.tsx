@@ -61,17 +61,14 @@ export function LicenceForm({ cluster, licences, findings, add, save }: Props) {
   );
 }
 
-function LicenceTable({
-  licences,
-  chosen,
-  busy,
-  onChoose,
-}: {
+interface LicenceTableProps {
   licences: LicenceRow[];
   chosen: string | undefined;
   busy: boolean;
   onChoose: (id: string) => void;
-}) {
+}
+
+function LicenceTable({ licences, chosen, busy, onChoose }: LicenceTableProps) {
   const t = useT();
   const heads = [
     { en: 'Client', zh: '客户名称' },

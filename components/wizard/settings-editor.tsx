@@ -179,15 +179,13 @@ function SettingRow({ row, qualified, choice, onChange, onRemove }: RowProps) {
   );
 }
 
-function AddSetting({
-  choices,
-  taken,
-  onAdd,
-}: {
+interface AddSettingProps {
   choices: ParameterChoice[];
   taken: string[];
   onAdd: (name: string) => void;
-}) {
+}
+
+function AddSetting({ choices, taken, onAdd }: AddSettingProps) {
   const t = useT();
   const id = useId();
   const [name, setName] = useState('');

@@ -8,16 +8,14 @@ import type { Finding } from '@/lib/finding';
 import { getT } from '@/lib/i18n/locale';
 import type { NodeStates } from '@/lib/installations/node-states';
 
-/** What will be started, in order; after the start, what the leader says of each node. */
-export async function StartSummary({
-  cluster,
-  errors,
-  states,
-}: {
+interface Props {
   cluster: ClusterView;
   errors: Finding[];
   states: NodeStates | undefined;
-}) {
+}
+
+/** What will be started, in order; after the start, what the leader says of each node. */
+export async function StartSummary({ cluster, errors, states }: Props) {
   const t = await getT();
   const online = new Map(states?.nodes.map((n) => [n.alias, n.online]));
   const nodes = roleOrder.flatMap((role) => cluster.spec.nodes.filter((n) => n.role === role));

@@ -11,19 +11,16 @@ const states = {
   open: { en: 'not done', zh: '未完成' },
 };
 
-/** The six steps with what is done and what is not; every step has its own address. */
-export async function StepsNav({
-  clusterId,
-  current,
-  done,
-  settled,
-}: {
+interface Props {
   clusterId: string;
   current: WizardSlug;
   done: WizardSlug[];
   /** What is chosen, and waits for the deployment. */
   settled: WizardSlug[];
-}) {
+}
+
+/** The six steps with what is done and what is not; every step has its own address. */
+export async function StepsNav({ clusterId, current, done, settled }: Props) {
   const t = await getT();
   return (
     <nav aria-label={t({ en: 'Deployment steps', zh: '部署步骤' })}>

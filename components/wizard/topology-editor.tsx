@@ -106,17 +106,14 @@ export function TopologyEditor({ spec, claims, layoutAdvice, onChange }: Props) 
   );
 }
 
-function NodeRow({
-  node,
-  spec,
-  onChange,
-  onRemove,
-}: {
+interface NodeRowProps {
   node: NodeSpec;
   spec: ClusterSpec;
   onChange: (change: Partial<NodeSpec>) => void;
   onRemove: () => void;
-}) {
+}
+
+function NodeRow({ node, spec, onChange, onRemove }: NodeRowProps) {
   const t = useT();
   const of = (what: string) => `${what} · ${node.alias}`;
   return (

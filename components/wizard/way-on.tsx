@@ -1,15 +1,13 @@
 import type { ReactNode } from 'react';
 
-/** The bar at the lower edge of a wizard's step, which stays in sight: what stands in the way, what happens next, and the buttons for it. */
-export function WayOn({
-  about,
-  notices,
-  children,
-}: {
+interface Props {
   about: ReactNode;
   notices?: ReactNode;
   children: ReactNode;
-}) {
+}
+
+/** The bar at the lower edge of a wizard's step, which stays in sight: what stands in the way, what happens next, and the buttons for it. */
+export function WayOn({ about, notices, children }: Props) {
   return (
     <div className="way-on sticky bottom-0 z-10 -mb-5 flex flex-col gap-2 border border-line bg-panel px-4 py-3">
       {notices}

@@ -25,16 +25,14 @@ export function useWizardEdits() {
   return { edits, update, unsaved: unsavedParts(edits) };
 }
 
-/** Keeps what is typed in the wizard of one cluster while its pages come and go. */
-export function WizardEdits({
-  userId,
-  clusterId,
-  children,
-}: {
+interface Props {
   userId: string;
   clusterId: string;
   children: ReactNode;
-}) {
+}
+
+/** Keeps what is typed in the wizard of one cluster while its pages come and go. */
+export function WizardEdits({ userId, clusterId, children }: Props) {
   return (
     <Owner value={`deck-wizard:${userId}:${clusterId}`}>
       <WarnBeforeClosing />
