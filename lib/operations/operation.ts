@@ -15,6 +15,9 @@ import type { Plan, PlanStage } from '@/lib/runs/plan';
 import { planHosts } from '@/lib/runs/plan-schema';
 import type { Text } from '@/lib/text';
 
+/** What every input has. */
+type Asked = { clusterId: string };
+
 /** Everything that decides an operation: its pure parts get nothing else, so the same case always gives the same plan. */
 export interface Case<I, F> {
   /** For the row that comes with the run, such as a backup. */
@@ -27,7 +30,7 @@ export interface Case<I, F> {
 }
 
 /** One thing that can be asked of a cluster: `I` is asked, `F` was seen, `S` is shown beside findings and plan. */
-export interface Operation<I extends { clusterId: string }, F, S = undefined> {
+export interface Operation<I extends Asked, F, S = undefined> {
   /** Kind of its runs. */
   kind: string;
   input: z.ZodType<I>;
@@ -91,7 +94,7 @@ function watchedOnly({ installations }: PlacedCluster, stages: PlanStage[]): Fin
 }
 
 /** Judges a case and plans it; the plan has no stages while something forbids it. Pure. */
-export function decide<I extends { clusterId: string }, F, S>(
+export function decide<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   it: Case<I, F>,
 ): { findings: Finding[]; plan: Plan } {
@@ -118,7 +121,7 @@ function requireRuntime(operation: { contained?: true }, cluster: PlacedCluster)
   throw new AppError('CONTAINER-NOT-YET', text, { remedy });
 }
 
-async function examine<I extends { clusterId: string }, F, S>(operation: Operation<I, F, S>, input: I) {
+async function examine<I extends Asked, F, S>(operation: Operation<I, F, S>, input: I) {
   const cluster = await placedCluster(input.clusterId);
   requireRuntime(operation, cluster);
   const at = steadyNow().toISOString();
@@ -139,7 +142,7 @@ export function refusal([first, ...others]: Finding[]): AppError {
 }
 
 /** Says what an operation would do, or why not; changes nothing. Throws as `placedCluster` and the operation's look. */
-export async function review<I extends { clusterId: string }, F, S>(
+export async function review<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
 ): Promise<Review<S>> {
@@ -149,10 +152,7 @@ export async function review<I extends { clusterId: string }, F, S>(
 }
 
 /** Gives the plan of an operation. Throws the rule of the first finding that forbids it. */
-export async function planOf<I extends { clusterId: string }, F, S>(
-  operation: Operation<I, F, S>,
-  input: I,
-): Promise<Plan> {
+export async function planOf<I extends Asked, F, S>(operation: Operation<I, F, S>, input: I): Promise<Plan> {
   const { findings, plan } = await examine(operation, input);
   const against = findings.filter(forbids);
   if (against.length > 0) throw refusal(against);
@@ -160,7 +160,7 @@ export async function planOf<I extends { clusterId: string }, F, S>(
 }
 
 /** Gives the dry run: what every step would do now. Throws as `planOf`. */
-export async function forecast<I extends { clusterId: string }, F, S>(
+export async function forecast<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
 ): Promise<PlanPreview> {
@@ -176,7 +176,7 @@ export function standsAgainst(findings: Finding[], consent: Consent, word?: stri
 }
 
 /** Looks once more and begins it as a run; gives the run's id. Throws the rule of what forbids it or was not accepted, which is audited, and what `createRun` throws. */
-export async function begin<I extends { clusterId: string }, F, S>(
+export async function begin<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
   consent: Consent,

@@ -23,7 +23,8 @@ async function packageFile(packageId: string) {
   return { path, sizeBytes: info.size, sha256: found.sha256 };
 }
 
-async function licenceContent(licenceId: string): Promise<Buffer> {
+/** Gives the bytes of a stored licence; throws NOT-FOUND. */
+export async function licenceContent(licenceId: string): Promise<Buffer> {
   const found = await db().licence.findUnique({ where: { id: licenceId } });
   if (!found)
     throw new AppError('NOT-FOUND', {

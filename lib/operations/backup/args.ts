@@ -24,7 +24,9 @@ export type TakeBackupArgs = z.infer<typeof TakeBackupArgs>;
 export const BackupPlaceArgs = z.object({
   hostId: z.string(),
   address: z.string(),
+  /** Directory of the installation. */
   dir: z.string(),
+  /** Directory of the backup. */
   path: z.string().startsWith('/'),
 });
 export type BackupPlaceArgs = z.infer<typeof BackupPlaceArgs>;

@@ -2,7 +2,7 @@ import { quote } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
 import type { BackupEntry, BackupItem } from './manifest';
 
-type Part = Pick<BackupItem, 'path' | 'only' | 'except'>;
+export type Part = Pick<BackupItem, 'path' | 'only' | 'except'>;
 
 /** Logs of running nodes come and go: what goes away between its name and its facts is no error. */
 const FIND = 'find . -ignore_readdir_race -mindepth 1';

@@ -1,21 +1,12 @@
 import { basename } from 'node:path/posix';
 import { quote, shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import { hostOf } from '@/lib/installations/remote';
+import { runLong, succeeds } from '@/lib/operations/on-host';
+import type { Action } from '@/lib/runs/action';
 import { DeleteBackupArgs, ForgetBackupArgs } from './args';
 import { backupStore } from './backup-store';
 import { readManifest } from './files';
-
-async function isThere(ctx: ActionContext, conn: HostConnection, place: string): Promise<boolean> {
-  const { exitCode } = await conn.exec(`[ -e ${quote(place)} ] || [ -e ${quote(`${place}.part`)} ]`, {
-    timeoutMs: LOOK_MS,
-    signal: ctx.signal,
-    check: false,
-  });
-  return exitCode === 0;
-}
 
 /** Deletes the files of a backup on one host; a directory that is not this backup is left alone. */
 export const deleteBackup: Action<DeleteBackupArgs> = {
@@ -23,7 +14,8 @@ export const deleteBackup: Action<DeleteBackupArgs> = {
   args: DeleteBackupArgs,
   describe: ({ place }) => ({ commands: [shell`mv -T ${place} ${place}.part && rm -rf ${place}.part`] }),
   async check(ctx, { place }) {
-    return (await isThere(ctx, await hostOf(ctx), place)) ? 'needed' : 'done';
+    const isThere = `[ -e ${quote(place)} ] || [ -e ${quote(`${place}.part`)} ]`;
+    return (await succeeds(ctx, await hostOf(ctx), isThere)) ? 'needed' : 'done';
   },
   async apply(ctx, { id, place }) {
     const conn = await hostOf(ctx);
@@ -36,11 +28,8 @@ export const deleteBackup: Action<DeleteBackupArgs> = {
       });
     const [from, half] = [quote(place), quote(`${place}.part`)];
     // Half deleted it no longer has the name of a backup.
-    await conn.exec(`[ ! -e ${from} ] || { rm -rf ${half} && mv -T ${from} ${half}; } && rm -rf ${half}`, {
-      timeoutMs: ctx.step.timeoutMs,
-      signal: ctx.signal,
-      label: `delete ${place}`,
-    });
+    const command = `[ ! -e ${from} ] || { rm -rf ${half} && mv -T ${from} ${half}; } && rm -rf ${half}`;
+    await runLong(ctx, conn, command, `delete ${place}`);
     ctx.log({ en: `${place}: deleted`, zh: `${place}：已删除` });
   },
 };

@@ -1,18 +1,18 @@
 import { AppError } from '@/lib/errors';
-import { counted, type Text } from '@/lib/text';
+import { counted } from '@/lib/text';
 
 const gigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(2)} GB`;
 
 /** The error for an installation of which nodes run. */
-export function nodesRun(address: string, what: Text, seen: string): AppError {
+export function nodesRun(address: string, dir: string, pids: number[]): AppError {
   return new AppError(
     'BACKUP-RUNNING',
     {
-      en: `Nodes of the installation on ${address} are running: ${what.en}.`,
-      zh: `${address} 上该安装的节点正在运行：${what.zh}。`,
+      en: `Nodes of the installation on ${address} are running: ${pids.length} processes of ${dir}.`,
+      zh: `${address} 上该安装的节点正在运行：${dir} 的 ${pids.length} 个进程。`,
     },
     {
-      seen,
+      seen: pids.join(', '),
       remedy: {
         en: 'Stop them first, or let Deck stop the cluster for the backup.',
         zh: '请先停止这些节点，或让 Deck 在备份时停止集群。',

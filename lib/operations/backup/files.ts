@@ -1,12 +1,17 @@
 import type { InstalledAt } from '@/lib/clusters/node';
 import { freeKilobytes } from '@/lib/commands/files';
 import { quote } from '@/lib/commands/quote';
+import { inspectDirectory } from '@/lib/installations/marker';
+import { newPathsOf } from '@/lib/installations/new-programs';
 import { processesOf } from '@/lib/installations/processes';
-import { execWhole, LOOK_MS } from '@/lib/installations/remote';
+import { execWhole, look } from '@/lib/installations/remote';
+import { run } from '@/lib/operations/on-host';
 import type { ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
-import { copyPart, listAndCopyPart, listEntries, parseEntries } from './commands';
+import type { RestoreBackupArgs } from './args';
+import { copyPart, listAndCopyPart, listEntries, type Part, parseEntries } from './commands';
 import { backupGone, copyFailed, nodesRun, noSpace } from './errors';
+import type { BackupKind } from './kinds';
 import {
   type BackupEntry,
   type BackupItem,
@@ -27,19 +32,14 @@ export const copyOf = (place: string, { key }: Pick<BackupItem, 'key'>): string 
 export async function entriesNow(
   ctx: ActionContext,
   conn: HostConnection,
-  part: Pick<BackupItem, 'path' | 'only' | 'except'>,
+  part: Part,
 ): Promise<BackupEntry[] | undefined> {
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `list ${part.path}` };
   return parseEntries((await execWhole(conn, listEntries(part), options)).stdout);
 }
 
 /** Copies a part; throws BACKUP-COPY and BACKUP-NO-SPACE. */
-export async function copy(
-  ctx: ActionContext,
-  conn: HostConnection,
-  part: Pick<BackupItem, 'path' | 'only' | 'except'>,
-  to: string,
-): Promise<void> {
+export async function copy(ctx: ActionContext, conn: HostConnection, part: Part, to: string): Promise<void> {
   await runCopy(ctx, conn, copyPart(part, to), part, to);
 }
 
@@ -47,7 +47,7 @@ export async function copy(
 export async function listAndCopy(
   ctx: ActionContext,
   conn: HostConnection,
-  part: Pick<BackupItem, 'path' | 'only' | 'except'>,
+  part: Part,
   to: string,
 ): Promise<BackupEntry[] | undefined> {
   return parseEntries(await runCopy(ctx, conn, listAndCopyPart(part, to), part, to));
@@ -78,14 +78,8 @@ export async function requireStopped(
   conn: HostConnection,
   at: InstalledAt,
 ): Promise<void> {
-  const running = await processesOf(ctx, conn, at);
-  if (running.length === 0) return;
-  const pids = running.map(({ pid }) => pid).join(', ');
-  throw nodesRun(
-    conn.address,
-    { en: `${running.length} processes of ${at.dir}`, zh: `${at.dir} 的 ${running.length} 个进程` },
-    pids,
-  );
+  const pids = (await processesOf(ctx, conn, at)).map(({ pid }) => pid);
+  if (pids.length > 0) throw nodesRun(conn.address, at.dir, pids);
 }
 
 /** Throws BACKUP-NO-SPACE when copies of these entries would not fit; `at` is made. */
@@ -96,8 +90,7 @@ export async function requireSpace(
   entries: readonly BackupEntry[],
 ): Promise<void> {
   const need = entries.reduce((sum, { size }) => sum + Math.ceil(size / BLOCK) * BLOCK, SPARE_BYTES);
-  const options = { timeoutMs: LOOK_MS, signal: ctx.signal, label: 'free space' };
-  const { stdout } = await conn.exec(`mkdir -p ${quote(at)} && ${freeKilobytes(at)}`, options);
+  const stdout = await run(ctx, conn, `mkdir -p ${quote(at)} && ${freeKilobytes(at)}`, 'free space');
   const free = Number(stdout.trim()) * 1024;
   if (!(free >= need)) throw noSpace(conn.address, at, need, free || 0);
 }
@@ -144,4 +137,61 @@ export async function wrongCopies(
     wrong.push(differences(item.entries, seen).map((line) => `${item.key}/${line}`));
   }
   return wrong.flat();
+}
+
+/** How a part stands to its backup now. */
+export interface PartState {
+  key: string;
+  kind: BackupKind;
+  alias?: string;
+  /** `new`: it did not exist when the backup was taken. */
+  state: 'same' | 'changed' | 'missing' | 'new';
+  /** All that differs, a line each: what is shown of it is cut by whoever shows it, because one late line may decide. */
+  changed: string[];
+}
+
+/** Compares one part with the backup. */
+export async function partState(
+  ctx: ActionContext,
+  conn: HostConnection,
+  item: ManifestItem,
+): Promise<PartState> {
+  const { key, kind, alias, present } = item;
+  const part = { key, kind, ...(alias !== undefined && { alias }) };
+  const now = await entriesNow(ctx, conn, item);
+  if (!now) return { ...part, state: present ? 'missing' : 'same', changed: [] };
+  const changed = differences(item.entries, now);
+  if (changed.length === 0) return { ...part, state: 'same', changed };
+  return { ...part, state: present ? 'changed' : 'new', changed };
+}
+
+/** Compares every part of an installation with its backup; throws BACKUP-GONE. Of metadata only `chunkMeta` stands still without writes: Raft and users change by a start alone. */
+export async function compareWithBackup(
+  ctx: ActionContext,
+  conn: HostConnection,
+  at: { id: string; place: string },
+): Promise<PartState[]> {
+  const { items } = await needManifest(ctx, conn, at);
+  const states: PartState[] = [];
+  for (const item of items) states.push(await partState(ctx, conn, item));
+  return states;
+}
+
+/** True once the programs of the upgrade that lies here have begun to take the place of the old ones. */
+export async function isReplacing(ctx: ActionContext, conn: HostConnection, dir: string): Promise<boolean> {
+  const { oldMarker } = newPathsOf(dir);
+  const line = `[ -e ${quote(oldMarker)} ] && echo begun || echo not`;
+  return (await look(ctx, conn, line, `look at ${oldMarker}`)).trim() !== 'not';
+}
+
+/** True when a rolling upgrade never came to this installation: no backup, nothing replaced, and the programs are still those of the version `untouched`. */
+export async function isUntouched(
+  ctx: ActionContext,
+  conn: HostConnection,
+  { dir, place, untouched }: Pick<RestoreBackupArgs, 'dir' | 'place' | 'untouched'>,
+): Promise<boolean> {
+  if (!untouched || (await readManifest(ctx, conn, place))) return false;
+  if (await isReplacing(ctx, conn, dir)) return false;
+  const state = await inspectDirectory(ctx, conn, dir);
+  return state.kind === 'marked' && state.marker.package?.version === untouched;
 }

@@ -7,7 +7,7 @@ import { onShutdown } from '@/lib/shutdown';
 import { singleton } from '@/lib/singleton';
 import { begin } from '../operation';
 import { backup } from './operation';
-import { keepRefusals, noteBegun, noteRefusal } from './refusals';
+import { keepRefusals, noteBegun, noteRefusal } from './schedule-state';
 import { dueClusters } from './settings';
 
 const TICK_MS = 60_000;

@@ -12,13 +12,12 @@ import type { Text } from '@/lib/text';
 import type { Case, Operation } from '../operation';
 import type { BackupPlaceArgs } from './args';
 import { leftBehind, neededBy, onKnownHosts, tooMany } from './disposal';
-import { backupPaths } from './paths';
+import { backupPaths, installedVersion } from './paths';
 import { copyStage, deleteStages, type ListedBackup, verifyStage } from './plan';
 import { TakeRequest } from './schemas';
 import { backupSettings } from './settings';
 import { type BackupOptions, backupPlaces, backupStages } from './stages';
 import { getBackup } from './store';
-import { installedVersion } from './version';
 
 const One = z.object({ clusterId: z.string().max(64), id: z.string().max(64) });
 type One = z.infer<typeof One>;

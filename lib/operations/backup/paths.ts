@@ -1,5 +1,7 @@
 import 'server-only';
 import { placedCluster } from '@/lib/clusters/placed';
+import { db } from '@/lib/db/client';
+import { versionName } from '@/lib/packages/name';
 import { lastApplied } from '@/lib/revisions/store';
 import { configView } from '@/lib/revisions/view';
 import type { BackupPaths } from './items';
@@ -22,4 +24,13 @@ export async function backupPaths(clusterId: string): Promise<BackupPaths> {
     documents: documents.map(({ key, text }) => ({ key, text })),
     ...(baseDir !== '' && { baseDir }),
   };
+}
+
+/** Gives the version of a cluster's programs as it is written on backups; empty when Deck does not know it. */
+export async function installedVersion(clusterId: string): Promise<string> {
+  const { package: pkg } = await db().cluster.findUniqueOrThrow({
+    where: { id: clusterId },
+    select: { package: { select: { version: true, variant: true } } },
+  });
+  return pkg ? versionName(pkg) : '';
 }

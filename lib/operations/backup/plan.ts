@@ -1,5 +1,5 @@
 import type { PlanStage } from '@/lib/runs/plan';
-import { clusterStep, MINUTE, stage, stepOn } from '@/lib/runs/steps';
+import { clusterStep, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
 import type { Text } from '@/lib/text';
 import type {
   BackupPlaceArgs,
@@ -15,8 +15,7 @@ const COPY_MS = 30 * MINUTE;
 /** A backup that is on the list, as plans need it. */
 export interface ListedBackup {
   id: string;
-  places: (Pick<BackupPlace, 'hostId' | 'address' | 'dir' | 'path'> &
-    Partial<Pick<BackupPlace, 'manifestSha256' | 'copy'>>)[];
+  places: (BackupPlaceArgs & Partial<Pick<BackupPlace, 'manifestSha256' | 'copy'>>)[];
 }
 
 /** Several installations of a host are told apart by their number. */
@@ -41,9 +40,7 @@ export function deleteStages(clusterId: string, { id, places }: ListedBackup, su
   const args: ForgetBackupArgs = { id, clusterId };
   const last = clusterStep('forget-backup', forget, args, MINUTE);
   return [
-    ...(steps.length > 0
-      ? [stage(`delete-backup${suffix}`, { en: 'Delete a backup', zh: '删除备份' }, steps)]
-      : []),
+    ...stageOf(`delete-backup${suffix}`, { en: 'Delete a backup', zh: '删除备份' }, steps),
     stage(`forget-backup${suffix}`, forget, [{ ...last, key: `${last.key}${suffix}` }], 1),
   ];
 }

@@ -1,11 +1,14 @@
 import { quote, shell } from '@/lib/commands/quote';
 import { ownPathsOf } from '@/lib/installations/places';
-import { LOOK_MS, linesOf } from '@/lib/installations/remote';
+import { linesOf } from '@/lib/installations/remote';
+import { run } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { RecallBackupsArgs } from './args';
 import { backupStore } from './backup-store';
 import { readManifest } from './files';
+import type { BackupManifest } from './manifest';
 import { placeOf } from './record-backup';
+import type { BackupPlace } from './types';
 
 type Installation = RecallBackupsArgs['installations'][number];
 
@@ -15,26 +18,17 @@ const folderOf = ({ dir }: Installation) => `${ownPathsOf(dir).staging}/backups`
 async function backupsIn(ctx: ActionContext, clusterId: string, at: Installation) {
   const conn = await ctx.connect(at.hostId);
   const folder = folderOf(at);
-  const options = { timeoutMs: LOOK_MS, signal: ctx.signal, label: `list ${folder}` };
-  const { stdout } = await conn.exec(`ls ${quote(folder)} 2>/dev/null; true`, options);
+  const stdout = await run(ctx, conn, `ls ${quote(folder)} 2>/dev/null; true`, `list ${folder}`);
   const names = linesOf(stdout).filter((name) => /^[\w-]+$/.test(name));
-  const found = new Map<string, Found>();
+  const found = new Map<string, Omit<BackupManifest, 'items'> & { place: BackupPlace }>();
   for (const id of names) {
     const path = `${folder}/${id}`;
     const read = await readManifest(ctx, conn, path);
     if (read?.manifest.id !== id || read.manifest.clusterId !== clusterId) continue;
-    const { at: taken, consistency, version } = read.manifest;
-    const place = placeOf({ ...at, path }, read.manifest, read.text);
-    found.set(id, { taken, consistency, version, place });
+    const { items: _, ...said } = read.manifest;
+    found.set(id, { ...said, place: placeOf({ ...at, path }, read.manifest, read.text) });
   }
   return found;
-}
-
-interface Found {
-  taken: string;
-  consistency: 'stopped' | 'quiet';
-  version: string;
-  place: ReturnType<typeof placeOf>;
 }
 
 /** Lists again the backups that lie in a cluster's installations, where they are whole on all of them: the Deck that has taken them is gone. */
@@ -51,7 +45,7 @@ export const recallBackups: Action<RecallBackupsArgs> = {
       const found = all.flatMap((each) => each.get(id) ?? []);
       const [first] = found;
       if (!first || (await backupStore().isRecorded(id))) continue;
-      const { taken: at, version } = first;
+      const { at, version } = first;
       await backupStore().record({
         ...{ id, clusterId, version, note: '', at, runId: ctx.runId },
         kind: 'manual',

@@ -2,15 +2,23 @@ import { quote, shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
 import { ownPathsOf } from '@/lib/installations/places';
 import { hostOf } from '@/lib/installations/remote';
+import { runLong } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import { RestoreBackupArgs } from './args';
 import { freeName, moveEntries, moveInto } from './commands';
-import { partState } from './compare';
 import { copyFailed, damaged } from './errors';
-import { copy, copyOf, needManifest, requireSpace, requireStopped, wrongCopies } from './files';
+import {
+  copy,
+  copyOf,
+  isUntouched,
+  needManifest,
+  partState,
+  requireSpace,
+  requireStopped,
+  wrongCopies,
+} from './files';
 import type { BackupItem, BackupManifest, ManifestItem } from './manifest';
-import { isUntouched } from './untouched';
 
 /** Newer state stays on its file system, so that moving it is a rename. */
 function asideOf({ dir, stamp }: RestoreBackupArgs, { key, path }: BackupItem): string {
@@ -60,15 +68,6 @@ async function differing(
   return left;
 }
 
-async function run(
-  ctx: ActionContext,
-  conn: HostConnection,
-  command: string,
-  label: string,
-): Promise<string> {
-  return (await conn.exec(command, { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label })).stdout;
-}
-
 async function putBack(
   ctx: ActionContext,
   conn: HostConnection,
@@ -76,17 +75,17 @@ async function putBack(
   item: ManifestItem,
 ) {
   const staging = stagingOf(args, item);
-  await run(ctx, conn, `rm -rf ${quote(staging)}`, 'remove a half copy');
+  await runLong(ctx, conn, `rm -rf ${quote(staging)}`, 'remove a half copy');
   if (item.present) {
     await requireSpace(ctx, conn, staging, item.entries);
     await copy(ctx, conn, { path: copyOf(args.place, item) }, staging);
     const wrong = await wrongCopies(ctx, conn, [item], () => staging);
     if (wrong.length > 0) throw copyFailed(conn.address, staging, wrong.slice(0, 10).join('\n'));
   }
-  const aside = await run(ctx, conn, freeName(asideOf(args, item)), 'make room for newer state');
-  await run(ctx, conn, moveEntries(item, aside), `move ${item.path} aside`);
-  await run(ctx, conn, `rmdir ${quote(aside)} 2>/dev/null; true`, 'nothing was there');
-  if (item.present) await run(ctx, conn, moveInto(staging, item.path), `put ${item.path} back`);
+  const aside = await runLong(ctx, conn, freeName(asideOf(args, item)), 'make room for newer state');
+  await runLong(ctx, conn, moveEntries(item, aside), `move ${item.path} aside`);
+  await runLong(ctx, conn, `rmdir ${quote(aside)} 2>/dev/null; true`, 'nothing was there');
+  if (item.present) await runLong(ctx, conn, moveInto(staging, item.path), `put ${item.path} back`);
   const { changed, state } = await partState(ctx, conn, item);
   if (state !== 'same' && (item.present || changed.length > 0))
     throw copyFailed(conn.address, item.path, changed.slice(0, 20).join('\n'));

@@ -9,12 +9,11 @@ import { startStages } from '@/lib/rollout/start-stages';
 import { heldStopStages, releaseStage } from '@/lib/rollout/stop-stages';
 import type { Case, Operation } from '../operation';
 import type { BackupPaths } from './items';
-import { backupPaths } from './paths';
+import { backupPaths, installedVersion } from './paths';
 import { backupStages, fitStage, type RestoreOptions, restoreStages } from './stages';
 import { getBackup } from './store';
 import type { BackupView } from './types';
 import { verdictOf } from './verdict';
-import { installedVersion } from './version';
 
 const Input = z.object({
   clusterId: z.string().max(64),

@@ -1,5 +1,5 @@
 import 'server-only';
-import { type Actor, writeAudit } from '@/lib/audit/write';
+import { type Actor, about, writeAudit } from '@/lib/audit/write';
 import { db } from '@/lib/db/client';
 import { BackupSettings } from './schemas';
 
@@ -26,9 +26,7 @@ export async function saveBackupSettings(
     await tx.setting.upsert({ where: { key }, create: { key, ...stored }, update: stored });
     await writeAudit(tx, actor, {
       action: 'setting.backups',
-      objectType: 'cluster',
-      objectId: clusterId,
-      objectName: cluster.name,
+      ...about('cluster', clusterId, cluster.name),
       details: value,
     });
   });

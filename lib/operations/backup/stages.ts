@@ -48,7 +48,8 @@ export interface RestoreOptions extends Chosen {
   listed?: ListedBackup['places'];
 }
 
-function placeOf(context: ClusterContext, at: PlacedInstallation, { id, settings }: Chosen): string {
+/** Gives the directory of a backup of one installation. */
+export function placeOf(context: ClusterContext, at: PlacedInstallation, { id, settings }: Chosen): string {
   const { baseDir } = settings;
   if (!baseDir) return `${ownPathsOf(at.dir).staging}/backups/${id}`;
   // Clusters, installations of a host, and, where it is a network drive, hosts may share the base.

@@ -38,17 +38,8 @@ export async function getBackup(clusterId: string, id: string): Promise<BackupVi
   throw new AppError('NOT-FOUND', { en: 'There is no such backup.', zh: '备份不存在。' });
 }
 
-const record: BackupStore['record'] = async ({
-  id,
-  clusterId,
-  kind,
-  consistency,
-  version,
-  note,
-  runId,
-  places,
-  at,
-}) => {
+const record: BackupStore['record'] = async (backup) => {
+  const { id, clusterId, kind, consistency, version, note, runId, places, at } = backup;
   const sizeBytes = places.reduce((sum, place) => sum + place.sizeBytes, 0);
   await db().$transaction(async (tx) => {
     const run = await tx.run.findUniqueOrThrow({

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { localContext, localHost } from '@/lib/testing/local-host';
 import type { TakeBackupArgs } from './args';
-import { compareWithBackup } from './compare';
+import { compareWithBackup } from './files';
 import type { BackupItem, BackupManifest } from './manifest';
 import { takeBackup } from './take-backup';
 

@@ -1,25 +1,33 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { quote, shell } from '@/lib/commands/quote';
 import { hostOf } from '@/lib/installations/remote';
+import { runLong } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import { TakeBackupArgs } from './args';
-import { compareWithBackup } from './compare';
+import { type Beginning, hashBeginnings, parseBeginnings } from './commands';
 import { copyFailed, filesChange } from './errors';
 import {
+  compareWithBackup,
   copy,
   copyOf,
   entriesNow,
+  isReplacing,
   listAndCopy,
   manifestOf,
   readManifest,
   requireSpace,
   requireStopped,
 } from './files';
-import { beginningsOf, onlyGrew } from './growth';
-import { type BackupItem, bytesOf, differences, longerFiles, type ManifestItem } from './manifest';
+import {
+  type BackupEntry,
+  type BackupItem,
+  bytesOf,
+  differences,
+  longerFiles,
+  type ManifestItem,
+} from './manifest';
 import { checksums, restoreScript } from './restore-script';
-import { isReplacing } from './untouched';
 
 /** How long it is waited before a part that changed meanwhile is copied again; what writes in bursts comes to rest. */
 const QUIET_PAUSES_MS = [100, 200, 400, 800, 1600, 3200, 6400];
@@ -41,7 +49,7 @@ async function keepStopped(
   to: string,
 ): Promise<ManifestItem> {
   if (!item.present) return item;
-  await conn.exec(`rm -rf ${quote(to)}`, { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal });
+  await runLong(ctx, conn, `rm -rf ${quote(to)}`);
   await copy(ctx, conn, item, to);
   const wrong = differences(item.entries, (await entriesNow(ctx, conn, { path: to })) ?? []);
   if (wrong.length > 0) throw copyFailed(conn.address, item.path, wrong.slice(0, 10).join('\n'));
@@ -53,6 +61,44 @@ const named = ({ key }: BackupItem, wrong: string[]) =>
     .slice(0, 10)
     .map((line) => `${key}/${line}`)
     .join('\n');
+
+/** Logs grow, and a part has few of them; more files than these are not looked at for it. */
+const MOST = 100;
+
+/** Gives what these files of a directory begin with: so many bytes, or where that is not said all that they have by now. */
+async function beginningsOf(
+  ctx: ActionContext,
+  conn: HostConnection,
+  dir: string,
+  files: readonly { path: string; bytes?: number }[],
+): Promise<Map<string, Beginning>> {
+  if (files.length === 0 || files.length > MOST) return new Map();
+  const printed = await runLong(ctx, conn, hashBeginnings(dir, files), `look for growth in ${dir}`);
+  return parseBeginnings(printed, files);
+}
+
+/**
+ * Says whether files have only grown while they were copied: each copy begins with what the file was right before (`begun`), and the file still begins with the
+ * copy. So a log is as it was at one moment, without what was appended after it.
+ */
+async function onlyGrew(
+  ctx: ActionContext,
+  conn: HostConnection,
+  where: { source: string; copy: string },
+  copies: readonly BackupEntry[],
+  begun: ReadonlyMap<string, Beginning>,
+): Promise<boolean> {
+  // Of a file that was empty, nothing shows that it was not written anew.
+  if (copies.some(({ path }) => !begun.get(path)?.bytes)) return false;
+  const earlier = copies.map(({ path }) => ({ path, bytes: begun.get(path)?.bytes ?? 0 }));
+  const later = copies.map(({ path, size }) => ({ path, bytes: size }));
+  const inCopy = await beginningsOf(ctx, conn, where.copy, earlier);
+  const inSource = await beginningsOf(ctx, conn, where.source, later);
+  return copies.every(
+    ({ path, sha256 }) =>
+      inCopy.get(path)?.sha256 === begun.get(path)?.sha256 && inSource.get(path)?.sha256 === sha256,
+  );
+}
 
 /** Files of running nodes may have grown at their end while they were copied; after any other change the part is copied again. */
 async function keepQuiet(
@@ -84,18 +130,12 @@ async function keepQuiet(
 /** Takes the place of an earlier attempt's backup, half or out of date, and removes what other runs have left behind half. */
 async function clear(ctx: ActionContext, conn: HostConnection, place: string): Promise<void> {
   const base = quote(folderOf(place));
-  await conn.exec(
-    [
-      `mkdir -p ${base} && chmod 700 ${base} && rm -rf ${base}/*.part || exit 1`,
-      `if [ -d ${quote(place)} ]; then mv -T ${quote(place)} ${quote(half(place))} && rm -rf ${quote(half(place))} || exit 1; fi`,
-      `mkdir -p ${quote(half(place))}/files`,
-    ].join('\n'),
-    {
-      timeoutMs: ctx.step.timeoutMs,
-      signal: ctx.signal,
-      label: 'make room for the backup',
-    },
-  );
+  const commands = [
+    `mkdir -p ${base} && chmod 700 ${base} && rm -rf ${base}/*.part || exit 1`,
+    `if [ -d ${quote(place)} ]; then mv -T ${quote(place)} ${quote(half(place))} && rm -rf ${quote(half(place))} || exit 1; fi`,
+    `mkdir -p ${quote(half(place))}/files`,
+  ];
+  await runLong(ctx, conn, commands.join('\n'), 'make room for the backup');
 }
 
 /** The manifest comes last and the name after it, so a backup is whole or it is not there. */
@@ -106,31 +146,16 @@ async function finish(
   items: ManifestItem[],
 ): Promise<void> {
   const { id, clusterId, clusterName, dir, place, consistency, version } = args;
-  const manifest = {
-    form: 1,
-    id,
-    clusterId,
-    clusterName,
-    host: conn.address,
-    dir,
-    at: new Date().toISOString(),
-    consistency,
-    version,
-    items,
-  };
+  const [host, at] = [conn.address, new Date().toISOString()];
+  const manifest = { form: 1, id, clusterId, clusterName, host, dir, at, consistency, version, items };
   // Of many files, these are long.
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal };
   const byHand = { SHA256SUMS: checksums(items), 'restore.sh': restoreScript(dir, items) };
   for (const [name, text] of Object.entries(byHand))
     await conn.writeFile(`${half(place)}/${name}`, text, { ...options, mode: 0o600 });
   await conn.writeFile(manifestOf(half(place)), `${JSON.stringify(manifest)}\n`, { ...options, mode: 0o600 });
-  await conn.exec(
-    `mv -T ${quote(half(place))} ${quote(place)} && { sync -f ${quote(place)} 2>/dev/null || sync; }`,
-    {
-      ...options,
-      label: 'name the backup',
-    },
-  );
+  const rename = `mv -T ${quote(half(place))} ${quote(place)} && { sync -f ${quote(place)} 2>/dev/null || sync; }`;
+  await runLong(ctx, conn, rename, 'name the backup');
 }
 
 /** Copies metadata, configuration and programs of one installation into one directory, with a manifest of hashes. */

@@ -1,15 +1,10 @@
 import type { Text } from '@/lib/text';
+import type { BackupPlaceArgs } from './args';
 import type { BackupKind, BackupOrigin } from './kinds';
 import type { Consistency } from './manifest';
 
 /** Where a backup lies on one host, and what it holds there. */
-export interface BackupPlace {
-  hostId: string;
-  address: string;
-  /** Directory of the installation. */
-  dir: string;
-  /** Directory of the backup. */
-  path: string;
+export interface BackupPlace extends BackupPlaceArgs {
   sizeBytes: number;
   files: number;
   kinds: { kind: BackupKind; sizeBytes: number; files: number }[];
@@ -18,7 +13,7 @@ export interface BackupPlace {
   /** Hex SHA-256 of the manifest, so that the manifest itself cannot be changed unseen. */
   manifestSha256: string;
   /** Where its copy off the host lies. */
-  copy?: Pick<BackupPlace, 'hostId' | 'address' | 'dir' | 'path'>;
+  copy?: BackupPlaceArgs;
 }
 
 /** What the last verification found. */

@@ -7,10 +7,9 @@ import type { HostConnection } from '@/lib/ssh/types';
 import { VerifyBackupArgs } from './args';
 import { backupStore } from './backup-store';
 import { backupGone, damaged } from './errors';
-import { copy, copyOf, readManifest, requireSpace, wrongCopies } from './files';
+import { copy, copyOf, isUntouched, readManifest, requireSpace, wrongCopies } from './files';
 import type { BackupManifest } from './manifest';
 import { chosenParts } from './restore-backup';
-import { isUntouched } from './untouched';
 
 /** Ends in `.part`, so that the next backup removes what a proof that was cut off has left. */
 const scratchOf = (place: string) => `${place}.proof.part`;

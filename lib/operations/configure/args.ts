@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { NodeArgs } from '@/lib/clusters/node';
+import { ControllersArgs } from '@/lib/installations/args';
 
 /** The arguments of the actions that change configuration: plain JSON. Texts are what is written, no more secret than the files. */
 
@@ -24,9 +25,7 @@ export const FileArgs = z.object({
 });
 export type FileArgs = z.infer<typeof FileArgs>;
 
-const Controllers = z.object({ clusterId: z.string(), controllers: z.array(NodeArgs).min(1) });
-
-export const SaveGroupArgs = Controllers.extend({ documents: z.array(GroupDocumentArgs).min(1) });
+export const SaveGroupArgs = ControllersArgs.extend({ documents: z.array(GroupDocumentArgs).min(1) });
 export type SaveGroupArgs = z.infer<typeof SaveGroupArgs>;
 
 export const ReplaceFileArgs = z.object({
@@ -41,14 +40,11 @@ export const ReplaceFileArgs = z.object({
 export type ReplaceFileArgs = z.infer<typeof ReplaceFileArgs>;
 
 /** Everything that a change touches: for looking at it before and after. */
-export const TouchedArgs = Controllers.extend({
+export const TouchedArgs = ControllersArgs.extend({
   group: z.array(GroupDocumentArgs),
   files: z.array(FileArgs),
 });
 export type TouchedArgs = z.infer<typeof TouchedArgs>;
-
-export const ReloadArgs = Controllers;
-export type ReloadArgs = z.infer<typeof ReloadArgs>;
 
 export const SetOnlineArgs = z.object({
   clusterId: z.string(),

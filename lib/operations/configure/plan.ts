@@ -7,7 +7,7 @@ import { type FilePlace, ownedFiles } from '@/lib/revisions/places';
 import type { OnlineOffer } from '@/lib/revisions/types';
 import { knownOf, nodeStep } from '@/lib/rollout/steps';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
-import { clusterStage, MINUTE, stage, stepOn } from '@/lib/runs/steps';
+import { clusterStage, MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
 import { sha256 } from '@/lib/sha256';
 import type * as Args from './args';
 
@@ -81,7 +81,7 @@ export function writeStages(writing: Writing): PlanStage[] {
     ...(group.length > 0
       ? [clusterStage('save-group-config', save, { ...of, documents: group }, GROUP_MS, 'save-group')]
       : []),
-    ...(files.length > 0 ? [stage('save-files', write, files.map(replace))] : []),
+    ...stageOf('save-files', write, files.map(replace)),
     ...(reloads ? [clusterStage('reload-config', reload, of, GROUP_MS, 'reload')] : []),
     clusterStage('read-back', readBack, touched, GROUP_MS),
     clusterStage('record-revision', record, recorded, GROUP_MS, 'record'),
@@ -95,7 +95,7 @@ export function onlineStages(context: ClusterContext, offers: OnlineOffer[]): Pl
     return settings.length > 0 ? [onlineStep(context.owner.clusterId, node, settings, true)] : [];
   });
   const title = { en: 'Set values in running nodes', zh: '在运行中的节点上设置参数' };
-  return steps.length > 0 ? [stage('set-online', title, steps)] : [];
+  return stageOf('set-online', title, steps);
 }
 
 /** Gives the step that sets values in one running node. */

@@ -2,37 +2,33 @@ import { sources } from '@/lib/clusters/sources';
 import { shell } from '@/lib/commands/quote';
 import { loadClusterNodesConfigs } from '@/lib/dolphindb/cluster-config';
 import { isDdbError } from '@/lib/dolphindb/errors';
-import { openNode } from '@/lib/installations/open-node';
+import { ControllersArgs } from '@/lib/installations/args';
+import { onNode } from '@/lib/installations/signed-in';
 import type { Action } from '@/lib/runs/action';
-import { ReloadArgs } from './args';
 
 const ASK_MS = 10_000;
 
 /** Has the controller of a cluster without high availability read cluster.cfg again (dolphindb-server-api.md 3.1); one that is down reads it when it starts. */
-export const reloadConfig: Action<ReloadArgs> = {
+export const reloadConfig: Action<ControllersArgs> = {
   name: 'reload-config',
-  args: ReloadArgs,
+  args: ControllersArgs,
   describe: ({ controllers }) => ({
     commands: controllers.map(
       ({ address, port }) => shell`# on ${address}:${port}: loadClusterNodesConfigs()`,
     ),
   }),
   async apply(ctx, { clusterId, controllers }) {
-    const { user, password } = await sources().consoleAccount(clusterId, controllers);
+    const account = await sources().consoleAccount(clusterId, controllers);
     for (const node of controllers) {
       const { alias } = node;
       try {
-        const session = await openNode(node, ASK_MS);
-        try {
-          await session.login(user, password, { timeoutMs: ASK_MS });
-          const lines = await loadClusterNodesConfigs(session, { timeoutMs: ASK_MS, signal: ctx.signal });
-          ctx.log({
-            en: `${alias}: read ${lines.length} lines of cluster.cfg again`,
-            zh: `${alias}：已重新读取 cluster.cfg，共 ${lines.length} 行`,
-          });
-        } finally {
-          session.close();
-        }
+        const lines = await onNode(node, account, ASK_MS, (session) =>
+          loadClusterNodesConfigs(session, { timeoutMs: ASK_MS, signal: ctx.signal }),
+        );
+        ctx.log({
+          en: `${alias}: read ${lines.length} lines of cluster.cfg again`,
+          zh: `${alias}：已重新读取 cluster.cfg，共 ${lines.length} 行`,
+        });
       } catch (error) {
         if (!isDdbError(error, 'DDB-UNREACHABLE')) throw error;
         ctx.log(

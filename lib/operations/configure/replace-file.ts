@@ -1,5 +1,6 @@
 import { quote } from '@/lib/commands/quote';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { readText } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { sha256 } from '@/lib/sha256';
 import type { HostConnection } from '@/lib/ssh/types';
@@ -24,11 +25,6 @@ function backupCommands(path: string, backup: string): string[] {
   ];
 }
 
-async function readNow(ctx: ActionContext, conn: HostConnection, path: string): Promise<string | undefined> {
-  const bytes = await conn.readFile(path, { timeoutMs: LOOK_MS, signal: ctx.signal });
-  return bytes?.toString('utf8');
-}
-
 async function modeOf(ctx: ActionContext, conn: HostConnection, path: string): Promise<number> {
   const { stdout } = await conn.exec(`stat -c %a ${quote(path)}`, {
     timeoutMs: LOOK_MS,
@@ -45,7 +41,7 @@ async function standing(
   conn: HostConnection,
   args: ReplaceFileArgs,
 ): Promise<'done' | 'needed'> {
-  const now = await readNow(ctx, conn, args.path);
+  const now = await readText(ctx, conn, args.path);
   if (now === args.text) return 'done';
   if (now !== undefined && sha256(now) === args.baseHash) return 'needed';
   throw await changedMeanwhile(

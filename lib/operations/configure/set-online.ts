@@ -12,7 +12,7 @@ import {
 import { isDdbError } from '@/lib/dolphindb/errors';
 import type { DdbSession } from '@/lib/dolphindb/session';
 import { AppError } from '@/lib/errors';
-import { openNode } from '@/lib/installations/open-node';
+import { onNode } from '@/lib/installations/signed-in';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { SetOnlineArgs } from './args';
 
@@ -81,22 +81,6 @@ function unseen(name: string, alias: string, now: string): AppError {
   );
 }
 
-async function withNode(
-  ctx: ActionContext,
-  { clusterId, node }: SetOnlineArgs,
-  work: (session: DdbSession) => Promise<void>,
-): Promise<void> {
-  const { user, password } = await sources().consoleAccount(clusterId, [node]);
-  ctx.signal.throwIfAborted();
-  const session = await openNode(node, CALL_MS);
-  try {
-    await session.login(user, password, { timeoutMs: CALL_MS });
-    await work(session);
-  } finally {
-    session.close();
-  }
-}
-
 /** Sets values in one running node and reads them back; they are lost when it restarts (dolphindb-server-api.md 3.5). */
 export const setOnlineAction: Action<SetOnlineArgs> = {
   name: 'set-online',
@@ -109,7 +93,9 @@ export const setOnlineAction: Action<SetOnlineArgs> = {
   async apply(ctx, args) {
     const { node, settings, stored } = args;
     try {
-      await withNode(ctx, args, async (session) => {
+      const account = await sources().consoleAccount(args.clusterId, [node]);
+      ctx.signal.throwIfAborted();
+      await onNode(node, account, CALL_MS, async (session) => {
         for (const setting of settings) await setOne(ctx, session, args, setting);
       });
     } catch (error) {

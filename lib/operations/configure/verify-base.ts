@@ -1,7 +1,7 @@
 import { shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
 import { onLeader } from '@/lib/installations/controllers';
-import { LOOK_MS } from '@/lib/installations/remote';
+import { readText } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { sha256 } from '@/lib/sha256';
 import { type FileArgs, TouchedArgs } from './args';
@@ -10,9 +10,8 @@ import { loadText, nameOf, standingOf } from './group-documents';
 
 /** Gives the text of one file; throws CONFIG-NO-FILE when it is not there. */
 export async function fileText(ctx: ActionContext, { hostId, host, path }: FileArgs): Promise<string> {
-  const conn = await ctx.connect(hostId);
-  const bytes = await conn.readFile(path, { timeoutMs: LOOK_MS, signal: ctx.signal });
-  if (bytes) return bytes.toString('utf8');
+  const text = await readText(ctx, await ctx.connect(hostId), path);
+  if (text !== undefined) return text;
   throw new AppError('CONFIG-NO-FILE', {
     en: `${path} does not exist on ${host}.`,
     zh: `${host} 上不存在 ${path}。`,

@@ -2,19 +2,18 @@ import { sources } from '@/lib/clusters/sources';
 import { quote, shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
 import { ImageArgs } from '@/lib/installations/args';
-import { claim, ownMarker } from '@/lib/installations/claim';
+import { claim } from '@/lib/installations/claim';
 import { imageIdOf } from '@/lib/installations/image';
-import { inspectDirectory } from '@/lib/installations/marker';
 import { ownPathsOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { ownMarkerIn, readText } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { Text } from '@/lib/text';
 
 async function areClaimed(ctx: ActionContext, conn: HostConnection, args: ImageArgs): Promise<boolean> {
   const markers = [];
-  for (const dir of args.dirs)
-    markers.push(ownMarker(conn.address, dir, await inspectDirectory(ctx, conn, dir), args));
+  for (const dir of args.dirs) markers.push(await ownMarkerIn(ctx, conn, dir, args));
   return markers.every(Boolean);
 }
 
@@ -116,9 +115,9 @@ export const loadImage: Action<ImageArgs> = {
   async check(ctx, args) {
     const conn = await hostOf(ctx);
     if (!(await areClaimed(ctx, conn, args))) return 'needed';
-    const loaded = await conn.readFile(loadedPath(args), { timeoutMs: LOOK_MS, signal: ctx.signal });
+    const loaded = await readText(ctx, conn, loadedPath(args));
     const id = await imageIdOf(ctx, conn, args.package.fileName);
-    return id && loaded?.toString('utf8').trim() === id ? 'done' : 'needed';
+    return id && loaded?.trim() === id ? 'done' : 'needed';
   },
   async apply(ctx, args) {
     const conn = await hostOf(ctx);

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { forbids } from '@/lib/finding';
 import { engineCommand, engineFindings, parseEngine } from '@/lib/hosts/probe/engine';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostOf } from '@/lib/installations/remote';
+import { onlyLooks, run } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { inOneLine } from '@/lib/runs/log-words';
 import type { Text } from '@/lib/text';
@@ -9,8 +10,7 @@ import { refusal } from '../operation';
 
 async function look(ctx: ActionContext): Promise<Text> {
   const conn = await hostOf(ctx);
-  const options = { timeoutMs: LOOK_MS, signal: ctx.signal, label: 'look at the engine' };
-  const facts = parseEngine((await conn.exec(engineCommand, options)).stdout);
+  const facts = parseEngine(await run(ctx, conn, engineCommand, 'look at the engine'));
   const findings = engineFindings(facts);
   const against = findings.filter(forbids);
   if (against.length > 0) throw refusal(against.map((each) => ({ ...each, host: conn.address })));
@@ -26,11 +26,5 @@ export const checkEngine: Action<object> = {
   describe: () => ({
     commands: ['docker info', 'docker compose version', 'ls /etc/localtime /etc/machine-id'],
   }),
-  async check(ctx) {
-    await look(ctx);
-    return 'needed';
-  },
-  async apply(ctx) {
-    ctx.log(await look(ctx));
-  },
+  ...onlyLooks(look),
 };

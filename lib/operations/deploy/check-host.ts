@@ -1,7 +1,7 @@
 import type { InstalledAt } from '@/lib/clusters/node';
 import { shell } from '@/lib/commands/quote';
 import { CheckHostArgs } from '@/lib/installations/args';
-import { occupied, ownMarker } from '@/lib/installations/claim';
+import { occupied } from '@/lib/installations/claim';
 import {
   clockWrong,
   portTaken,
@@ -10,11 +10,12 @@ import {
   toolsMissing,
   wrongArchitecture,
 } from '@/lib/installations/host-facts';
-import { inspectDirectory, isUnpacked, type Marker } from '@/lib/installations/marker';
+import { isUnpacked, type Marker } from '@/lib/installations/marker';
 import { ownPathsOf } from '@/lib/installations/places';
 import { portOwners, processesOf } from '@/lib/installations/processes';
 import { hostOf } from '@/lib/installations/remote';
 import { otherPackage, replaceable } from '@/lib/installations/replace';
+import { ownMarkerIn } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { inOneLine } from '@/lib/runs/log-words';
 import type { HostConnection } from '@/lib/ssh/types';
@@ -34,7 +35,7 @@ async function checkDirectory(
   args: CheckHostArgs,
   dir: string,
 ): Promise<Marker | undefined> {
-  const marker = ownMarker(conn.address, dir, await inspectDirectory(ctx, conn, dir), args);
+  const marker = await ownMarkerIn(ctx, conn, dir, args);
   const at = installedIn(args, dir);
   const running = await processesOf(ctx, conn, at);
   if (!marker && running.length > 0) {

@@ -1,11 +1,18 @@
-import type { PlacedInstallation } from '@/lib/clusters/layout';
-import { agentsOf, type ClusterContext, controllersOf, ledOf, nodesIn } from '@/lib/clusters/layout';
+import {
+  agentsOf,
+  type ClusterContext,
+  controllersOf,
+  ledOf,
+  nodesIn,
+  type PlacedInstallation,
+} from '@/lib/clusters/layout';
 import { installedAt } from '@/lib/clusters/node';
 import type { ConfigDocument } from '@/lib/config/document';
 import * as Args from '@/lib/installations/args';
 import { ownPathsOf } from '@/lib/installations/places';
-import type { PlanStep } from '@/lib/runs/plan';
-import { clusterStep, MINUTE, stepOn } from '@/lib/runs/steps';
+import type { PlanStage, PlanStep } from '@/lib/runs/plan';
+import { clusterStep, MINUTE, stage, stepOn } from '@/lib/runs/steps';
+import { composeProject } from '@/lib/topology/compose';
 import type { DeployInput } from './deploy-input';
 
 /** Slower than any network that a cluster should use; the deadline of a transfer counts on it. */
@@ -47,13 +54,8 @@ export function checkHostStep(context: DeployContext, group: HostGroup): PlanSte
     tools,
     needBytes: Math.ceil(sizeOf(context) + unpacked * group.installations.length),
   };
-  return stepOn(
-    group,
-    'check-host',
-    { en: `Check ${group.address}`, zh: `检查主机 ${group.address}` },
-    args,
-    2 * MINUTE,
-  );
+  const title = { en: `Check ${group.address}`, zh: `检查主机 ${group.address}` };
+  return stepOn(group, 'check-host', title, args, 2 * MINUTE);
 }
 
 /** Brings the package to one host, from Deck, from another host that has it (`near`) or from its download address. */
@@ -73,28 +75,21 @@ export function packageStep(context: DeployContext, group: HostGroup, near?: Hos
     const title = { en: `Download the package on ${group.address}`, zh: `在 ${group.address} 上下载安装包` };
     return stepOn(group, 'download-package', title, { ...args, url }, timeoutMs);
   }
-  return stepOn(
-    group,
-    'upload-package',
-    { en: `Send the package to ${group.address}`, zh: `上传安装包到 ${group.address}` },
-    args,
-    timeoutMs,
-  );
+  const title = { en: `Send the package to ${group.address}`, zh: `上传安装包到 ${group.address}` };
+  return stepOn(group, 'upload-package', title, args, timeoutMs);
 }
 
-/** Compares the downloads of all hosts. */
-export function comparePackagesStep(context: DeployContext, groups: HostGroup[]): PlanStep {
+/** Compares the downloads of all hosts, where no hash was known before. */
+export function compareStages(context: DeployContext, groups: HostGroup[]): PlanStage[] {
+  if (context.package.sha256 || groups.length < 2) return [];
   const [first] = groups;
   const args: Args.ComparePackagesArgs = {
     zip: first ? zipOf(context, first) : '',
     hosts: groups.map(({ hostId, address }) => ({ id: hostId, address })),
   };
-  return clusterStep(
-    'compare-packages',
-    { en: 'Compare what the hosts have', zh: '比对各主机的安装包' },
-    args,
-    3 * MINUTE,
-  );
+  const title = { en: 'Compare what the hosts have', zh: '比对各主机的安装包' };
+  const step = clusterStep('compare-packages', title, args, 3 * MINUTE);
+  return [stage('compare', { en: 'Compare the packages', zh: '比对安装包' }, [step], 1)];
 }
 
 /** Unpacks the package for one installation. */
@@ -105,25 +100,15 @@ export function unpackStep(context: DeployContext, group: HostGroup, at: PlacedI
     zip: zipOf(context, group),
     package: context.package,
   };
-  return stepOn(
-    at,
-    'unpack-package',
-    { en: `Unpack to ${at.address}:${at.dir}`, zh: `解压到 ${at.address}:${at.dir}` },
-    args,
-    10 * MINUTE,
-  );
+  const title = { en: `Unpack to ${at.address}:${at.dir}`, zh: `解压到 ${at.address}:${at.dir}` };
+  return stepOn(at, 'unpack-package', title, args, 10 * MINUTE);
 }
 
 /** Places the licence in one installation. */
 export function licenceStep({ input: { licence } }: DeployContext, at: PlacedInstallation): PlanStep {
   const args: Args.LicenceArgs = { ...installedAt(at), licenceId: licence.id, sha256: licence.sha256 };
-  return stepOn(
-    at,
-    'place-licence',
-    { en: `Place the licence on ${at.address}`, zh: `在 ${at.address} 上放置授权许可` },
-    args,
-    MINUTE,
-  );
+  const title = { en: `Place the licence on ${at.address}`, zh: `在 ${at.address} 上放置授权许可` };
+  return stepOn(at, 'place-licence', title, args, MINUTE);
 }
 
 /** Gives the files of an installation with the texts of these documents in place of the rendered ones. */
@@ -150,13 +135,8 @@ export function configStep({ input }: DeployContext, at: PlacedInstallation): Pl
     ...(input.documents && { groupKnown: true }),
     files: Object.entries(files).map(([name, content]) => ({ name, content })),
   };
-  return stepOn(
-    at,
-    'write-config',
-    { en: `Write the configuration on ${at.address}`, zh: `在 ${at.address} 上写入配置文件` },
-    args,
-    MINUTE,
-  );
+  const title = { en: `Write the configuration on ${at.address}`, zh: `在 ${at.address} 上写入配置文件` };
+  return stepOn(at, 'write-config', title, args, MINUTE);
 }
 
 /** Proves the finished cluster. */
@@ -171,4 +151,59 @@ export function verifyStep(context: DeployContext): PlanStep {
     installations: installations.map(Args.hostInstallation),
   };
   return clusterStep('verify-cluster', { en: 'Verify the cluster', zh: '验证集群' }, args, 2 * MINUTE);
+}
+
+/** A slow registry gives the vendor's image in this time. */
+const PULL_MS = 60 * MINUTE;
+
+/** Looks whether containers can run on one host. */
+export function engineStep(group: HostGroup): PlanStep {
+  const title = {
+    en: `Check the engine for containers on ${group.address}`,
+    zh: `检查 ${group.address} 的容器引擎`,
+  };
+  return stepOn(group, 'check-engine', title, {}, MINUTE);
+}
+
+/** Brings the image to one host: from its registry, or as the file that Deck has. */
+export function imageStep(context: DeployContext, group: HostGroup): PlanStep {
+  const dirs = group.installations.map(({ dir }) => dir);
+  const args: Args.ImageArgs = { ...context.owner, dirs, package: context.package };
+  if (context.input.package.source === 'download') {
+    const title = { en: `Pull the image on ${group.address}`, zh: `在 ${group.address} 上拉取镜像` };
+    return stepOn(group, 'pull-image', title, args, PULL_MS);
+  }
+  const title = { en: `Load the image on ${group.address}`, zh: `在 ${group.address} 上加载镜像` };
+  return stepOn(group, 'load-image', title, { ...args, file: zipOf(context, group) }, PULL_MS);
+}
+
+/** The text of cluster.cfg, which only installations with a controller have. */
+function clusterCfgOf({ input, installations }: DeployContext): string {
+  const stored = input.documents?.find(({ key }) => key === 'cluster.cfg')?.text;
+  const all = [...installations, ...(input.cluster.installations ?? [])];
+  return stored ?? all.flatMap(({ files }) => files['cluster.cfg'] ?? [])[0] ?? '';
+}
+
+/** Writes the Docker Compose project of an installation; none for one outside of containers. */
+export function projectStep(context: DeployContext, at: PlacedInstallation): PlanStep[] {
+  const { project } = at;
+  if (!project) return [];
+  const { documents } = context.input;
+  const files = documents ? filesWith(documents, at) : at.files;
+  const image = context.package.fileName;
+  const texts = composeProject({ dir: project, image, clusterCfg: clusterCfgOf(context) }, [
+    { ...at, files },
+  ]);
+  const args: Args.ProjectArgs = {
+    ...{ ...context.owner, ...installedAt(at), project, package: context.package },
+    files: [
+      { name: 'compose.yaml', content: texts['compose.yaml'] },
+      { name: '.env', content: texts['.env'] },
+    ],
+  };
+  const title = {
+    en: `Write the project for Docker Compose on ${at.address}`,
+    zh: `在 ${at.address} 上写入 Docker Compose 项目`,
+  };
+  return [stepOn(at, 'write-project', title, args, 2 * MINUTE)];
 }

@@ -4,7 +4,8 @@ import { DownloadArgs } from '@/lib/installations/args';
 import { claim } from '@/lib/installations/claim';
 import { hashOf } from '@/lib/installations/hash';
 import { packagePresent } from '@/lib/installations/package-on-host';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostOf } from '@/lib/installations/remote';
+import { run } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
@@ -103,14 +104,14 @@ export const downloadPackage: Action<DownloadArgs> = {
       ? found === sha256
       : (await conn.exec(`unzip -tqq ${quote(part)}`, options)).exitCode === 0;
     if (!intact) {
-      await conn.exec(`rm -f ${quote(part)}`, { timeoutMs: LOOK_MS, signal: ctx.signal });
+      await run(ctx, conn, `rm -f ${quote(part)}`);
       throw wrongContent(
         conn.address,
         args.url,
         sha256 ? `expected ${sha256}, seen ${found ?? 'nothing'}` : 'not an intact zip',
       );
     }
-    await conn.exec(`mv -f ${quote(part)} ${quote(args.zip)}`, { timeoutMs: LOOK_MS, signal: ctx.signal });
+    await run(ctx, conn, `mv -f ${quote(part)} ${quote(args.zip)}`);
     ctx.log(`${args.zip}: SHA-256 ${found ?? ''}`);
   },
 };

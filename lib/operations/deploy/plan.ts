@@ -5,16 +5,18 @@ import { startStages } from '@/lib/rollout/start-stages';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf } from '@/lib/runs/steps';
 import { WORTH_BYTES } from '@/lib/ssh/straight';
-import { engineStep, imageStep, projectStep } from './container-steps';
 import type { DeployInput } from './deploy-input';
 import {
   checkHostStep,
-  comparePackagesStep,
+  compareStages,
   configStep,
   type DeployContext,
+  engineStep,
   type HostGroup,
+  imageStep,
   licenceStep,
   packageStep,
+  projectStep,
   unpackStep,
   verifyStep,
 } from './deploy-steps';
@@ -24,16 +26,8 @@ export type { DeployInput } from './deploy-input';
 /** More uploads at once only share the same line. */
 const UPLOADS_AT_ONCE = 3;
 
-function packageArgs({
-  id,
-  fileName,
-  version,
-  variant,
-  arch,
-  sha256,
-  sizeBytes,
-  unpackedBytes,
-}: DeployInput['package']): PackageArgs {
+function packageArgs(pkg: DeployInput['package']): PackageArgs {
+  const { id, fileName, version, variant, arch, sha256, sizeBytes, unpackedBytes } = pkg;
   return {
     id,
     fileName,
@@ -48,17 +42,12 @@ function packageArgs({
 
 /** Gives the installations host by host. */
 export function groupByHost(installations: PlacedInstallation[]): HostGroup[] {
-  const groups = new Map<string, HostGroup>();
-  for (const each of installations) {
-    const group = groups.get(each.hostId) ?? {
-      hostId: each.hostId,
-      address: each.address,
-      installations: [],
-    };
-    group.installations.push(each);
-    groups.set(each.hostId, group);
-  }
-  return [...groups.values()];
+  const addresses = new Map(installations.map(({ hostId, address }) => [hostId, address]));
+  return [...addresses].map(([hostId, address]) => ({
+    hostId,
+    address,
+    installations: installations.filter((at) => at.hostId === hostId),
+  }));
 }
 
 /** Gives the stages that bring the package or the image to the hosts. */
@@ -69,7 +58,7 @@ export function distributeStages(context: DeployContext, groups: HostGroup[]): P
       stage('distribute', { en: 'Bring the image to the hosts', zh: '准备镜像' }, steps, UPLOADS_AT_ONCE),
     ];
   }
-  const { source, sha256, sizeBytes = 0 } = context.input.package;
+  const { source, sizeBytes = 0 } = context.input.package;
   const [first, ...others] = groups;
   if (source === 'upload') {
     const title = { en: 'Distribute the package', zh: '分发安装包' };
@@ -88,14 +77,8 @@ export function distributeStages(context: DeployContext, groups: HostGroup[]): P
     return [sent, stage('distribute', title, spread, UPLOADS_AT_ONCE)];
   }
   const steps = groups.map((group) => packageStep(context, group));
-  const download = stage(
-    'distribute',
-    { en: 'Download the package on every host', zh: '各主机下载安装包' },
-    steps,
-  );
-  if (sha256 || groups.length < 2) return [download];
-  const compare = [comparePackagesStep(context, groups)];
-  return [download, stage('compare', { en: 'Compare the packages', zh: '比对安装包' }, compare, 1)];
+  const title = { en: 'Download the package on every host', zh: '各主机下载安装包' };
+  return [stage('distribute', title, steps), ...compareStages(context, groups)];
 }
 
 function fileStages(context: DeployContext, groups: HostGroup[]): PlanStage[] {

@@ -38,7 +38,8 @@ async function planned(clusterId: string) {
   return { hosts: cluster.hosts.map(({ host }) => forNodes(host)), plannedUse };
 }
 
-async function hostFindings(hostId: string, address: string, use: PlannedUse): Promise<Finding[]> {
+/** Looks at a host for what is planned on it; one that cannot be looked at is a finding too. */
+export async function findingsFor(hostId: string, address: string, use: PlannedUse): Promise<Finding[]> {
   try {
     return (await lookAtHost(hostId, use)).findings.map((finding) => ({ ...finding, host: address }));
   } catch (error) {
@@ -49,7 +50,7 @@ async function hostFindings(hostId: string, address: string, use: PlannedUse): P
 /** Looks whether every host of a draft can carry its part, and whether the hosts reach each other on every planned port; changes nothing. */
 export async function preCheckCluster(clusterId: string): Promise<PreCheckReport> {
   const { hosts, plannedUse } = await planned(clusterId);
-  const perHost = await Promise.all(hosts.map((h) => hostFindings(h.id, h.address, plannedUse(h.address))));
+  const perHost = await Promise.all(hosts.map((h) => findingsFor(h.id, h.address, plannedUse(h.address))));
   const findings = perHost.flat();
   const at = new Date().toISOString();
   const unreachable = findings.some((f) => f.rule.startsWith('SSH-') || f.rule.startsWith('HOST-'));

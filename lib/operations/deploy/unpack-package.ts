@@ -1,12 +1,13 @@
 import { quote, shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
 import { UnpackArgs } from '@/lib/installations/args';
-import { claim, ownMarker } from '@/lib/installations/claim';
+import { claim } from '@/lib/installations/claim';
 import { hashesOf, hashOf } from '@/lib/installations/hash';
-import { inspectDirectory, isUnpacked, type Marker, writeMarker } from '@/lib/installations/marker';
+import { isUnpacked, type Marker, writeMarker } from '@/lib/installations/marker';
 import { ownPathsOf, pathsOf } from '@/lib/installations/places';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostOf } from '@/lib/installations/remote';
 import { otherPackage, replaceable } from '@/lib/installations/replace';
+import { ownMarkerIn, run, succeeds, tryLong } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
@@ -61,11 +62,9 @@ async function unzip(
   zip: string,
   temporary: string,
 ): Promise<void> {
-  const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `unzip ${zip}`, check: false };
-  const { exitCode, stdout, stderr } = await conn.exec(unzipCommand(zip, temporary), options);
+  const { exitCode, stdout, seen } = await tryLong(ctx, conn, unzipCommand(zip, temporary), `unzip ${zip}`);
   if (exitCode === 0) return;
-  await conn.exec(`rm -rf ${quote(temporary)}`, { timeoutMs: LOOK_MS, signal: ctx.signal });
-  const seen = (stderr || stdout).trim().slice(-1000);
+  await run(ctx, conn, `rm -rf ${quote(temporary)}`);
   if (/No space left|disk full|write error/i.test(seen)) throw diskFull(conn.address, temporary, seen);
   if (exitCode === 5)
     throw badPackage(
@@ -92,19 +91,13 @@ function diskFull(address: string, path: string, seen: string): AppError {
 async function stillUnpacked(
   ctx: ActionContext,
   conn: HostConnection,
-  dir: string,
   marker: Marker,
   args: UnpackArgs,
 ): Promise<boolean> {
   if (!isUnpacked(marker, args.package)) return false;
-  const { binary } = pathsOf({ dir });
+  const { binary } = pathsOf({ dir: args.dir });
   if ((await hashOf(ctx, conn, binary)) !== marker.package?.binarySha256) return false;
-  const { exitCode } = await conn.exec(`[ -x ${quote(binary)} ]`, {
-    timeoutMs: LOOK_MS,
-    signal: ctx.signal,
-    check: false,
-  });
-  return exitCode === 0;
+  return succeeds(ctx, conn, `[ -x ${quote(binary)} ]`);
 }
 
 async function mayReplace(
@@ -141,8 +134,8 @@ export const unpackPackage: Action<UnpackArgs> = {
   },
   async check(ctx, args) {
     const conn = await hostOf(ctx);
-    const marker = ownMarker(conn.address, args.dir, await inspectDirectory(ctx, conn, args.dir), args);
-    return marker && (await stillUnpacked(ctx, conn, args.dir, marker, args)) ? 'done' : 'needed';
+    const marker = await ownMarkerIn(ctx, conn, args.dir, args);
+    return marker && (await stillUnpacked(ctx, conn, marker, args)) ? 'done' : 'needed';
   },
   async apply(ctx, args) {
     const conn = await hostOf(ctx);
@@ -158,11 +151,7 @@ export const unpackPackage: Action<UnpackArgs> = {
     const binarySha256 = hashes.get(fresh) ?? '';
     if (pkg.sha256 && sha256 !== pkg.sha256)
       throw badPackage(conn.address, zip, 'has changed on the host', '在主机上已被改动', sha256);
-    await conn.exec(placeCommand(dir, temporary), {
-      timeoutMs: LOOK_MS,
-      signal: ctx.signal,
-      label: 'put in place',
-    });
+    await run(ctx, conn, placeCommand(dir, temporary), 'put in place');
     const { fileName, version, variant } = pkg;
     await writeMarker(ctx, conn, dir, {
       cluster: marker.cluster,

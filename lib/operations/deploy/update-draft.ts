@@ -13,6 +13,7 @@ import { forNodes } from '@/lib/hosts/node-address';
 import type { Licence } from '@/lib/licences/parse';
 import { advice, following, type Suggestion, valueNow } from '@/lib/lint/advice';
 import { readClaims } from '@/lib/runs/read-claims';
+import { activeStatuses } from '@/lib/runs/transitions';
 import { refreshSpecHosts } from '@/lib/topology/change-hosts';
 import { ClusterSpec } from '@/lib/topology/spec';
 
@@ -54,13 +55,6 @@ const alwaysOpen = ['id', 'revision', 'name', 'consoleUser', 'consolePassword'];
 
 function refuseWhenDeployed({ deployedAt }: Cluster, input: UpdateDraftInput): void {
   if (deployedAt && !Object.keys(input).every((key) => alwaysOpen.includes(key))) throw deployed();
-}
-
-async function refuseWhileRunning(tx: Tx, clusterId: string): Promise<void> {
-  const active = await tx.run.count({
-    where: { clusterId, status: { in: ['queued', 'running', 'cancelling'] } },
-  });
-  if (active > 0) throw busy();
 }
 
 async function replaceHosts(
@@ -125,7 +119,8 @@ export async function updateDraft(raw: UpdateDraftInput, actor: Actor): Promise<
   const input = UpdateDraftInput.parse(raw);
   return db().$transaction(async (tx) => {
     const cluster = await tx.cluster.findUniqueOrThrow({ where: { id: input.id } });
-    await refuseWhileRunning(tx, cluster.id);
+    const active = await tx.run.count({ where: { clusterId: cluster.id, status: { in: activeStatuses } } });
+    if (active > 0) throw busy();
     refuseWhenDeployed(cluster, input);
     let spec = input.spec ?? ClusterSpec.parse(cluster.spec);
     const before = await adviceNow(tx, cluster.id, spec);

@@ -3,7 +3,8 @@ import { AppError } from '@/lib/errors';
 import { ConfigArgs } from '@/lib/installations/args';
 import { differing, plannedFiles, writeFiles } from '@/lib/installations/config-files';
 import { fileOf, pathsOf } from '@/lib/installations/places';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostOf } from '@/lib/installations/remote';
+import { readText, succeeds } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
@@ -22,12 +23,7 @@ async function startedBefore(ctx: ActionContext, conn: HostConnection, args: Con
   const { ha, controller } = args;
   if (!ha || !controller) return false;
   const raft = quote(`${pathsOf(args).data}/${controller}/raft`);
-  const { exitCode } = await conn.exec(`[ -d ${raft} ]`, {
-    timeoutMs: LOOK_MS,
-    signal: ctx.signal,
-    check: false,
-  });
-  return exitCode === 0;
+  return succeeds(ctx, conn, `[ -d ${raft} ]`);
 }
 
 function groupOwns(address: string, path: string, now: string, planned: string): AppError {
@@ -67,9 +63,8 @@ async function filesToWrite(
   if (args.groupKnown) return own;
   for (const { name, content } of changed.filter((file) => GROUP_FILES.has(file.name))) {
     const path = fileOf(args, name);
-    const now = await conn.readFile(path, { timeoutMs: LOOK_MS, signal: ctx.signal });
-    if (meaning(now?.toString('utf8') ?? '') !== meaning(content))
-      throw groupOwns(conn.address, path, now?.toString('utf8') ?? '', content);
+    const now = (await readText(ctx, conn, path)) ?? '';
+    if (meaning(now) !== meaning(content)) throw groupOwns(conn.address, path, now, content);
   }
   return own;
 }

@@ -1,15 +1,15 @@
 import { shell } from '@/lib/commands/quote';
 import { ProjectArgs } from '@/lib/installations/args';
-import { ownMarker } from '@/lib/installations/claim';
 import { writtenFile } from '@/lib/installations/config-files';
 import { hashesOf } from '@/lib/installations/hash';
 import { programsOf } from '@/lib/installations/image';
 import { clearForWriting } from '@/lib/installations/leftovers';
-import { inspectDirectory, isUnpacked } from '@/lib/installations/marker';
+import { isUnpacked } from '@/lib/installations/marker';
 import { findNode } from '@/lib/installations/process-scan';
 import { processesOf } from '@/lib/installations/processes';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { recordPrograms } from '@/lib/installations/replacing';
+import { ownMarkerIn } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { sha256 } from '@/lib/sha256';
 import type { HostConnection } from '@/lib/ssh/types';
@@ -55,7 +55,7 @@ export const writeProject: Action<ProjectArgs> = {
       files.map(({ path }) => path),
     );
     if (files.some(({ path, content }) => found.get(path) !== sha256(content))) return 'needed';
-    const marker = ownMarker(conn.address, dir, await inspectDirectory(ctx, conn, dir), args);
+    const marker = await ownMarkerIn(ctx, conn, dir, args);
     const isRecorded = marker !== undefined && isUnpacked(marker, pkg);
     return isRecorded && marker.package?.binarySha256 === (await programsOf(ctx, conn, args))
       ? 'done'

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { InstalledAt, NodeArgs } from '@/lib/clusters/node';
-import { HostInstallation } from '@/lib/installations/args';
+import { NodeArgs } from '@/lib/clusters/node';
+import { HostInstallation, LicenceArgs } from '@/lib/installations/args';
 
 /** The arguments of the actions that replace a licence: plain JSON, no secrets; the file itself is looked up when a step runs. */
 
@@ -30,8 +30,7 @@ export const InspectLicenceArgs = Wanted.extend({
 });
 export type InspectLicenceArgs = z.infer<typeof InspectLicenceArgs>;
 
-export const ReplaceLicenceArgs = InstalledAt.extend({
-  licenceId: z.string(),
+export const ReplaceLicenceArgs = LicenceArgs.extend({
   sha256: Hash,
   /** Name that the present file keeps beside the new one. */
   kept: z.string().regex(/^dolphindb\.lic\.\d{8}T\d{6}Z$/),

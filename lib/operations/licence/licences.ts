@@ -2,13 +2,14 @@ import type { NodeArgs } from '@/lib/clusters/node';
 import { type LoadedLicence, loadedLicence } from '@/lib/dolphindb/licence';
 import type { DdbSession } from '@/lib/dolphindb/session';
 import { isAppError } from '@/lib/errors';
-import { openNode } from '@/lib/installations/open-node';
 import { type LicenceTerms, sameTerms } from '@/lib/licences/terms';
+import { asGuest } from '@/lib/operations/sessions';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
 
 const ASK_MS = 5000;
-const NODES_AT_ONCE = 32;
+/** Nodes that are asked at the same time. */
+export const NODES_AT_ONCE = 32;
 
 /** What one node said: its licence, or why there is no answer. */
 export interface LicenceAnswer {
@@ -20,39 +21,31 @@ export interface LicenceAnswer {
 
 const sentence = (error: unknown) => (isAppError(error) ? error.text.en : String(error));
 
+/** Maps with at most `most` at the same time, in the order given. */
+export async function mapSome<T, R>(items: T[], most: number, work: (item: T) => Promise<R>): Promise<R[]> {
+  const results: R[] = [];
+  const queue = [...items.entries()];
+  const worker = async () => {
+    for (let next = queue.shift(); next; next = queue.shift()) results[next[0]] = await work(next[1]);
+  };
+  await Promise.all(Array.from({ length: Math.min(most, items.length) }, worker));
+  return results;
+}
+
 /** Does the same on many nodes, each over its own session as guest; answers in the order of the nodes. A cancel lets the short calls under way come to their end. */
 export async function onEachNode(
   ctx: ActionContext,
   nodes: NodeArgs[],
-  ask: (session: DdbSession, node: NodeArgs) => Promise<LoadedLicence>,
+  ask: (session: DdbSession) => Promise<LoadedLicence>,
 ): Promise<LicenceAnswer[]> {
-  const answers: LicenceAnswer[] = [];
-  const queue = [...nodes.entries()];
-  const work = async () => {
-    for (let next = queue.shift(); next; next = queue.shift()) {
-      const [at, node] = next;
-      ctx.signal.throwIfAborted();
-      answers[at] = await askOne(node, ask);
-    }
-  };
-  await Promise.all(Array.from({ length: Math.min(NODES_AT_ONCE, nodes.length) }, work));
-  return answers;
-}
-
-async function askOne(
-  node: NodeArgs,
-  ask: (session: DdbSession, node: NodeArgs) => Promise<LoadedLicence>,
-): Promise<LicenceAnswer> {
-  try {
-    const session = await openNode(node, ASK_MS);
+  return mapSome(nodes, NODES_AT_ONCE, async (node) => {
+    ctx.signal.throwIfAborted();
     try {
-      return { node, loaded: await ask(session, node) };
-    } finally {
-      session.close();
+      return { node, loaded: await asGuest(node, ASK_MS, ask) };
+    } catch (error) {
+      return { node, failed: sentence(error) };
     }
-  } catch (error) {
-    return { node, failed: sentence(error) };
-  }
+  });
 }
 
 /** Asks every node for the licence that it uses. */

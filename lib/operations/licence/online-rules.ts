@@ -11,7 +11,8 @@ const limits: { of: (terms: LicenceTerms) => number | null; what: Text }[] = [
   { of: ({ maxCoresPerNode }) => maxCoresPerNode, what: { en: 'cores a node', zh: '每节点核数' } },
 ];
 
-function identity(loaded: LicenceTerms, candidate: LicenceTerms): Text[] {
+/** Gives why a running node does not take this licence without a restart; nothing when it does (dolphindb-operations.md 12, dolphindb-server-api.md 5). */
+export function onlineObstacles(loaded: LicenceTerms, candidate: LicenceTerms): Text[] {
   const found: Text[] = [];
   if (loaded.client !== candidate.client)
     found.push({
@@ -28,30 +29,18 @@ function identity(loaded: LicenceTerms, candidate: LicenceTerms): Text[] {
       en: `Licences of the kind “${show(candidate.authorization)}” are not updated online`,
       zh: `“${show(candidate.authorization)}”类型的授权许可不支持在线更新`,
     });
-  return found;
-}
-
-/** Gives why a running node does not take this licence without a restart; nothing when it does (dolphindb-operations.md 12, dolphindb-server-api.md 5). */
-export function onlineObstacles(loaded: LicenceTerms, candidate: LicenceTerms): Text[] {
-  const smaller = limits.flatMap(({ of, what }) => {
+  for (const { of, what } of limits) {
     const [before, after] = [of(loaded), of(candidate)];
-    return limitOf(after) < limitOf(before)
-      ? [
-          {
-            en: `Fewer: ${what.en} ${before ?? '∞'} → ${after}`,
-            zh: `${what.zh}变小：${before ?? '∞'} → ${after}`,
-          },
-        ]
-      : [];
-  });
-  const bound =
-    loaded.bindCpu !== null && candidate.bindCpu !== null && loaded.bindCpu !== candidate.bindCpu
-      ? [
-          {
-            en: 'Processes are bound to cores (bindCPU) when they start',
-            zh: 'CPU 绑定（bindCPU）仅在进程启动时生效',
-          },
-        ]
-      : [];
-  return [...identity(loaded, candidate), ...smaller, ...bound];
+    if (limitOf(after) < limitOf(before))
+      found.push({
+        en: `Fewer: ${what.en} ${before ?? '∞'} → ${after}`,
+        zh: `${what.zh}变小：${before ?? '∞'} → ${after}`,
+      });
+  }
+  if (loaded.bindCpu !== null && candidate.bindCpu !== null && loaded.bindCpu !== candidate.bindCpu)
+    found.push({
+      en: 'Processes are bound to cores (bindCPU) when they start',
+      zh: 'CPU 绑定（bindCPU）仅在进程启动时生效',
+    });
+  return found;
 }

@@ -2,11 +2,11 @@ import 'server-only';
 import { z } from 'zod';
 import { contextOf, type PlacedCluster } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
-import { type Licence, parseLicence } from '@/lib/licences/parse';
+import { parseLicence } from '@/lib/licences/parse';
 import { candidateTerms, commonTerms, type LicenceTerms } from '@/lib/licences/terms';
 import { operate } from '@/lib/operations/operate/operation';
+import { licenceContent } from '@/lib/operations/sources';
 import type { OperateFacts } from '@/lib/rollout/operate-facts';
 import type { Case, Operation } from '../operation';
 import { inContainers, oneByOneFindings } from './image-licence';
@@ -37,15 +37,6 @@ interface Facts {
 type It = Case<Input, Facts>;
 type Shown = Pick<Facts, 'candidate' | 'running' | 'prediction'>;
 
-async function storedFile(licenceId: string): Promise<Licence> {
-  const found = await db().licence.findUnique({ where: { id: licenceId } });
-  if (found) return parseLicence(found.content);
-  throw new AppError('NOT-FOUND', {
-    en: 'This licence is no longer stored.',
-    zh: '该授权许可文件已不存在。',
-  });
-}
-
 /** A node that does not answer is taken to have the version that Deck has installed. */
 async function withVersions(clusterId: string, nodes: ClusterLicences['nodes']) {
   const found = await db().cluster.findUnique({
@@ -66,7 +57,10 @@ const restartBy = ({ clusterId, restart }: Input, aliases: string[]) =>
     : { operation: operate('rolling-restart'), input: { clusterId, aliases } };
 
 async function look(cluster: PlacedCluster, asked: Input): Promise<Facts> {
-  const [file, seen] = await Promise.all([storedFile(asked.licenceId), clusterLicences(cluster.id)]);
+  const [file, seen] = await Promise.all([
+    licenceContent(asked.licenceId).then((bytes) => parseLicence(bytes)),
+    clusterLicences(cluster.id),
+  ]);
   const loaded = seen.nodes.flatMap((node) => node.loaded ?? []);
   const candidate = candidateTerms(file, loaded);
   const usual = predictLicence(await withVersions(cluster.id, seen.nodes), candidate, new Date());

@@ -1,12 +1,11 @@
-import type { PlacedInstallation } from '@/lib/clusters/layout';
-import { type ClusterContext, nodesIn } from '@/lib/clusters/layout';
+import { type ClusterContext, nodesIn, type PlacedInstallation } from '@/lib/clusters/layout';
 import { installedAt, type NodeArgs } from '@/lib/clusters/node';
 import { hostInstallation } from '@/lib/installations/args';
 import { pathsOf } from '@/lib/installations/places';
 import type { LicenceTerms } from '@/lib/licences/terms';
 import { allNodes, nodeStep } from '@/lib/rollout/steps';
 import type { PlanStage } from '@/lib/runs/plan';
-import { clusterStage, MINUTE, stage, stepOn } from '@/lib/runs/steps';
+import { clusterStage, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
 import type * as Args from './args';
 import type { LicenceWay } from './predict';
 
@@ -51,7 +50,7 @@ function inspectStage({ context, licence, terms, ways }: LicencePlanInput): Plan
     en: 'Read the new licence before anything is replaced',
     zh: '替换前由服务端读取新的授权许可',
   };
-  return steps.length > 0 ? [stage('inspect-licence', title, steps)] : [];
+  return stageOf('inspect-licence', title, steps);
 }
 
 function replaceStep(at: PlacedInstallation, { licence, at: time }: LicencePlanInput) {

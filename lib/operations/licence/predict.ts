@@ -58,7 +58,7 @@ function expired(candidate: LicenceTerms, now: Date): Finding[] {
     en: `The licence expired on ${last}: nodes refuse it and do not start with it.`,
     zh: `该授权许可已于 ${last} 过期：节点拒绝加载，也无法启动。`,
   };
-  return [refused('LICENCE-EXPIRED', text)];
+  return [refused('LICENCE-EXPIRED', text, other)];
 }
 
 /** All nodes but agents count (docs/assumptions.md). */
@@ -69,7 +69,7 @@ function tooFewNodes({ maxNodes }: LicenceTerms, nodes: PredictedNode[]): Findin
     en: `The licence allows ${maxNodes} nodes, the cluster has ${count} (agents do not count).`,
     zh: `授权许可仅允许 ${maxNodes} 个节点，集群有 ${count} 个（不含代理节点）。`,
   };
-  return [refused('LICENCE-NODES', text)];
+  return [refused('LICENCE-NODES', text, other)];
 }
 
 function tooOldFor({ version }: LicenceTerms, nodes: PredictedNode[]): Finding[] {
@@ -79,7 +79,7 @@ function tooOldFor({ version }: LicenceTerms, nodes: PredictedNode[]): Finding[]
     en: `The licence covers servers up to ${show(version)}, but ${newer.alias} is ${newer.server}.`,
     zh: `授权许可支持的最高版本为 ${show(version)}，而 ${newer.alias} 的版本为 ${newer.server}。`,
   };
-  return [refused('LICENCE-VERSION', text)];
+  return [refused('LICENCE-VERSION', text, other)];
 }
 
 const least = (...limits: (number | null | undefined)[]) =>
@@ -113,32 +113,29 @@ function warningsOf(candidate: LicenceTerms, nodes: PredictedNode[], now: Date):
     ({ workers, loaded }) => workers && cores < least(workers, loaded?.maxCoresPerNode),
   );
   const earlier = nodes.find(({ loaded }) => loaded && loaded.expiration > candidate.expiration)?.loaded;
-  return [
-    ...(days !== undefined && days >= 0 && days <= soonDays
-      ? [
-          warning('LICENCE-SOON', {
-            en: `The new licence ends in ${counted(days, 'day')}, on ${candidate.expiration}.`,
-            zh: `新的授权许可将于 ${candidate.expiration} 到期，仅剩 ${days} 天。`,
-          }),
-        ]
-      : []),
-    ...(wide
-      ? [
-          warning('LICENCE-CORES', {
-            en: `The licence allows ${cores} cores a node, fewer than workerNum=${wide.workers} of ${wide.alias}.`,
-            zh: `授权许可每节点仅允许 ${cores} 核，低于 ${wide.alias} 的 workerNum=${wide.workers}。`,
-          }),
-        ]
-      : []),
-    ...(earlier
-      ? [
-          warning('LICENCE-SHORTER', {
-            en: `The running licence lasts longer, until ${earlier.expiration}.`,
-            zh: `当前运行的授权许可到期更晚（${earlier.expiration}）。`,
-          }),
-        ]
-      : []),
-  ];
+  const found: Finding[] = [];
+  if (days !== undefined && days >= 0 && days <= soonDays)
+    found.push(
+      warning('LICENCE-SOON', {
+        en: `The new licence ends in ${counted(days, 'day')}, on ${candidate.expiration}.`,
+        zh: `新的授权许可将于 ${candidate.expiration} 到期，仅剩 ${days} 天。`,
+      }),
+    );
+  if (wide)
+    found.push(
+      warning('LICENCE-CORES', {
+        en: `The licence allows ${cores} cores a node, fewer than workerNum=${wide.workers} of ${wide.alias}.`,
+        zh: `授权许可每节点仅允许 ${cores} 核，低于 ${wide.alias} 的 workerNum=${wide.workers}。`,
+      }),
+    );
+  if (earlier)
+    found.push(
+      warning('LICENCE-SHORTER', {
+        en: `The running licence lasts longer, until ${earlier.expiration}.`,
+        zh: `当前运行的授权许可到期更晚（${earlier.expiration}）。`,
+      }),
+    );
+  return found;
 }
 
 function predictNode(node: PredictedNode, candidate: LicenceTerms, fatal: Text[]): NodePrediction {

@@ -2,17 +2,13 @@ import 'server-only';
 import { clusterFactsChanged } from '@/lib/clusters/changes';
 import { db } from '@/lib/db/client';
 import { auditWork } from '@/lib/runs/store';
+import type { RecordLicenceArgs } from './args';
 
 /** Makes a licence the one of its cluster, with the audit row of the replacement, in one transaction; once recorded it does nothing. */
-export async function recordReplaced({
-  clusterId,
-  licenceId,
-  runId,
-}: {
-  clusterId: string;
-  licenceId: string;
-  runId: string;
-}): Promise<void> {
+export async function recordReplaced(
+  runId: string,
+  { clusterId, licenceId }: RecordLicenceArgs,
+): Promise<void> {
   await db().$transaction(async (tx) => {
     const cluster = await tx.cluster.findUniqueOrThrow({
       where: { id: clusterId },

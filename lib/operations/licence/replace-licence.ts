@@ -6,8 +6,9 @@ import { hashOf } from '@/lib/installations/hash';
 import { clearForWriting } from '@/lib/installations/leftovers';
 import { pathsOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { placeLicence } from '@/lib/operations/deploy/place-licence';
 import type { Action } from '@/lib/runs/action';
-import { ReplaceLicenceArgs } from './args';
+import { RecordLicenceArgs, ReplaceLicenceArgs } from './args';
 
 const keptPath = (args: ReplaceLicenceArgs) => `${pathsOf(args).programs}/${args.kept}`;
 
@@ -39,19 +40,13 @@ function notThere(path: string, seen: string | undefined): AppError {
 export const replaceLicence: Action<ReplaceLicenceArgs> = {
   name: 'replace-licence',
   args: ReplaceLicenceArgs,
-  describe(args) {
-    const path = pathsOf(args).licence;
-    return {
-      commands: [
-        shell`cp -p ${path} ${keptPath(args)}`,
-        shell`# from Deck: scp dolphindb.lic <host>:${path}`,
-        shell`echo ${`${args.sha256}  ${path}`} | sha256sum -c`,
-      ],
-    };
-  },
-  async check(ctx, args) {
-    return (await hashOf(ctx, await hostOf(ctx), pathsOf(args).licence)) === args.sha256 ? 'done' : 'needed';
-  },
+  describe: (args, step) => ({
+    commands: [
+      shell`cp -p ${pathsOf(args).licence} ${keptPath(args)}`,
+      ...placeLicence.describe(args, step).commands,
+    ],
+  }),
+  check: placeLicence.check,
   async apply(ctx, args) {
     const conn = await hostOf(ctx);
     const path = pathsOf(args).licence;
@@ -66,5 +61,18 @@ export const replaceLicence: Action<ReplaceLicenceArgs> = {
       en: `${path}: SHA-256 ${args.sha256}; the old file is kept as ${args.kept}`,
       zh: `${path}：SHA-256 ${args.sha256}；旧文件保存为 ${args.kept}`,
     });
+  },
+};
+
+/** Makes a licence the one that the cluster has, now that every node was seen with it. */
+export const recordLicence: Action<RecordLicenceArgs> = {
+  name: 'record-licence',
+  args: RecordLicenceArgs,
+  describe: () => ({ commands: ['# in Deck: this is the licence of the cluster'] }),
+  async apply(ctx, args) {
+    // Loaded here: the actions themselves open no database.
+    const { recordReplaced } = await import('./record');
+    await recordReplaced(ctx.runId, args);
+    ctx.log({ en: 'recorded', zh: '已登记' });
   },
 };

@@ -1,8 +1,9 @@
 import { quote, shell } from '@/lib/commands/quote';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostOf } from '@/lib/installations/remote';
 import { copyFailed } from '@/lib/operations/backup/errors';
 import { entriesNow, requireSpace, requireStopped } from '@/lib/operations/backup/files';
 import { type BackupEntry, differences } from '@/lib/operations/backup/manifest';
+import { run } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { pipe } from '@/lib/ssh/pipe';
 import { pipeStraight, WORTH_BYTES } from '@/lib/ssh/straight';
@@ -28,8 +29,7 @@ async function copy(ctx: ActionContext, { source, target }: Ends, handed: Handed
   const known = new Set(wanted.map((each) => each.path));
   let there = (await entriesNow(ctx, target, { path: to })) ?? [];
   if (there.some((each) => !known.has(each.path))) {
-    const options = { timeoutMs: LOOK_MS, signal: ctx.signal, label: 'remove another copy' };
-    await target.exec(`rm -rf ${quote(to)}`, options);
+    await run(ctx, target, `rm -rf ${quote(to)}`, 'remove another copy');
     there = [];
   }
   const seen = new Map(there.map((each) => [each.path, each]));

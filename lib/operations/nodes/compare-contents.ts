@@ -5,7 +5,7 @@ import { askControllers, onLeader } from '@/lib/installations/controllers';
 import { LOOK_MS } from '@/lib/installations/remote';
 import { patienceOf, poll } from '@/lib/installations/wait';
 import type { Action, ActionContext } from '@/lib/runs/action';
-import { CompareContentsArgs, NoteContentsArgs } from './args-controllers';
+import { CompareContentsArgs, NoteContentsArgs } from './args';
 import { type Contents, contentsNow, missingOf } from './contents';
 import { accountsIn, copiesOf } from './kept';
 

@@ -40,14 +40,8 @@ const shared = ({ address, project = '' }: PlacedInstallation): Finding => ({
 });
 
 /** Gives what stands against a change of nodes because they run in containers. Pure. */
-export function containerFindings({
-  cluster,
-  wish,
-  documents,
-  joining,
-  earlier,
-  findings,
-}: SetupFacts): Finding[] {
+export function containerFindings(facts: SetupFacts): Finding[] {
+  const { cluster, wish, documents, joining, earlier, findings } = facts;
   if (!cluster.contained || findings.some(forbids)) return [];
   const after = changedCluster(cluster, wish, [...cluster.hosts, ...joining], earlier);
   const changed = changedDocuments(documents, cluster.spec, wish);

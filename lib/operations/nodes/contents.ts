@@ -7,7 +7,7 @@ import { onLeader } from '@/lib/installations/controllers';
 import { fullName, onNode, tablesNow } from '@/lib/installations/old-tables';
 import { type DataState, readDataState } from '@/lib/operations/backup/data-state';
 import type { ActionContext } from '@/lib/runs/action';
-import type { NoteContentsArgs } from './args-controllers';
+import type { NoteContentsArgs } from './args';
 
 const COUNT_MS = 30_000;
 /** Tables whose rows are counted; of the others the chunks are. */

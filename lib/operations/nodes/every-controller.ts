@@ -2,8 +2,8 @@ import type { NodeArgs } from '@/lib/clusters/node';
 import { clusterPerf } from '@/lib/dolphindb/perf';
 import { AppError, toAppError } from '@/lib/errors';
 import { askControllers } from '@/lib/installations/controllers';
-import { openNode } from '@/lib/installations/open-node';
 import { patienceOf, poll } from '@/lib/installations/wait';
+import { asGuest } from '@/lib/operations/sessions';
 import type { ActionContext } from '@/lib/runs/action';
 import type { ChangingArgs } from './args';
 
@@ -46,13 +46,9 @@ export async function awaitEveryController(ctx: ActionContext, args: ChangingArg
 }
 
 async function unknownTo(node: NodeArgs, aliases: readonly string[]): Promise<string[]> {
-  const session = await openNode(node, ASK_MS);
-  try {
-    const known = new Set((await clusterPerf(session, { timeoutMs: ASK_MS })).map(({ alias }) => alias));
-    return aliases.filter((alias) => !known.has(alias));
-  } finally {
-    session.close();
-  }
+  const rows = await asGuest(node, ASK_MS, (session) => clusterPerf(session, { timeoutMs: ASK_MS }));
+  const known = new Set(rows.map(({ alias }) => alias));
+  return aliases.filter((alias) => !known.has(alias));
 }
 
 /**

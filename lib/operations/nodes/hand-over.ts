@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { quote } from '@/lib/commands/quote';
-import { LOOK_MS } from '@/lib/installations/remote';
+import { run } from '@/lib/operations/on-host';
 import type { ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { CarryNodeArgs } from './args';
@@ -64,10 +64,8 @@ function functions({ path, byContent, except }: Handed): string {
   return [aside, room, ...(byContent ? entries : whole)].join('\n');
 }
 
-const run = async (ctx: ActionContext, conn: HostConnection, handed: Handed, command: string) => {
-  const options = { timeoutMs: LOOK_MS, signal: ctx.signal, label: `${handed.path}: ${command}` };
-  return (await conn.exec(`${functions(handed)}\n${command}`, options)).stdout;
-};
+const call = (ctx: ActionContext, conn: HostConnection, handed: Handed, command: string) =>
+  run(ctx, conn, `${functions(handed)}\n${command}`, `${handed.path}: ${command}`);
 
 /** What a host has of a directory. */
 export interface Sight {
@@ -85,7 +83,7 @@ export async function sight(ctx: ActionContext, conn: HostConnection, handed: Ha
     'for w in half moved; do [ ! -e "$a$w" ] || echo $w; done',
     '[ ! -e "$a"in ] && [ ! -e "$a"to-half ] && [ ! -e "$a"to-moved ] || echo unsettled',
   ];
-  const seen = new Set((await run(ctx, conn, handed, look.join('\n'))).split('\n'));
+  const seen = new Set((await call(ctx, conn, handed, look.join('\n'))).split('\n'));
   const has = (word: string) => seen.has(word);
   return { here: has('here'), half: has('half'), moved: has('moved'), unsettled: has('unsettled') };
 }
@@ -94,14 +92,14 @@ export async function sight(ctx: ActionContext, conn: HostConnection, handed: Ha
 export async function settled(ctx: ActionContext, conn: HostConnection, handed: Handed): Promise<Sight> {
   const seen = await sight(ctx, conn, handed);
   if (!seen.unsettled) return seen;
-  await run(ctx, conn, handed, 'settle && sync');
+  await call(ctx, conn, handed, 'settle && sync');
   return sight(ctx, conn, handed);
 }
 
 /** Takes a directory out of use on a host. */
 export const leave = (ctx: ActionContext, conn: HostConnection, handed: Handed, word: Aside) =>
-  run(ctx, conn, handed, `leave ${word} && sync`);
+  call(ctx, conn, handed, `leave ${word} && sync`);
 
 /** Brings a directory into use on a host that does not have it under its own name. */
 export const enter = (ctx: ActionContext, conn: HostConnection, handed: Handed, word: Aside) =>
-  run(ctx, conn, handed, `enter ${word} && sync`);
+  call(ctx, conn, handed, `enter ${word} && sync`);

@@ -10,8 +10,7 @@ import { changedDocuments } from '@/lib/topology/change-nodes-files';
 import { changeFindings } from '@/lib/topology/change-nodes-findings';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 import { withHighAvailability } from '@/lib/topology/high-availability';
-import type { ReplaceFilesArgs } from './args';
-import type { MakeRoomArgs } from './args-controllers';
+import type { MakeRoomArgs, ReplaceFilesArgs } from './args';
 import { missingOf } from './contents';
 import { canGather, haFindings } from './high-availability';
 

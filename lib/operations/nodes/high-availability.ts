@@ -1,11 +1,8 @@
 import 'server-only';
-import { consoleAccount } from '@/lib/clusters/console-account';
-import { controllersOf } from '@/lib/clusters/layout';
 import type { PlacedCluster } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
 import type { Finding } from '@/lib/finding';
 import { withHost } from '@/lib/hosts/check-hosts';
-import { onProvenLeader } from '@/lib/installations/leader';
 import {
   type DataState,
   type NewData,
@@ -13,6 +10,7 @@ import {
   readDataState,
 } from '@/lib/operations/backup/data-state';
 import { backupSettings } from '@/lib/operations/backup/settings';
+import { onLeaderOf } from '@/lib/operations/sessions';
 import { compareVersions, versionLine } from '@/lib/packages/name';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
@@ -20,7 +18,7 @@ import type { Text } from '@/lib/text';
 import type { NodesWish } from '@/lib/topology/change-nodes';
 import { fault } from '@/lib/topology/change-nodes-controllers';
 import { nodesOf } from '@/lib/topology/nodes';
-import { NoteContentsArgs } from './args-controllers';
+import { NoteContentsArgs } from './args';
 import { proofOf } from './compare-contents';
 import { isRehearsed } from './half';
 import { copiesOf } from './kept';
@@ -47,10 +45,7 @@ async function writtenSince(cluster: PlacedCluster, { at }: NoteContentsArgs, of
     const file = proofOf(copiesOf(at, of));
     const proven = await withHost(at.hostId, (conn) => conn.readFile(file, { timeoutMs: ASK_MS }));
     if (!proven) return undefined;
-    const controllers = controllersOf(cluster);
-    const account = await consoleAccount(cluster.id, controllers);
-    const options = { timeoutMs: ASK_MS, electionMs: ASK_MS };
-    const now = await onProvenLeader(controllers, account, (session) => readDataState(session), options);
+    const now = await onLeaderOf(cluster, ASK_MS, readDataState);
     return newDataSince(JSON.parse(proven.toString('utf8')) as DataState, now);
   } catch {
     return undefined;

@@ -2,11 +2,10 @@ import 'server-only';
 import type { PlacedCluster } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
 import type { Host } from '@/lib/db/generated/client';
-import { findingOf } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
 import { checkJoining } from '@/lib/hosts/check-between';
-import { lookAtHost } from '@/lib/hosts/check-hosts';
 import { forNodes } from '@/lib/hosts/node-address';
+import { findingsFor } from '@/lib/operations/deploy/pre-check';
 import type { PlannedPackage } from '@/lib/packages/planned';
 import type { Text } from '@/lib/text';
 import { changedSpec, type NodesWish } from '@/lib/topology/change-nodes';
@@ -40,13 +39,9 @@ async function findingsOn(
   pkg?: PlannedPackage,
 ): Promise<Finding[]> {
   const needBytes = (pkg?.sizeBytes ?? 0) + (pkg?.unpackedBytes ?? 0);
-  try {
-    const needs = { ...(needBytes > 0 && { needBytes }), arch: pkg?.arch, containers: pkg?.image };
-    const use = { installDir, clusterId, ports, ...needs };
-    return (await lookAtHost(id, use)).findings.map((each) => ({ ...each, host: address }));
-  } catch (error) {
-    return [{ ...findingOf(error), host: address }];
-  }
+  const needs = { ...(needBytes > 0 && { needBytes }), arch: pkg?.arch, containers: pkg?.image };
+  const use = { installDir, clusterId, ports, ...needs };
+  return findingsFor(id, address, use);
 }
 
 const unknown = (address: string): Finding => ({

@@ -7,6 +7,7 @@ import { AppError, toAppError } from '@/lib/errors';
 import type { ControllersArgs } from '@/lib/installations/args';
 import { onLeader } from '@/lib/installations/controllers';
 import type { ActionContext } from '@/lib/runs/action';
+import type { SaveRowsArgs } from './args';
 
 /** Runs work that may be repeated on the leader; when the leader is lost in the middle, once more on the next one. */
 export async function onLeaderAgain<T>(
@@ -60,11 +61,7 @@ function clash(alias: string, { site }: ClusterNode): AppError {
   );
 }
 
-interface RowsChange {
-  add: string[];
-  remove: string[];
-  settings: { add: string[]; remove: string[] };
-}
+type RowsChange = Pick<SaveRowsArgs, 'add' | 'remove' | 'settings'>;
 
 const siteIn = (row: string) => row.split(',', 1)[0]?.trim() ?? '';
 const aliasIn = (row: string) => siteIn(row).split(':')[2] ?? '';

@@ -9,9 +9,8 @@ import { knownOf } from '@/lib/rollout/steps';
 import { heldStopStages, releaseStage, stopStages } from '@/lib/rollout/stop-stages';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
-import type { ReplaceFilesArgs } from './args';
-import type * as Args from './args-controllers';
-import { type Change, keyed } from './steps';
+import type * as Args from './args';
+import { type Change, filesStep, keyed, living } from './steps';
 
 const LONG_MS = 20 * MINUTE;
 const CONFIGURATION = ['controller.cfg', 'agent.cfg', 'cluster.nodes', 'cluster.cfg'];
@@ -22,7 +21,8 @@ function asking(context: ClusterContext, single: PlacedInstallation) {
   return { ...knownOf(context), at: hostInstallation(single), nodes };
 }
 
-const compareStage = (args: Args.CompareContentsArgs): PlanStage =>
+/** Gives the stage that proves that the cluster holds what was noted. */
+export const compareStage = (args: Args.CompareContentsArgs): PlanStage =>
   clusterStage(
     'compare-contents',
     { en: 'Compare databases, tables, rows and users', zh: '核对数据库、表、行数和用户' },
@@ -30,7 +30,8 @@ const compareStage = (args: Args.CompareContentsArgs): PlanStage =>
     LONG_MS,
   );
 
-const noteStage = (args: Args.NoteContentsArgs): PlanStage =>
+/** Gives the stage that notes what the cluster holds. */
+export const noteStage = (args: Args.NoteContentsArgs): PlanStage =>
   clusterStage('note-contents', { en: 'Note what the cluster holds', zh: '记录集群现有内容' }, args, LONG_MS);
 
 /** Gives the stages before and after a stop of everything, by which the cluster proves that it holds what it held; `before` has the hosts that answer. */
@@ -57,9 +58,7 @@ function roomStep({ after, fresh }: Change, at: PlacedInstallation): PlanStep[] 
 
 function switchStep(at: PlacedInstallation): PlanStep {
   const files = Object.entries(at.files).map(([name, content]) => ({ name, content }));
-  const args: ReplaceFilesArgs = { ...installedAt(at), files };
-  const title = { en: `Replace files on ${at.address}`, zh: `更新 ${at.address} 上的配置文件` };
-  return stepOn(at, 'replace-files', title, args, MINUTE);
+  return filesStep(at, files);
 }
 
 function recallStep(at: PlacedInstallation, of?: string): PlanStep {
@@ -158,12 +157,10 @@ export function highAvailabilityStages(change: Change): PlanStage[] {
 
 /** Plans how a single controller takes its place again; where nothing had been changed yet, what was stopped is started. */
 export function singleControllerStages(change: Change): PlanStage[] {
-  const { cluster, after, silent, ha, at: since } = change;
+  const { after, ha, at: since } = change;
   const to = contextOf(after);
   const single = after.installations.find((at) => nodesIn(at).some(({ role }) => role === 'controller'));
   if (!single) throw new Error('no controller would be left');
   if (ha?.back && !ha.back.switched) return [releaseStage(to), ...startStages(to)];
-  const living = cluster.installations.filter(({ address }) => !silent.includes(address));
-  const from = { ...contextOf(cluster), installations: living };
-  return returnStages({ from, to, single, since, ...(ha?.back && { of: ha.back.of }) });
+  return returnStages({ from: living(change), to, single, since, ...(ha?.back && { of: ha.back.of }) });
 }

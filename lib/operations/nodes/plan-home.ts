@@ -8,7 +8,7 @@ import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { stage, stageOf } from '@/lib/runs/steps';
 import type { Text } from '@/lib/text';
 import { CarryNodeArgs, type ReturnNodeArgs } from './args';
-import { type Change, keyed } from './steps';
+import { type Change, keyed, living } from './steps';
 import type { WayHome } from './way-home';
 
 const like = (step: PlanStep, action: string, title: Text, args: object): PlanStep => ({
@@ -34,29 +34,21 @@ function returnStep(step: PlanStep, silent: readonly string[]): PlanStep {
  * Plans how nodes that were to move return to the hosts that they have left: to their own directories, with the metadata and the configuration of before. The new
  * hosts are not needed for it. Pure.
  */
-export function homeStages({
-  id,
-  at: since,
-  cluster,
-  silent,
-  home,
-}: Change & { home: WayHome }): PlanStage[] {
+export function homeStages(change: Change, home: WayHome): PlanStage[] {
+  const { id, at: since, silent } = change;
   if (home.untouched) return [];
   const isThere = ({ host = '' }: PlanStep) => !silent.includes(host);
-  const living = (context: ClusterContext): ClusterContext => ({
-    ...context,
-    installations: context.installations.filter(({ address }) => !silent.includes(address)),
-  });
   const own = contextOf(home.cluster);
-  const nodes = allNodes(living(own));
+  const here = living({ cluster: home.cluster, silent });
+  const nodes = allNodes(here);
   if (home.backups.length === 0) return startStages(own, nodes);
   const rest = (word: string, context: ClusterContext) =>
     [...stopStages(context), ...stillStages(context)].map((each) => keyed(word, each));
   const restore = { en: 'Put metadata and configuration back', zh: '恢复元数据和配置' };
   const enable = { en: 'Let services start with their hosts again', zh: '恢复系统服务的开机启动' };
   return [
-    ...rest('there', living(contextOf(cluster))),
-    ...rest('here', living(own)),
+    ...rest('there', living(change)),
+    ...rest('here', here),
     stage(
       'switch',
       { en: 'Give the nodes their directories back', zh: '恢复节点的目录' },

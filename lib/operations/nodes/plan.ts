@@ -1,8 +1,7 @@
 import { agentsOf, type ClusterContext, controllersOf, ledOf } from '@/lib/clusters/layout';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { contextOf } from '@/lib/clusters/placed';
-import { projectStep } from '@/lib/operations/deploy/container-steps';
-import { filesWith } from '@/lib/operations/deploy/deploy-steps';
+import { filesWith, projectStep } from '@/lib/operations/deploy/deploy-steps';
 import { deployContext, installStages } from '@/lib/operations/deploy/plan';
 import { rollingRestartStages } from '@/lib/rollout/rounds';
 import { startStages } from '@/lib/rollout/start-stages';
@@ -28,12 +27,13 @@ import {
   carryStep,
   isNew,
   keyed,
+  living,
   newFilesStep,
   recordStep,
   removeNodesStep,
   replaceFilesStep,
   retireStep,
-  saveRowsStep,
+  saveRowsStage,
 } from './steps';
 
 function changeOf({ id, at, input, facts }: Case<SetupInput, SetupFacts>): Change {
@@ -57,12 +57,6 @@ function changeOf({ id, at, input, facts }: Case<SetupInput, SetupFacts>): Chang
 }
 
 const staying = (change: Change) => change.after.installations.filter((at) => !isNew(change, at));
-
-/** The cluster as it is, on hosts that can be worked on. */
-const living = ({ cluster, silent }: Change): ClusterContext => ({
-  ...contextOf(cluster),
-  installations: cluster.installations.filter(({ address }) => !silent.includes(address)),
-});
 
 /** Programs and files of new installations. */
 function programStages(change: Change): PlanStage[] {
@@ -212,12 +206,7 @@ function stoppedStages(change: Change): PlanStage[] {
     ...note,
     ...(takesBack ? [] : asideStages(change)),
     ...filesStages(change),
-    stage(
-      'save',
-      { en: 'Save the list of nodes through the leader', zh: '通过 leader 保存节点列表' },
-      [saveRowsStep(change)],
-      1,
-    ),
+    saveRowsStage(change),
     ...stopStages(living(change)),
     ...retireStage(
       change,
@@ -250,7 +239,7 @@ export function setupStages(it: Case<SetupInput, SetupFacts>): PlanStage[] {
   const { wish, cluster } = it.facts;
   const change = changeOf(it);
   const { home } = it.facts;
-  if (home) return [...homeStages({ ...change, home }), recordStage(change)];
+  if (home) return [...homeStages(change, home), recordStage(change)];
   if (wish.ha)
     return [
       ...programStages(change),

@@ -11,7 +11,7 @@ import { pathsOf } from '@/lib/installations/places';
 import { LOOK_MS } from '@/lib/installations/remote';
 import { patienceOf, poll } from '@/lib/installations/wait';
 import type { Action, ActionContext } from '@/lib/runs/action';
-import { RebuildMetadataArgs, RestoreAccountsArgs } from './args-controllers';
+import { RebuildMetadataArgs, RestoreAccountsArgs } from './args';
 import { readNote } from './compare-contents';
 import { accountsIn } from './kept';
 

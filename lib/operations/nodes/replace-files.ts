@@ -2,10 +2,12 @@ import type { InstalledAt } from '@/lib/clusters/node';
 import { quote, shell } from '@/lib/commands/quote';
 import { differing, plannedFiles, writeFiles } from '@/lib/installations/config-files';
 import { fileOf } from '@/lib/installations/places';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostOf, linesOf } from '@/lib/installations/remote';
+import { run } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
-import { ReplaceFilesArgs } from './args';
+import { MakeRoomArgs, RecallFilesArgs, ReplaceFilesArgs } from './args';
+import { renamed } from './hand-over';
 import { copiesOf } from './kept';
 
 /** Keeps what was there before in Deck's own directory of the installation, one folder a run. */
@@ -19,7 +21,7 @@ async function keepCopy(
   const [from, to] = [fileOf(at, name), `${copies}/${name}`];
   // A second attempt must not take its own half for what was there before.
   const command = `mkdir -p ${quote(copies)} && { [ ! -e ${quote(from)} ] || [ -e ${quote(to)} ] || cp -p ${quote(from)} ${quote(to)}; }`;
-  await conn.exec(command, { timeoutMs: LOOK_MS, signal: ctx.signal, label: `keep ${name}` });
+  await run(ctx, conn, command, `keep ${name}`);
 }
 
 /** Replaces configuration files of one installation, each by a rename, after keeping a copy of what was there. */
@@ -41,5 +43,57 @@ export const replaceFiles: Action<ReplaceFilesArgs> = {
     const conn = await hostOf(ctx);
     const files = await differing(ctx, conn, args);
     await writeFiles(ctx, conn, { ...args, files }, (name) => keepCopy(ctx, conn, args, name));
+  },
+};
+
+async function runLines(ctx: ActionContext, lines: string[], label: string): Promise<string[]> {
+  return linesOf(await run(ctx, await hostOf(ctx), lines.join('\n'), label));
+}
+
+const copies = (args: RecallFilesArgs, runId: string) =>
+  args.names.map((name) => ({
+    from: `${copiesOf(args, args.of ?? runId)}/${name}`,
+    to: fileOf(args, name),
+  }));
+
+/** Gives an installation the configuration files again that a run has replaced; where it did not come to that, they are still there. */
+export const recallFiles: Action<RecallFilesArgs> = {
+  name: 'recall-files',
+  args: RecallFilesArgs,
+  describe: (args) => ({
+    commands: copies(args, '<run>').map(({ from, to }) => shell`[ ! -e ${from} ] || cp -p ${from} ${to}`),
+  }),
+  async check(ctx, args) {
+    const differs = copies(args, ctx.runId).map(
+      ({ from, to }) => `[ ! -e ${quote(from)} ] || cmp -s ${quote(from)} ${quote(to)} || echo ${quote(to)}`,
+    );
+    return (await runLines(ctx, differs, 'compare files')).length === 0 ? 'done' : 'needed';
+  },
+  async apply(ctx, args) {
+    const back = copies(args, ctx.runId).map(({ from, to }) => {
+      const part = `${to}.part`;
+      return `if [ -e ${quote(from)} ]; then cp -p ${quote(from)} ${quote(part)} && mv -f ${quote(part)} ${quote(to)} && echo ${quote(to)} || exit 1; fi`;
+    });
+    for (const path of await runLines(ctx, [...back, 'sync'], 'put files back'))
+      ctx.log({ en: `${path}: as before`, zh: `${path}：已恢复原内容` });
+  },
+};
+
+/** Moves aside what earlier controllers of the same names have left: metadata of two groups must not meet. */
+export const makeRoom: Action<MakeRoomArgs> = {
+  name: 'make-room',
+  args: MakeRoomArgs,
+  describe: ({ paths }) => ({
+    commands: paths.map((path) => shell`[ ! -e ${path} ] || mv ${path} ${path}.deck-old`),
+  }),
+  async check(ctx, { paths }) {
+    const there = paths.map((path) => `[ ! -e ${quote(path)} ] || echo there`);
+    return (await runLines(ctx, there, 'look for older metadata')).length === 0 ? 'done' : 'needed';
+  },
+  async apply(ctx, { paths }) {
+    const away = paths.map(
+      (path) => `if [ -e ${quote(path)} ]; then ${renamed(path, `${path}.deck-old`)} || exit 1; fi`,
+    );
+    await runLines(ctx, away, 'move older metadata aside');
   },
 };

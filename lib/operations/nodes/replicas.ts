@@ -1,14 +1,12 @@
 import 'server-only';
 import { z } from 'zod';
-import { consoleAccount } from '@/lib/clusters/console-account';
-import { controllersOf } from '@/lib/clusters/layout';
 import type { PlacedCluster } from '@/lib/clusters/placed';
 import { loneChunks, shortChunks } from '@/lib/dolphindb/chunks';
 import { clusterPerf } from '@/lib/dolphindb/perf';
 import type { DdbSession } from '@/lib/dolphindb/session';
 import { findingOf } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
-import { onProvenLeader } from '@/lib/installations/leader';
+import { onLeaderOf } from '@/lib/operations/sessions';
 import { counted } from '@/lib/text';
 import { leavingNodes, type NodesWish } from '@/lib/topology/change-nodes';
 import { fault } from '@/lib/topology/change-nodes-controllers';
@@ -26,17 +24,11 @@ export async function foundOnLeader(
   cluster: PlacedCluster,
   find: (session: DdbSession, runs: (alias: string) => boolean) => Promise<Finding[]>,
 ): Promise<Finding[]> {
-  const controllers = controllersOf(cluster);
   const ask = async (session: DdbSession) => {
     const rows = await clusterPerf(session);
     return find(session, (alias) => rows.some((row) => row.online && row.alias === alias));
   };
-  try {
-    const account = await consoleAccount(cluster.id, controllers);
-    return await onProvenLeader(controllers, account, ask, { timeoutMs: ASK_MS, electionMs: ASK_MS });
-  } catch (error) {
-    return [findingOf(error)];
-  }
+  return onLeaderOf(cluster, ASK_MS, ask).catch((error: unknown) => [findingOf(error)]);
 }
 
 /** Gives the error about a node that has to run and does not. */

@@ -1,5 +1,6 @@
 import {
   agentsOf,
+  type ClusterContext,
   controllersOf,
   ledOf,
   nodesIn,
@@ -7,13 +8,13 @@ import {
   type StoredInstallation,
 } from '@/lib/clusters/layout';
 import { installedAt, type NodeArgs } from '@/lib/clusters/node';
-import type { PlacedCluster } from '@/lib/clusters/placed';
+import { contextOf, type PlacedCluster } from '@/lib/clusters/placed';
 import type * as Args from '@/lib/installations/args';
 import { hostInstallation } from '@/lib/installations/args';
 import { unitName } from '@/lib/installations/systemd-unit';
 import { nodeStep } from '@/lib/rollout/steps';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
-import { clusterStep, MINUTE, stepOn } from '@/lib/runs/steps';
+import { clusterStage, clusterStep, MINUTE, stepOn } from '@/lib/runs/steps';
 import { controllersToRestart, removedNodes } from '@/lib/topology/change-nodes';
 import { changedSettings, nodeLine } from '@/lib/topology/change-nodes-files';
 import { isWorker, nodesOf } from '@/lib/topology/nodes';
@@ -43,6 +44,12 @@ export const keyed = (word: string, at: PlanStage): PlanStage => ({
   ...at,
   key: `${word}-${at.key}`,
   steps: at.steps.map((step) => ({ ...step, key: `${word}-${step.key}` })),
+});
+
+/** The cluster as it is, on hosts that can be worked on. */
+export const living = ({ cluster, silent }: Pick<Change, 'cluster' | 'silent'>): ClusterContext => ({
+  ...contextOf(cluster),
+  installations: cluster.installations.filter(({ address }) => !silent.includes(address)),
 });
 
 /** Says whether a change makes this installation: one that the cluster has, or had before a change that is taken back, is there already. */
@@ -114,7 +121,7 @@ export function removeNodesStep(change: Change): PlanStep {
 }
 
 /** Has the leader keep the list of nodes that counts from the next start of the controllers. */
-export function saveRowsStep(change: Change): PlanStep {
+export function saveRowsStage(change: Change): PlanStage {
   const { wish, cluster } = change;
   const args: Setup.SaveRowsArgs = {
     ...asked(change),
@@ -123,7 +130,7 @@ export function saveRowsStep(change: Change): PlanStep {
     settings: settingsOf(change),
   };
   const title = { en: 'Save the list of nodes through the leader', zh: '通过 leader 保存节点列表' };
-  return clusterStep('save-rows', title, args, MINUTE);
+  return clusterStage('save-rows', title, args, MINUTE, 'save');
 }
 
 /** The files of an installation that belong to its agent or its controller where that one is new, or else is not. */
@@ -172,16 +179,19 @@ export function retireStep(node: NodeArgs): PlanStep {
   return nodeStep('disable-unit', node, title, { node, unit: node.start?.unit ?? unitName(node) }, MINUTE);
 }
 
+/** Replaces these files of an installation. */
+export function filesStep(at: PlacedInstallation, files: Setup.ReplaceFilesArgs['files']): PlanStep {
+  const title = { en: `Replace files on ${at.address}`, zh: `更新 ${at.address} 上的配置文件` };
+  return stepOn(at, 'replace-files', title, { ...installedAt(at), files }, MINUTE);
+}
+
 /** What names the controllers in installations that stay; cluster.cfg belongs to the Raft group. */
 const REPLACED = new Set(['agent.cfg', 'cluster.nodes']);
 
 /** Replaces the files of an installation that name controllers: `sites` of its agent, the copy of the list of nodes. */
 export function replaceFilesStep(change: Change, at: PlacedInstallation): PlanStep[] {
   const files = filesOf(change, at, false).filter(({ name }) => REPLACED.has(name));
-  if (isNew(change, at) || files.length === 0) return [];
-  const args: Setup.ReplaceFilesArgs = { ...installedAt(at), files };
-  const title = { en: `Replace files on ${at.address}`, zh: `更新 ${at.address} 上的配置文件` };
-  return [stepOn(at, 'replace-files', title, args, MINUTE)];
+  return isNew(change, at) || files.length === 0 ? [] : [filesStep(at, files)];
 }
 
 /** Compares what the leader has with what was planned and stores it in Deck. */

@@ -4,13 +4,12 @@ import { placedCluster } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
 import { askLeader } from '@/lib/installations/leader';
 import { readClaims } from '@/lib/runs/read-claims';
+import { activeStatuses } from '@/lib/runs/transitions';
 import { openMoves } from './finalize';
 import { ASK_MS } from './findings';
 import { halfSetup, wayBack } from './half';
 import { joiningHosts } from './joining';
 import type { HalfSetup, SetupView, WayBack } from './schemas';
-
-const ACTIVE = ['queued', 'running', 'cancelling'];
 
 /** Gives what the Nodes Setup page begins with: the nodes, their states as the leader sees them, and the hosts that could join. Throws NOT-FOUND. */
 export async function setupView(clusterId: string): Promise<SetupView> {
@@ -21,7 +20,7 @@ export async function setupView(clusterId: string): Promise<SetupView> {
     joiningHosts(cluster),
     readClaims(clusterId),
     db().restartMark.findMany({ where: { clusterId }, select: { alias: true } }),
-    db().run.findFirst({ where: { clusterId, status: { in: ACTIVE } }, select: { id: true } }),
+    db().run.findFirst({ where: { clusterId, status: { in: activeStatuses } }, select: { id: true } }),
     halfSetup(clusterId),
     wayBack(clusterId),
     openMoves(clusterId),

@@ -5,6 +5,7 @@ import type { PlacedCluster } from '@/lib/clusters/placed';
 import { isAppError } from '@/lib/errors';
 import { publicError } from '@/lib/http';
 import { type HostServices, parseServices, servicesCommand } from '@/lib/installations/systemd-host';
+import { groupBy } from '@/lib/lint/make';
 import { onHost } from '@/lib/revisions/read-files';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { ServicesHost } from './view';
@@ -24,12 +25,6 @@ async function lookAs(conn: HostConnection, command: string): Promise<string> {
 const servicesOn = (hostId: string, nodes: NodeArgs[]): Promise<HostServices> =>
   onHost(hostId, async (conn) => parseServices(await lookAs(conn, servicesCommand(nodes)), nodes));
 
-function byHost(nodes: NodeArgs[]): Map<string, NodeArgs[]> {
-  const hosts = new Map<string, NodeArgs[]>();
-  for (const node of nodes) hosts.set(node.hostId, [...(hosts.get(node.hostId) ?? []), node]);
-  return hosts;
-}
-
 /** Gives the controllers and agents that a unit can run, in the order in which hosts come. */
 export function serviceNodes(cluster: Pick<PlacedCluster, 'installations'>): NodeArgs[] {
   return [...controllersOf(cluster), ...agentsOf(cluster)];
@@ -37,8 +32,9 @@ export function serviceNodes(cluster: Pick<PlacedCluster, 'installations'>): Nod
 
 /** Looks at the systemd units of a cluster's controllers and agents, host by host at the same time; a host that cannot be asked has its error. */
 export async function clusterServices(cluster: PlacedCluster): Promise<ServicesHost[]> {
+  const hosts = groupBy(serviceNodes(cluster), ({ hostId }) => hostId);
   return Promise.all(
-    [...byHost(serviceNodes(cluster))].map(async ([hostId, own]): Promise<ServicesHost> => {
+    [...hosts].map(async ([hostId, own]): Promise<ServicesHost> => {
       const host = { hostId, address: own[0]?.address ?? '' };
       try {
         return { ...host, ...(await servicesOn(hostId, own)) };

@@ -4,14 +4,14 @@ import { hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { asRoot, needsRoot, unitState } from '@/lib/installations/systemd';
 import type { UnitSight } from '@/lib/installations/systemd-scan';
 import { unitPath } from '@/lib/installations/systemd-unit';
+import { readText, succeeds } from '@/lib/operations/on-host';
 import { InstallUnitArgs, UnitArgs } from '@/lib/rollout/args';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
 async function requireSystemd(ctx: ActionContext, conn: HostConnection): Promise<void> {
   const command = '[ -d /run/systemd/system ] && command -v systemctl';
-  const options = { timeoutMs: LOOK_MS, signal: ctx.signal, check: false };
-  if ((await conn.exec(command, options)).exitCode === 0) return;
+  if (await succeeds(ctx, conn, command)) return;
   throw new AppError(
     'SYSTEMD-MISSING',
     { en: `${conn.address} does not run systemd.`, zh: `${conn.address} 未使用 systemd。` },
@@ -39,15 +39,6 @@ function notSo(unit: string, address: string, sight: UnitSight): AppError {
       },
     },
   );
-}
-
-async function contentOn(
-  ctx: ActionContext,
-  conn: HostConnection,
-  unit: string,
-): Promise<string | undefined> {
-  const options = { timeoutMs: LOOK_MS, signal: ctx.signal };
-  return (await conn.readFile(unitPath(unit), options))?.toString('utf8');
 }
 
 async function writeUnit(
@@ -96,7 +87,7 @@ export const installUnit: Action<InstallUnitArgs> = {
   async check(ctx, { unit, content }) {
     const conn = await hostOf(ctx);
     await requireSystemd(ctx, conn);
-    const same = (await contentOn(ctx, conn, unit)) === content;
+    const same = (await readText(ctx, conn, unitPath(unit))) === content;
     return same && isEnabled(await unitState(ctx, conn, unit)) ? 'done' : 'needed';
   },
   async apply(ctx, args) {

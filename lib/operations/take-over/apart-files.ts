@@ -6,6 +6,7 @@ import { lintCluster } from '@/lib/lint/lint';
 import type { GroupKey } from '@/lib/revisions/documents';
 import { withSites } from '@/lib/topology/change-nodes-files';
 import type { FoundCluster, SeenHost } from './clusters';
+import { configFilesOf } from './installations';
 
 /** What Docker Compose reads in a project's directory. */
 const PROJECT = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml', '.env'];
@@ -83,14 +84,9 @@ export function projectFindings({ installations }: Pick<FoundCluster, 'installat
   const files = installations.flatMap(({ at, host }) => {
     if (!at.apart) return [];
     const { original = {} } = host;
-    const own = [...at.started, ...(at.spare ?? [])].flatMap(({ config, nodesFile, clusterConfig }) => [
-      config,
-      nodesFile,
-      clusterConfig,
-    ]);
-    return [...own, ...projectFilesOf(host)].flatMap((file) => {
-      const text = original[file ?? ''];
-      return file && text !== undefined ? [[`${host.name}/${path.basename(file)}`, text] as const] : [];
+    return [...configFilesOf([at]), ...projectFilesOf(host)].flatMap((file) => {
+      const text = original[file];
+      return text !== undefined ? [[`${host.name}/${path.basename(file)}`, text] as const] : [];
     });
   });
   if (files.length === 0) return [];

@@ -4,7 +4,7 @@ import type { NodeArgs } from '@/lib/clusters/node';
 import { version } from '@/lib/dolphindb/nodes';
 import type { Finding } from '@/lib/finding';
 import { onProvenLeader } from '@/lib/installations/leader';
-import { openNode } from '@/lib/installations/open-node';
+import { asGuest } from '@/lib/operations/sessions';
 import type { GroupKey } from '@/lib/revisions/documents';
 import { groupTexts } from '@/lib/revisions/read-group';
 import type { FoundCluster } from './clusters';
@@ -20,12 +20,8 @@ export function locatedIn(cluster: FoundCluster): Omit<PlacedInstallation, 'file
 
 async function versionNow(node: NodeArgs): Promise<[string, string][]> {
   try {
-    const session = await openNode(node, ASK_MS);
-    try {
-      return [[node.alias, (await version(session, { timeoutMs: ASK_MS })).full]];
-    } finally {
-      session.close();
-    }
+    const { full } = await asGuest(node, ASK_MS, (session) => version(session, { timeoutMs: ASK_MS }));
+    return [[node.alias, full]];
   } catch {
     return [];
   }

@@ -128,9 +128,7 @@ function namedInstallations(members: readonly Member[]): NamedInstallation[] {
 
 function textsOf({ host, started }: Member): Record<string, string | undefined> {
   const own = { [`${started.role}.cfg`]: host.files[started.config ?? ''] };
-  if (started.role === 'agent') return own;
-  const { 'cluster.cfg': cfg, 'cluster.nodes': nodes } = groupTexts(host, started);
-  return { ...own, 'cluster.cfg': cfg, 'cluster.nodes': nodes };
+  return started.role === 'agent' ? own : { ...own, ...groupTexts(host, started) };
 }
 
 /** Gives a controller's copies of the two files that all controllers have. */

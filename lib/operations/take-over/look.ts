@@ -1,6 +1,6 @@
 import 'server-only';
 import { db } from '@/lib/db/client';
-import { AppError, toAppError } from '@/lib/errors';
+import { AppError, findingOf } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
 import { withHost } from '@/lib/hosts/check-hosts';
 import { forNodes } from '@/lib/hosts/node-address';
@@ -65,15 +65,7 @@ export async function seeHost(conn: HostConnection, { id, name, address }: HostA
 }
 
 function silent({ name }: HostAt, error: unknown): Finding {
-  const { text, detail } = toAppError(error);
-  return {
-    rule: 'TAKE-SILENT',
-    severity: 'error',
-    host: name,
-    message: text,
-    ...(detail.seen && { seen: detail.seen }),
-    ...(detail.remedy && { remedy: detail.remedy }),
-  };
+  return { ...findingOf(error), rule: 'TAKE-SILENT', host: name };
 }
 
 /** Looks for clusters on hosts of the inventory by their running processes, and changes nothing; a host that cannot be reached is a finding. Throws NOT-FOUND. */

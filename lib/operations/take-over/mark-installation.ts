@@ -6,9 +6,10 @@ import { PackageArgs } from '@/lib/installations/args';
 import { programsCommand, programsOf } from '@/lib/installations/image';
 import { inspectDirectory, type Marker } from '@/lib/installations/marker';
 import { ownPathsOf, pathsOf } from '@/lib/installations/places';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostOf } from '@/lib/installations/remote';
 import { recordPrograms } from '@/lib/installations/replacing';
 import { versionOf } from '@/lib/installations/version';
+import { run } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
@@ -67,7 +68,7 @@ export const markInstallation: Action<MarkArgs> = {
     if (found !== pkg.version) throw otherVersion(node.alias, found, pkg.version);
     const conn = await hostOf(ctx);
     const before = (await markerIn(ctx, conn, dir))?.package;
-    await conn.exec(`mkdir -p ${quote(ownPathsOf(dir).staging)}`, { timeoutMs: LOOK_MS, signal: ctx.signal });
+    await run(ctx, conn, `mkdir -p ${quote(ownPathsOf(dir).staging)}`);
     await recordPrograms(ctx, conn, args, before?.version === found ? before.sha256 : '');
   },
 };

@@ -13,8 +13,10 @@ import { terminate } from '@/lib/installations/terminate';
 import { patienceOf, poll } from '@/lib/installations/wait';
 import { copyFailed } from '@/lib/operations/backup/errors';
 import { requireSpace } from '@/lib/operations/backup/files';
+import { onlyLooks, run, succeeds } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
+import type { Text } from '@/lib/text';
 import { IMAGE_LICENCE } from './apart';
 
 /** The steps by which containers that are apart from their host give what they have to new ones, and stay as the way back. */
@@ -57,7 +59,7 @@ const weighing = ({ dir, copies }: CopyContainersArgs) =>
     })
     .join('\n');
 
-async function requireRoom(ctx: ActionContext, args: CopyContainersArgs): Promise<number> {
+async function requireRoom(ctx: ActionContext, args: CopyContainersArgs): Promise<Text> {
   const conn = await hostOf(ctx);
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: 'size of the containers' };
   const lines = (await conn.exec(weighing(args), options)).stdout.split('\n').map((line) => line.split('\t'));
@@ -69,7 +71,7 @@ async function requireRoom(ctx: ActionContext, args: CopyContainersArgs): Promis
   );
   const size = [...sizes.values()].reduce((sum, each) => sum + each, 0) * 1024;
   await requireSpace(ctx, conn, args.dir, [{ path: '.', type: 'file', mode: '644', size }]);
-  return size;
+  return { en: `${size} bytes to copy, and room for them`, zh: `需复制 ${size} 字节，空间充足` };
 }
 
 /** Refuses, while everything still runs, what could not be copied afterwards. Never skipped. */
@@ -79,14 +81,7 @@ export const checkContainers: Action<CopyContainersArgs> = {
   describe: ({ dir, copies }) => ({
     commands: [shell`du -sk ${copies.map(({ from }) => from)}   # in the containers`, shell`df ${dir}`],
   }),
-  async check(ctx, args) {
-    await requireRoom(ctx, args);
-    return 'needed';
-  },
-  async apply(ctx, args) {
-    const bytes = await requireRoom(ctx, args);
-    ctx.log({ en: `${bytes} bytes to copy, and room for them`, zh: `需复制 ${bytes} 字节，空间充足` });
-  },
+  ...onlyLooks(requireRoom),
 };
 
 const running = async (ctx: ActionContext, conn: HostConnection, args: EndContainersArgs) =>
@@ -120,7 +115,7 @@ export const endContainers: Action<EndContainersArgs> = {
     const conn = await hostOf(ctx);
     const format = '{{.State.Running}} {{.HostConfig.RestartPolicy.Name}}';
     const command = args.containers.map((id) => inspected(format, id)).join('; ');
-    const { stdout } = await conn.exec(command, { timeoutMs: LOOK_MS, signal: ctx.signal });
+    const stdout = await run(ctx, conn, command);
     const states = stdout.trim().split('\n');
     return states.length === args.containers.length && states.every((state) => state === 'false no')
       ? 'done'
@@ -158,8 +153,7 @@ const Mounts = z.array(z.object({ Source: z.string(), Destination: z.string() })
 
 /** Gives where on the host a directory of a container is, if it is on a volume. */
 async function sourceOf(ctx: ActionContext, conn: HostConnection, { container, from }: Copy) {
-  const options = { timeoutMs: LOOK_MS, signal: ctx.signal };
-  const { stdout } = await conn.exec(inspected('{{json .Mounts}}', container), options);
+  const stdout = await run(ctx, conn, inspected('{{json .Mounts}}', container));
   const mounts = Mounts.parse(JSON.parse(stdout)).filter(({ Destination }) => isWithin(from, Destination));
   const [nearest] = mounts.sort((a, b) => b.Destination.length - a.Destination.length);
   return nearest && `${nearest.Source}${from.slice(nearest.Destination.length)}`;
@@ -174,8 +168,7 @@ export const copyContainers: Action<CopyContainersArgs> = {
   }),
   async check(ctx, args) {
     const conn = await hostOf(ctx);
-    const options = { timeoutMs: LOOK_MS, signal: ctx.signal, check: false };
-    return (await conn.exec(`[ -e ${quote(doneFile(args))} ]`, options)).exitCode === 0 ? 'done' : 'needed';
+    return (await succeeds(ctx, conn, `[ -e ${quote(doneFile(args))} ]`)) ? 'done' : 'needed';
   },
   async apply(ctx, args) {
     const conn = await hostOf(ctx);
@@ -221,7 +214,7 @@ export const lendAddresses: Action<LendAddressesArgs> = {
   async apply(ctx, args) {
     const conn = await hostOf(ctx);
     for (const command of lending(args)) {
-      await conn.exec(command, { timeoutMs: LOOK_MS, signal: ctx.signal });
+      await run(ctx, conn, command);
       ctx.log(command);
     }
   },

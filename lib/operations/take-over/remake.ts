@@ -1,24 +1,24 @@
-import { type ClusterContext, ledOf, type PlacedInstallation } from '@/lib/clusters/layout';
+import { type ClusterContext, controllersOf, ledOf, type PlacedInstallation } from '@/lib/clusters/layout';
 import { installedAt } from '@/lib/clusters/node';
 import { hostInstallation } from '@/lib/installations/args';
 import { pathsOf } from '@/lib/installations/places';
+import { compareStage, noteStage } from '@/lib/operations/nodes/plan-controllers';
 import { startStages } from '@/lib/rollout/start-stages';
 import { knownOf, STOP_MS } from '@/lib/rollout/steps';
 import { stopStages } from '@/lib/rollout/stop-stages';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
 import type { Text } from '@/lib/text';
+import { nodeLine } from '@/lib/topology/change-nodes-files';
 import { containedPlaces, holdsPrograms, placesOutside } from '@/lib/topology/compose';
-import { engineStep, projectStep } from '../deploy/container-steps';
-import { configStep } from '../deploy/deploy-steps';
+import { configStep, engineStep, filesWith, projectStep } from '../deploy/deploy-steps';
 import { deployContext, distributeStages, groupByHost } from '../deploy/plan';
-import type { CompareContentsArgs } from '../nodes/args-controllers';
-import type { CopyContainersArgs, EndContainersArgs } from './old-containers';
-import { regroupStages } from './regroup';
+import type { CompareContentsArgs, ReplaceFilesArgs, SaveRowsArgs } from '../nodes/args';
+import { keyed } from '../nodes/steps';
+import type { CopyContainersArgs, EndContainersArgs, LendAddressesArgs } from './old-containers';
 import type { Old, Remake } from './remake-of';
 
 const COPY_MS = 12 * 60 * MINUTE;
-const COUNT_MS = 20 * MINUTE;
 
 interface Pair {
   at: PlacedInstallation;
@@ -100,6 +100,47 @@ function prepareStages(
   ];
 }
 
+/** What names nodes; cluster.cfg does not. */
+const REPLACED = ['controller.cfg', 'agent.cfg', 'cluster.nodes'];
+
+/**
+ * Plans how a Raft group learns its new addresses: it keeps its list of nodes itself and changes it only while it runs, with the addresses that it knows. So the new
+ * controllers run with those first, alone, on a host that has them for this long. Pure.
+ */
+function regroupStages(context: ClusterContext, { group, spec, documents }: Remake): PlanStage[] {
+  const at = context.installations.find(({ hostId }) => hostId === group?.hostId);
+  if (!group || !at) return [];
+  const controllers = controllersOf(context);
+  const lending = (key: string, lend: boolean, title: Text) => {
+    const args: LendAddressesArgs = { addresses: group.addresses, lend };
+    return stage(key, title, [{ ...stepOn(at, 'lend-addresses', title, args, MINUTE), key }]);
+  };
+  const rows: SaveRowsArgs = {
+    ...knownOf(context),
+    add: spec.nodes.map(nodeLine),
+    remove: [...spec.nodes.map(({ alias }) => alias), ...group.gone],
+    settings: { add: [], remove: [] },
+  };
+  const save = { en: 'Save the new addresses through the leader', zh: '通过 leader 保存新地址' };
+  const replace = { en: 'Replace the files that name nodes', zh: '更新列有节点的配置文件' };
+  const files = context.installations.map((each) => {
+    const all = Object.entries(filesWith(documents, each)).map(([name, content]) => ({ name, content }));
+    const args: ReplaceFilesArgs = {
+      ...installedAt(each),
+      files: all.filter(({ name }) => REPLACED.includes(name)),
+    };
+    return stepOn(each, 'replace-files', replace, args, MINUTE);
+  });
+  return [
+    lending('lend', true, { en: 'Give the host the old addresses for a while', zh: '临时为主机添加原地址' }),
+    ...startStages(context, controllers),
+    clusterStage('save-rows', save, rows, 2 * MINUTE),
+    ...stopStages(context, controllers),
+    stage('files', replace, files),
+    lending('return', false, { en: 'Take the old addresses away', zh: '移除临时地址' }),
+  ].map((each) => keyed('regroup', each));
+}
+
 /** The cluster as its nodes speak of it until they end. */
 function asNow(context: ClusterContext, pairs: Pair[]): ClusterContext {
   const installations = context.installations.map((at) => {
@@ -129,20 +170,18 @@ export function remakeStages(context: ClusterContext, remake: Remake): PlanStage
     at: hostInstallation(leading),
     nodes: running.filter(({ role }) => role === 'datanode'),
   };
-  const note = { en: 'Note what the cluster holds', zh: '记录集群现有内容' };
-  const compare = { en: 'Compare databases, tables, rows and users', zh: '核对数据库、表、行数和用户' };
   const room = { en: 'Check that there is room', zh: '检查磁盘空间' };
   const copy = { en: 'Copy what the old containers have written', zh: '复制原容器写入的数据' };
   return [
     ...prepareStages({ ...context, installations: pairs.map(({ at }) => at) }, remake),
     copyStage(pairs, clusterCfg, 'check-containers', room),
-    clusterStage('note-contents', note, { ...noted, ...knownOf(now), contentsOnly: true }, COUNT_MS),
+    noteStage({ ...noted, ...knownOf(now), contentsOnly: true }),
     ...(running.length > 0 ? stopStages(now, running) : []),
     ...endStage(pairs, 'agent', { en: 'End the agents', zh: '停止代理节点' }),
     ...endStage(pairs, 'controller', { en: 'End the controllers', zh: '停止控制节点' }),
     copyStage(pairs, clusterCfg, 'copy-containers', copy),
     ...regroupStages(context, remake),
     ...startStages(context),
-    clusterStage('compare-contents', compare, noted, COUNT_MS),
+    compareStage(noted),
   ];
 }

@@ -110,6 +110,7 @@ async function store(
     const found = [...installations, ...watched].find(({ host }) => host.address === address);
     return found ? [found.host.id] : [];
   });
+  const addresses = spec.nodes.map(({ host }) => host);
   const now = new Date();
   await db().$transaction(async (tx) => {
     const places = stored.map(({ hostId, dir }) => ({ hostId, dir }));
@@ -121,14 +122,7 @@ async function store(
     await tx.cluster.create({
       data: {
         ...{ id, name, spec: json(spec), installDir: stored[0]?.dir ?? '', deployedAt: now, ...goods },
-        ...typedPassword(
-          id,
-          password,
-          withPlaces(
-            '',
-            spec.nodes.map(({ host }) => host),
-          ),
-        ),
+        ...typedPassword(id, password, withPlaces('', addresses)),
         ...{ consoleUser: user, createdBy: actor.userName },
         hosts: { create: hosts.map((hostId, position) => ({ hostId, position })) },
       },

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { InstalledAt, NodeArgs } from '@/lib/clusters/node';
-import { HostInstallation, LedNodesArgs, PackageArgs } from '@/lib/installations/args';
+import { ControllersArgs, HostInstallation, LedNodesArgs, PackageArgs } from '@/lib/installations/args';
 
 /** The arguments of the actions that upgrade a cluster and bring its old version back: plain JSON, no secrets. */
 
@@ -44,9 +44,7 @@ export type ProbeDataArgs = z.infer<typeof ProbeDataArgs>;
 const ProbedNodes = ProbeDataArgs.pick({ nodes: true, database: true });
 
 /** Keeps what is stored now, to tell later whether something new has come. */
-export const NoteDataArgs = z.object({
-  clusterId: z.string(),
-  controllers: z.array(NodeArgs).min(1),
+export const NoteDataArgs = ControllersArgs.extend({
   upgradeId: z.string(),
   when: z.enum(['before', 'after']),
   /** True when nobody can be asked and that is no reason to stop. */
@@ -76,9 +74,16 @@ export const CheckRollbackArgs = z.object({
 export type CheckRollbackArgs = z.infer<typeof CheckRollbackArgs>;
 
 /** Asks the leader whether something was written since the upgrade was begun. */
-export const CheckWrittenArgs = z.object({
-  clusterId: z.string(),
-  controllers: z.array(NodeArgs).min(1),
-  upgradeId: z.string(),
-});
+export const CheckWrittenArgs = ControllersArgs.extend({ upgradeId: z.string() });
 export type CheckWrittenArgs = z.infer<typeof CheckWrittenArgs>;
+
+/** One installation whose programs the vendor's `upgrade.sh` replaces. */
+export const UpgradeScriptArgs = Owner.extend({
+  ...InstalledAt.shape,
+  /** `online` has the script download the package itself, `offline` puts it where the script looks. */
+  mode: z.enum(['online', 'offline']),
+  /** Where the package lies (offline), or where what the script has downloaded is kept (online). */
+  zip: z.string(),
+  package: PackageArgs,
+});
+export type UpgradeScriptArgs = z.infer<typeof UpgradeScriptArgs>;

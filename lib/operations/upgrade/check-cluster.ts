@@ -71,44 +71,40 @@ function chunks({ chunks: seen, leader }: UpgradeFacts): Finding[] {
 function work({ jobs, streams, leader }: UpgradeFacts): Finding[] {
   if (!leader) return [];
   const unknown = jobs === undefined || streams === undefined;
-  const findings = [
-    ...(jobs && jobs.length > 0
-      ? [
-          say(
-            'V-OPS-01',
-            'warning',
-            `${jobs.length} queries or jobs are running; stopping the nodes ends them`,
-            `有 ${jobs.length} 个查询或作业正在运行，停止节点会中断它们`,
-            {
-              seen: jobs
-                .slice(0, 5)
-                .map(({ node, what }) => `${node}: ${what}`)
-                .join('\n'),
-            },
-          ),
-        ]
-      : []),
-    ...(streams
-      ? [
-          say(
-            'V-OPS-01',
-            'warning',
-            `${streams} stream subscriptions are running; they end with the nodes`,
-            `有 ${streams} 个流订阅正在运行，停止节点会中断订阅`,
-          ),
-        ]
-      : []),
-    ...(unknown
-      ? [
-          say(
-            'V-OPS-01',
-            'info',
-            `Could not be asked: ${[jobs === undefined ? 'running jobs' : '', streams === undefined ? 'stream subscriptions' : ''].filter(Boolean).join(', ')}`,
-            `无法查询：${[jobs === undefined ? '运行中的作业' : '', streams === undefined ? '流订阅' : ''].filter(Boolean).join('、')}`,
-          ),
-        ]
-      : []),
-  ];
+  const findings: Finding[] = [];
+  if (jobs && jobs.length > 0)
+    findings.push(
+      say(
+        'V-OPS-01',
+        'warning',
+        `${jobs.length} queries or jobs are running; stopping the nodes ends them`,
+        `有 ${jobs.length} 个查询或作业正在运行，停止节点会中断它们`,
+        {
+          seen: jobs
+            .slice(0, 5)
+            .map(({ node, what }) => `${node}: ${what}`)
+            .join('\n'),
+        },
+      ),
+    );
+  if (streams)
+    findings.push(
+      say(
+        'V-OPS-01',
+        'warning',
+        `${streams} stream subscriptions are running; they end with the nodes`,
+        `有 ${streams} 个流订阅正在运行，停止节点会中断订阅`,
+      ),
+    );
+  if (unknown)
+    findings.push(
+      say(
+        'V-OPS-01',
+        'info',
+        `Could not be asked: ${[jobs === undefined ? 'running jobs' : '', streams === undefined ? 'stream subscriptions' : ''].filter(Boolean).join(', ')}`,
+        `无法查询：${[jobs === undefined ? '运行中的作业' : '', streams === undefined ? '流订阅' : ''].filter(Boolean).join('、')}`,
+      ),
+    );
   if (findings.length === 0) return [];
   return [
     ...findings,

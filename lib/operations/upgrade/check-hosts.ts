@@ -77,11 +77,6 @@ function tools({ host, missingTools }: InstallationFacts): Finding[] {
   ];
 }
 
-function unseen({ host, error }: InstallationFacts): Finding[] {
-  if (!error) return [];
-  return [{ rule: error.code, severity: 'error', host, message: error.text }];
-}
-
 function plugins({ to, installations }: UpgradeFacts): Finding[] {
   const found = [...new Set(installations.flatMap((each) => each.plugins ?? []))].sort();
   if (found.length === 0) return [];
@@ -135,7 +130,7 @@ function plugins({ to, installations }: UpgradeFacts): Finding[] {
 export function hostChecks(facts: UpgradeFacts): Finding[] {
   const perHost = facts.installations.flatMap((at) =>
     at.error
-      ? unseen(at)
+      ? [say(at.error.code, 'error', at.error.text.en, at.error.text.zh, { host: at.host })]
       : [
           ...ownership(facts, at),
           ...program(facts, at),

@@ -1,7 +1,6 @@
 import { shell } from '@/lib/commands/quote';
 import { hostOf } from '@/lib/installations/remote';
-import { compareWithBackup, type PartState } from '@/lib/operations/backup/compare';
-import { isUntouched } from '@/lib/operations/backup/untouched';
+import { compareWithBackup, isUntouched, type PartState } from '@/lib/operations/backup/files';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { CheckRollbackArgs } from './args';
 import { losesData } from './rollback-refusals';

@@ -17,7 +17,7 @@ export interface RollingFacts {
 }
 
 /** Its answer lets a host stop although data lies on it alone. */
-export const loneQuestion = ask(
+const loneQuestion = ask(
   'LONE',
   'Work on data that lies on one host only may fail while that host is upgraded.',
   '仅存于单台主机的数据，在该主机升级期间允许读写失败。',
@@ -116,11 +116,9 @@ function factor({ hosts, replicationFactor }: RollingFacts): Finding[] {
 /** Warns of data that one host has alone, and asks whether that may be; nothing where all of it lies elsewhere too. */
 export function loneChecks({ hosts }: RollingFacts): Finding[] {
   const unknown = hosts.filter(({ dataNodes, lone: found }) => dataNodes > 0 && !found).length > 0;
-  const bad = hosts.flatMap((each) =>
-    each.lone && each.lone.count > 0 ? [{ ...each, lone: each.lone }] : [],
-  );
+  const bad = hosts.flatMap(({ host, lone }) => (lone && lone.count > 0 ? [{ host, ...lone }] : []));
   if (!unknown && bad.length === 0) return [];
-  const findings = bad.map(({ host, lone: { count, examples } }) =>
+  const findings = bad.map(({ host, count, examples }) =>
     say(
       'V-UPG-03',
       'warning',

@@ -2,7 +2,7 @@ import type { Finding } from '@/lib/finding';
 import type { UpgradeFacts } from './facts';
 import { say } from './finding';
 import type { UpgradeMethod } from './schemas';
-import type { ScriptMode } from './upgrade-script-steps';
+import type { ScriptMode } from './steps';
 
 /** The script knows packages by no other name than that of this processor (dolphindb-package.md 3.5). */
 const SCRIPT_ARCH = 'x86_64';

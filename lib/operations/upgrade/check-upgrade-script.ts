@@ -1,10 +1,11 @@
 import { quote, shell } from '@/lib/commands/quote';
 import { quickFacts, toolsMissing, wrongArchitecture } from '@/lib/installations/host-facts';
 import { hostOf, LOOK_MS, linesOf } from '@/lib/installations/remote';
+import { onlyLooks } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { Text } from '@/lib/text';
-import { UpgradeScriptArgs } from './args-script';
+import { UpgradeScriptArgs } from './args';
 import { KNOWN_WORDS, scriptPathsOf } from './upgrade-script';
 import { notThere, unknownScript } from './upgrade-script-errors';
 
@@ -94,11 +95,5 @@ export const checkUpgradeScript: Action<UpgradeScriptArgs> = {
         : []),
     ],
   }),
-  async check(ctx, args) {
-    await look(ctx, args);
-    return 'needed';
-  },
-  async apply(ctx, args) {
-    ctx.log(await look(ctx, args));
-  },
+  ...onlyLooks(look),
 };

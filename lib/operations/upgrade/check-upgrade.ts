@@ -2,13 +2,14 @@ import { quote, shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
 import { formatBytes } from '@/lib/format/units';
 import type { PackageArgs } from '@/lib/installations/args';
-import { occupied, ownMarker } from '@/lib/installations/claim';
+import { occupied } from '@/lib/installations/claim';
 import { quickFacts, spaceMissing, toolsMissing, wrongArchitecture } from '@/lib/installations/host-facts';
-import { inspectDirectory, isUnpacked } from '@/lib/installations/marker';
+import { isUnpacked } from '@/lib/installations/marker';
 import { readyPackage } from '@/lib/installations/new-programs';
 import { ownPathsOf } from '@/lib/installations/places';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostOf } from '@/lib/installations/remote';
 import { noSpace } from '@/lib/operations/backup/errors';
+import { onlyLooks, ownMarkerIn, succeeds } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { Text } from '@/lib/text';
@@ -21,8 +22,7 @@ const toolsFor = ({ project }: CheckUpgradeArgs) => [project ? 'docker' : 'unzip
 async function requireOpenImage(ctx: ActionContext, conn: HostConnection, project: string): Promise<void> {
   const names = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
   const command = `cd ${quote(project)} && grep -qsE '[$][{]?IMAGE' ${names.join(' ')} && grep -q '^IMAGE=' .env`;
-  const options = { timeoutMs: LOOK_MS, signal: ctx.signal, check: false };
-  if ((await conn.exec(command, options)).exitCode === 0) return;
+  if (await succeeds(ctx, conn, command)) return;
   throw new AppError(
     'UPGRADE-IMAGE-FIXED',
     {
@@ -46,7 +46,7 @@ function isReady(ready: string | undefined, installed: { sha256: string }, { sha
 async function look(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text> {
   const conn = await hostOf(ctx);
   const { dir, package: pkg, needBytes } = args;
-  const marker = ownMarker(conn.address, dir, await inspectDirectory(ctx, conn, dir), args);
+  const marker = await ownMarkerIn(ctx, conn, dir, args);
   if (!marker?.package) throw occupied(conn.address, dir, 'no package that Deck has unpacked');
   const facts = await quickFacts(ctx, conn, dir, toolsFor(args));
   if (facts.missingTools.length > 0) throw toolsMissing(conn.address, facts.missingTools);
@@ -88,11 +88,5 @@ export const checkUpgradeHost: Action<CheckUpgradeArgs> = {
       shell`df -Pk ${args.dir}; uname -m`,
     ],
   }),
-  async check(ctx, args) {
-    await look(ctx, args);
-    return 'needed';
-  },
-  async apply(ctx, args) {
-    ctx.log(await look(ctx, args));
-  },
+  ...onlyLooks(look),
 };

@@ -7,7 +7,7 @@ import { packageChecks } from './check-package';
 import { type RollingFacts, rollingChecks } from './check-rolling';
 import { scriptChecks } from './check-script';
 import type { UpgradeFacts } from './facts';
-import type { ScriptMode } from './upgrade-script-steps';
+import type { ScriptMode } from './steps';
 
 /** Checks an upgrade of the whole cluster against the rules V-UPG, V-OPS and V-LIC of dolphindb-operations.md 20. Pure; what could not be seen becomes a question. */
 export function checkUpgrade(facts: UpgradeFacts, script?: ScriptMode): Finding[] {

@@ -3,15 +3,18 @@ import { consoleAccount } from '@/lib/clusters/console-account';
 import { controllersOf, nodesIn } from '@/lib/clusters/layout';
 import type { NodeArgs } from '@/lib/clusters/node';
 import type { PlacedCluster } from '@/lib/clusters/placed';
-import { chunkState, restartInterval } from '@/lib/dolphindb/chunks';
+import { chunkState, loneChunks, restartInterval } from '@/lib/dolphindb/chunks';
 import type { LeaderView } from '@/lib/dolphindb/leader';
 import type { DdbSession } from '@/lib/dolphindb/session';
-import { records } from '@/lib/dolphindb/values';
+import { records, scalar } from '@/lib/dolphindb/values';
 import { wholeText } from '@/lib/errors';
 import { askLeader, onProvenLeader, strangerIn } from '@/lib/installations/leader';
-import { openNode } from '@/lib/installations/open-node';
+import { onNode } from '@/lib/installations/signed-in';
 import { versionOf } from '@/lib/installations/version';
-import { isWorker } from '@/lib/topology/nodes';
+import { onLeaderOf } from '@/lib/operations/sessions';
+import { isWorker, nodesOf, nodesOn } from '@/lib/topology/nodes';
+import type { ClusterSpec } from '@/lib/topology/spec';
+import type { RollingFacts } from './check-rolling';
 import type { NodeFacts, UpgradeFacts } from './facts';
 
 const ASK_MS = 4000;
@@ -56,21 +59,14 @@ async function subscriptionsOn(session: DdbSession): Promise<number> {
   return Number(row?.n ?? 0);
 }
 
-interface Work {
-  jobs?: { node: string; what: string }[];
-  streams?: number;
-}
+type Work = Pick<UpgradeFacts, 'jobs' | 'streams'>;
 
-async function workOn(node: NodeArgs, { user, password }: Account): Promise<Work> {
-  const session = await openNode(node, ASK_MS);
-  try {
-    await session.login(user, password, { timeoutMs: ASK_MS });
+async function workOn(node: NodeArgs, account: Account): Promise<Work> {
+  return onNode(node, account, ASK_MS, async (session) => {
     const jobs = await quietly(() => jobsOn(session, node.alias));
     const streams = session.open ? await quietly(() => subscriptionsOn(session)) : undefined;
     return { ...(jobs && { jobs }), ...(streams !== undefined && { streams }) };
-  } finally {
-    session.close();
-  }
+  });
 }
 
 /** Work on all data and compute nodes that are online; unknown as soon as one of them does not say. */
@@ -112,4 +108,40 @@ export async function gatherCluster({ id, installations }: PlacedCluster): Promi
     workOf(led, signedIn),
   ]);
   return { nodes, leader, ...asked, ...work };
+}
+
+type Hosts = RollingFacts['hosts'];
+
+const aliasesOn = (spec: ClusterSpec, host: string) =>
+  nodesOn(spec, host)
+    .filter(({ role }) => role === 'datanode')
+    .map(({ alias }) => alias);
+
+async function factorOf(session: DdbSession): Promise<number | undefined> {
+  const text = scalar(await session.run('getConfig("dfsReplicationFactor")', { timeoutMs: ASK_MS }));
+  const factor = Number(text);
+  return Number.isInteger(factor) && factor > 0 ? factor : undefined;
+}
+
+/** Asks the leader what depends on every single host. Never throws for what the network does. */
+export async function gatherRolling(cluster: PlacedCluster, nodes: NodeFacts[]): Promise<RollingFacts> {
+  const { spec } = cluster;
+  const hosts: Hosts = spec.hosts.map(({ address }) => ({
+    host: address,
+    controllers: nodesOn(spec, address).filter(({ role }) => role === 'controller').length,
+    dataNodes: aliasesOn(spec, address).length,
+  }));
+  const there = new Set(nodes.filter(({ online }) => online).map(({ alias }) => alias));
+  const online = nodesOf(spec, 'datanode')
+    .map(({ alias }) => alias)
+    .filter((alias) => there.has(alias));
+  return onLeaderOf(cluster, ASK_MS, async (session) => {
+    const found: Hosts = [];
+    for (const each of hosts) {
+      const lone = await loneChunks(session, aliasesOn(spec, each.host), online, { timeoutMs: DATA_MS });
+      found.push({ ...each, lone });
+    }
+    const replicationFactor = await factorOf(session).catch(() => undefined);
+    return { hosts: found, ...(replicationFactor !== undefined && { replicationFactor }) };
+  }).catch(() => ({ hosts }));
 }

@@ -18,7 +18,7 @@ import { scriptModeOf } from './check-script';
 import { checkRolling, checkUpgrade } from './checks';
 import type { UpgradeFacts } from './facts';
 import { type Gathered, gather } from './gather';
-import { gatherRolling } from './gather-rolling';
+import { gatherRolling } from './gather-cluster';
 import { type UpgradeInput, upgradeStages } from './plan';
 import { rollingStages } from './plan-rolling';
 import { requireNoneOpen } from './queries';

@@ -1,13 +1,13 @@
-import type { ClusterContext, PlacedInstallation } from '@/lib/clusters/layout';
+import type { ClusterContext } from '@/lib/clusters/layout';
 import type { VerifyBackupArgs } from '@/lib/operations/backup/args';
 import type { BackupPaths } from '@/lib/operations/backup/items';
-import { backupPlaces, recordBackupStage, restoreStages } from '@/lib/operations/backup/stages';
+import { placeOf, recordBackupStage, restoreStages } from '@/lib/operations/backup/stages';
 import { settleStage } from '@/lib/rollout/rounds';
 import { startStages } from '@/lib/rollout/start-stages';
 import { knownOf } from '@/lib/rollout/steps';
 import { heldStopStages, releaseStage } from '@/lib/rollout/stop-stages';
-import type { PlanStage, PlanStep } from '@/lib/runs/plan';
-import { clusterStage, MINUTE, stage, stepOn } from '@/lib/runs/steps';
+import type { PlanStage } from '@/lib/runs/plan';
+import { clusterStage, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
 import type { CheckRollbackArgs, CheckWrittenArgs } from './args';
 import { oldProgramsStep, provenStage, recordStage } from './steps';
 
@@ -31,41 +31,37 @@ export interface RollbackInput {
   ask?: boolean;
 }
 
-function compareStep(context: ClusterContext, input: RollbackInput, at: PlacedInstallation): PlanStep[] {
-  const { backup } = input;
+/** Gives every installation with where its backup lies. */
+function copiesOf(context: ClusterContext, { backup, from }: RollbackInput) {
   if (!backup) return [];
-  const place = backupPlaces(context, backup).find(
-    ({ hostId, dir }) => hostId === at.hostId && dir === at.dir,
-  );
-  if (!place) return [];
-  const untouched = backup.byHost ? { untouched: input.from.version } : {};
-  const args: CheckRollbackArgs = { id: backup.id, dir: at.dir, place: place.path, ...untouched };
-  const title = {
-    en: `Look for new data on ${at.address}`,
-    zh: `检查 ${at.address} 是否有新数据`,
-  };
-  return [stepOn(at, 'check-rollback', title, args, 5 * MINUTE)];
+  const untouched = backup.byHost && { untouched: from.version };
+  return context.installations.map((at) => {
+    const args: CheckRollbackArgs = {
+      id: backup.id,
+      dir: at.dir,
+      place: placeOf(context, at, backup),
+      ...untouched,
+    };
+    return { at, args };
+  });
+}
+
+function compareStages(context: ClusterContext, input: RollbackInput): PlanStage[] {
+  const steps = copiesOf(context, input).map(({ at, args }) => {
+    const title = { en: `Look for new data on ${at.address}`, zh: `检查 ${at.address} 是否有新数据` };
+    return stepOn(at, 'check-rollback', title, args, 5 * MINUTE);
+  });
+  return stageOf('check-rollback', { en: 'Look for new data', zh: '检查新数据' }, steps);
 }
 
 /** A copy that is gone or damaged on one host must be known while every host is still whole. Hosts that a rolling upgrade never came to have none. */
-function verifyStages(context: ClusterContext, { backup, from }: RollbackInput): PlanStage[] {
-  if (!backup) return [];
-  const untouched = backup.byHost ? { untouched: from.version } : {};
-  const places = backupPlaces(context, backup);
-  const steps = context.installations.flatMap((at) => {
-    const place = places.find(({ hostId, dir }) => hostId === at.hostId && dir === at.dir);
-    if (!place) return [];
-    const args: VerifyBackupArgs = {
-      id: backup.id,
-      dir: at.dir,
-      place: place.path,
-      how: 'hashes',
-      ...untouched,
-    };
+function verifyStages(context: ClusterContext, input: RollbackInput): PlanStage[] {
+  const steps = copiesOf(context, input).map(({ at, args: copy }) => {
+    const args: VerifyBackupArgs = { ...copy, how: 'hashes' };
     const title = { en: `Check the backup on ${at.address}`, zh: `校验 ${at.address} 上的备份` };
-    return [stepOn(at, 'verify-backup', title, args, 30 * MINUTE)];
+    return stepOn(at, 'verify-backup', title, args, 30 * MINUTE);
   });
-  return [stage('verify-backup', { en: 'Check the backup', zh: '校验备份' }, steps)];
+  return stageOf('verify-backup', { en: 'Check the backup', zh: '校验备份' }, steps);
 }
 
 function askStages(context: ClusterContext, { ask, upgradeId }: RollbackInput): PlanStage[] {
@@ -78,28 +74,23 @@ function askStages(context: ClusterContext, { ask, upgradeId }: RollbackInput): 
 function restore(context: ClusterContext, input: RollbackInput): PlanStage[] {
   const { backup, stamp } = input;
   if (!backup) return [];
+  const { id, settings } = backup;
+  const taken = { kind: 'upgrade', consistency: 'stopped', programs: true, partial: true } as const;
   const recall = context.installations.map((at) => oldProgramsStep(context, at, input.from.version));
   return [
     ...restoreStages(context, {
-      id: backup.id,
-      settings: backup.settings,
+      id,
+      settings,
       what: backup.keepMetadata ? ['configuration', 'programs'] : ['metadata', 'configuration', 'programs'],
       stamp,
       ...(backup.byHost && { untouched: input.from.version }),
     }),
     stage('recall-programs', { en: 'Prove the old programs', zh: '核对旧程序' }, recall),
-    ...(backup.byHost ? [listStage(context, backup, input.from.version)] : []),
+    // What a rolling upgrade has backed up so far stays on the hosts, and must be in the list to be deleted one day.
+    ...(backup.byHost
+      ? [recordBackupStage(context, { ...taken, id, settings, version: input.from.version })]
+      : []),
   ];
-}
-
-/** What a rolling upgrade has backed up so far stays on the hosts, and must be in the list to be deleted one day. */
-function listStage(
-  context: ClusterContext,
-  { id, settings }: NonNullable<RollbackInput['backup']>,
-  version: string,
-): PlanStage {
-  const taken = { kind: 'upgrade', consistency: 'stopped', programs: true } as const;
-  return recordBackupStage(context, { ...taken, id, settings, version, partial: true });
 }
 
 /**
@@ -107,10 +98,8 @@ function listStage(
  * backup with the newer state moved aside, start, prove. Without a complete backup nothing had been replaced, and the old version is only started again. Pure.
  */
 export function rollbackStages(context: ClusterContext, input: RollbackInput): PlanStage[] {
-  const compare = input.compare ? context.installations.flatMap((at) => compareStep(context, input, at)) : [];
-  const look = stage('check-rollback', { en: 'Look for new data', zh: '检查新数据' }, compare);
   const first = [
-    ...(compare.length > 0 ? [look] : []),
+    ...(input.compare ? compareStages(context, input) : []),
     ...verifyStages(context, input),
     ...askStages(context, input),
   ];

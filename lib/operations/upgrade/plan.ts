@@ -1,7 +1,7 @@
 import type { PlacedCluster } from '@/lib/clusters/placed';
 import type { BackupPaths } from '@/lib/operations/backup/items';
 import { type BackupOptions, backupStages } from '@/lib/operations/backup/stages';
-import { comparePackagesStep } from '@/lib/operations/deploy/deploy-steps';
+import { compareStages } from '@/lib/operations/deploy/deploy-steps';
 import {
   deployContext,
   distributeStages,
@@ -18,8 +18,16 @@ import { scriptModeOf } from './check-script';
 import { neededBytes, neededInBase } from './check-space';
 import type { UpgradeFacts } from './facts';
 import type { UpgradeMethod } from './schemas';
-import { checkStep, replaceStep, type UpgradeContext, unpackStep, verifyStages } from './steps';
-import { checkScriptStep, runScriptStep, type ScriptMode } from './upgrade-script-steps';
+import {
+  checkScriptStep,
+  checkStep,
+  replaceStep,
+  runScriptStep,
+  type ScriptMode,
+  type UpgradeContext,
+  unpackStep,
+  verifyStages,
+} from './steps';
 
 export interface UpgradeInput {
   cluster: PlacedCluster;
@@ -65,7 +73,7 @@ function checkStage(context: UpgradeContext, script?: ScriptMode): PlanStage {
 export function prepareStages(context: UpgradeContext, script?: ScriptMode): PlanStage[] {
   const groups = groupByHost(context.installations);
   const unpack = groups.flatMap((group) =>
-    context.input.package.image ? [] : group.installations.map((at) => unpackStep(context, group, at)),
+    context.input.package.image ? [] : group.installations.map((at) => unpackStep(context, at)),
   );
   const check = checkStage(context, script);
   if (script === 'online') return [check];
@@ -77,12 +85,8 @@ export function prepareStages(context: UpgradeContext, script?: ScriptMode): Pla
 }
 
 /** Gives what is backed up before the programs are replaced: all of it, of stopped nodes. */
-export function upgradeBackup({
-  backupId,
-  seen: { from },
-  package: to,
-  settings,
-}: UpgradeInput): BackupOptions {
+export function upgradeBackup({ backupId, seen, package: to, settings }: UpgradeInput): BackupOptions {
+  const { from } = seen;
   return {
     id: backupId,
     kind: 'upgrade',
@@ -99,10 +103,10 @@ function replaceStages(context: UpgradeContext, script?: ScriptMode): PlanStage[
     script ? runScriptStep(context, script, at) : replaceStep(context, at),
   );
   const replace = stage('replace-programs', { en: 'Replace the programs', zh: '替换程序' }, steps);
-  const groups = groupByHost(context.installations);
-  if (script !== 'online' || context.package.sha256 || groups.length < 2) return [replace];
-  const compare = [comparePackagesStep(context, groups)];
-  return [replace, stage('compare', { en: 'Compare the packages', zh: '比对安装包' }, compare, 1)];
+  return [
+    replace,
+    ...(script === 'online' ? compareStages(context, groupByHost(context.installations)) : []),
+  ];
 }
 
 function changeStages(context: UpgradeContext, input: UpgradeInput, before: PlanStage[]): PlanStage[] {

@@ -12,7 +12,7 @@ import { getRunView } from '@/lib/runs/queries';
 import type { RunView, StageView } from '@/lib/runs/view';
 import { hostStates } from './host-states';
 import type { OfUpgrade, UpgradeMethod } from './schemas';
-import { isOpen, notNow, offersOf, type UpgradeState, upgradeState } from './state';
+import { isOpen, notNow, offersOf, upgradeState } from './state';
 import type { PackageChoice, UpgradePage, UpgradeView } from './view';
 
 const newVersionOf = ({ toVersion: version, toVariant: variant }: Upgrade) =>
@@ -28,10 +28,6 @@ async function runsOf({ runId, rollbackRunId }: Upgrade): Promise<Runs> {
   const run = await read(runId);
   const rollback = rollbackRunId ? await read(rollbackRunId) : undefined;
   return { ...(run && { run }), ...(rollback && { rollback }) };
-}
-
-function stateOf(upgrade: Upgrade, { run, rollback }: Runs): UpgradeState {
-  return upgradeState(upgrade.state as StoredState, run?.status, rollback?.status);
 }
 
 /** Why the rollback that was begun after the upgrade's last run has ended. */
@@ -69,7 +65,7 @@ export async function hasBegun({ clusterId, createdAt }: Upgrade, action: string
 
 async function viewOf(upgrade: Upgrade): Promise<UpgradeView> {
   const runs = await runsOf(upgrade);
-  const state = stateOf(upgrade, runs);
+  const state = upgradeState(upgrade.state as StoredState, runs.run?.status, runs.rollback?.status);
   const back = state === 'rolling-back' || state === 'rollback-failed' || state === 'rolled-back';
   const last = back ? runs.rollback : runs.run;
   const refused = refusalOf(runs);

@@ -10,7 +10,7 @@ import { registerAction } from '@/lib/runs/registry';
 import { planUpgrade } from '@/lib/testing/upgrade-plans';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 import { changeUpgrade, insertUpgrade, recordState } from './record';
-import { rollbackSource } from './rollback-source';
+import { rollbackSource } from './rollback';
 
 const anna = { userName: 'anna' };
 const addresses = ['127.0.0.5', '127.0.0.6', '127.0.0.7'];

@@ -1,11 +1,11 @@
 import { quote, shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
-import { ownMarker } from '@/lib/installations/claim';
 import { programsCommand, programsName, programsOf } from '@/lib/installations/image';
-import { inspectDirectory, Marker, writeMarker } from '@/lib/installations/marker';
+import { Marker, writeMarker } from '@/lib/installations/marker';
 import { newPathsOf } from '@/lib/installations/new-programs';
 import { ownPathsOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { ownMarkerIn, run } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import { OldProgramsArgs } from './args';
@@ -28,7 +28,7 @@ async function packageBefore(
   const bytes = await conn.readFile(oldMarker, { timeoutMs: LOOK_MS, signal: ctx.signal });
   const kept = bytes && Marker.parse(JSON.parse(bytes.toString('utf8'))).package;
   if (kept?.version === args.version) return { package: kept, kept: true };
-  const marker = ownMarker(conn.address, args.dir, await inspectDirectory(ctx, conn, args.dir), args);
+  const marker = await ownMarkerIn(ctx, conn, args.dir, args);
   return { marker, package: marker?.package, kept: false };
 }
 
@@ -76,11 +76,7 @@ export const recallPrograms: Action<OldProgramsArgs> = {
       await writeMarker(ctx, conn, dir, { ...marker, package: { ...before, binarySha256: now } });
     const { oldMarker, root } = newPathsOf(dir);
     const bring = kept ? `mv -f ${quote(oldMarker)} ${quote(ownPathsOf(dir).marker)} && ` : '';
-    await conn.exec(`${bring}rm -rf ${quote(root)}`, {
-      timeoutMs: LOOK_MS,
-      signal: ctx.signal,
-      label: 'bring the record back',
-    });
+    await run(ctx, conn, `${bring}rm -rf ${quote(root)}`, 'bring the record back');
     const name = programsName(args);
     ctx.log({
       en: `${name}: version ${version}, SHA-256 ${now} as before the upgrade`,

@@ -1,11 +1,10 @@
 import { quote, shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
 import type { NewProgramsArgs } from '@/lib/installations/args';
-import { ownMarker } from '@/lib/installations/claim';
 import { imageIdOf, programsOf } from '@/lib/installations/image';
-import { inspectDirectory } from '@/lib/installations/marker';
 import { newPathsOf } from '@/lib/installations/new-programs';
 import { keepRecord, recordPrograms, requireStopped } from '@/lib/installations/replacing';
+import { ownMarkerIn, runLong } from '@/lib/operations/on-host';
 import type { ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
@@ -34,9 +33,6 @@ const recallCommand = (project: string, version: string) =>
     REMOVE,
   ].join('\n');
 
-const run = (ctx: ActionContext, conn: HostConnection, command: string, label: string) =>
-  conn.exec(command, { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label });
-
 /** Gives what `replaceImage` does, for a plan. */
 export const describeReplacement = (
   { package: { fileName } }: NewProgramsArgs,
@@ -56,11 +52,11 @@ export async function replaceImage(
 ): Promise<void> {
   const { dir, package: pkg } = args;
   await requireStopped(ctx, conn, args);
-  const marker = ownMarker(conn.address, dir, await inspectDirectory(ctx, conn, dir), args);
-  await run(ctx, conn, shell`mkdir -p ${newPathsOf(dir).root}`, 'make room');
+  const marker = await ownMarkerIn(ctx, conn, dir, args);
+  await runLong(ctx, conn, shell`mkdir -p ${newPathsOf(dir).root}`, 'make room');
   if (marker) await keepRecord(ctx, conn, args, marker);
   const from = marker?.package?.version ?? '';
-  await run(ctx, conn, replaceCommand(project, pkg.fileName, from), 'replace the image');
+  await runLong(ctx, conn, replaceCommand(project, pkg.fileName, from), 'replace the image');
   const [wanted, now] = [await imageIdOf(ctx, conn, pkg.fileName), await programsOf(ctx, conn, args)];
   if (!wanted || wanted !== now)
     throw new AppError(
@@ -79,4 +75,4 @@ export async function replaceImage(
 
 /** Has the stopped containers of a project be made anew from the image that this version ran from. */
 export const recallImage = (ctx: ActionContext, conn: HostConnection, project: string, version: string) =>
-  run(ctx, conn, recallCommand(project, version), 'bring the image back');
+  runLong(ctx, conn, recallCommand(project, version), 'bring the image back');

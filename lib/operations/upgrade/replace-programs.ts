@@ -1,11 +1,9 @@
 import type { InstalledAt } from '@/lib/clusters/node';
 import { quote, shell } from '@/lib/commands/quote';
 import { NewProgramsArgs } from '@/lib/installations/args';
-import { ownMarker } from '@/lib/installations/claim';
-import { inspectDirectory } from '@/lib/installations/marker';
 import { KEPT, newPathsOf, readyPackage, upgradeNoSpace } from '@/lib/installations/new-programs';
 import { ownPathsOf, pathsOf } from '@/lib/installations/places';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostOf } from '@/lib/installations/remote';
 import {
   isReplaced,
   keepRecord,
@@ -13,6 +11,7 @@ import {
   requireInPlace,
   requireStopped,
 } from '@/lib/installations/replacing';
+import { ownMarkerIn, run, tryLong } from '@/lib/operations/on-host';
 import type { Action } from '@/lib/runs/action';
 import { describeReplacement, replaceImage } from './replace-image';
 
@@ -54,21 +53,14 @@ export const replacePrograms: Action<NewProgramsArgs> = {
     const { dir, project } = args;
     if (project) return replaceImage(ctx, conn, args, project);
     await requireStopped(ctx, conn, args);
-    const marker = ownMarker(conn.address, dir, await inspectDirectory(ctx, conn, dir), args);
+    const marker = await ownMarkerIn(ctx, conn, dir, args);
     if (marker) await keepRecord(ctx, conn, args, marker);
     const sha256 = (await readyPackage(ctx, conn, dir)) ?? '';
-    const options = {
-      timeoutMs: ctx.step.timeoutMs,
-      signal: ctx.signal,
-      label: 'replace the programs',
-      check: false,
-    };
-    const { exitCode, stdout, stderr } = await conn.exec(replaceCommand(args), options);
-    const seen = (stderr || stdout).trim().slice(-1000);
+    const { exitCode, seen } = await tryLong(ctx, conn, replaceCommand(args), 'replace the programs');
     if (exitCode !== 0 && /No space left/i.test(seen)) throw upgradeNoSpace(conn.address, seen);
     if (exitCode !== 0 && seen) ctx.log(seen, 'err');
     await requireInPlace(ctx, conn, args);
     await recordPrograms(ctx, conn, args, sha256);
-    await conn.exec(`rm -rf ${quote(newPathsOf(dir).server)}`, { timeoutMs: LOOK_MS, signal: ctx.signal });
+    await run(ctx, conn, `rm -rf ${quote(newPathsOf(dir).server)}`);
   },
 };

@@ -1,32 +1,30 @@
 import 'server-only';
 import { z } from 'zod';
 import { about, writeAudit } from '@/lib/audit/write';
-import { consoleAccount } from '@/lib/clusters/console-account';
-import { controllersOf } from '@/lib/clusters/layout';
 import { contextOf, type PlacedCluster } from '@/lib/clusters/placed';
 import { typeName } from '@/lib/clusters/typed-name';
 import { db } from '@/lib/db/client';
 import type { Upgrade } from '@/lib/db/generated/client';
 import type { Finding } from '@/lib/finding';
 import { formatDuration } from '@/lib/format/units';
-import { onProvenLeader } from '@/lib/installations/leader';
 import {
   type DataState,
   type NewData,
   newDataSince,
   readDataState,
 } from '@/lib/operations/backup/data-state';
+import type { BackupPaths } from '@/lib/operations/backup/items';
 import { deployContext, distributeStages, groupByHost } from '@/lib/operations/deploy/plan';
+import { onLeaderOf } from '@/lib/operations/sessions';
 import { versionName } from '@/lib/packages/name';
 import { type PlannedPackage, plannedPackage } from '@/lib/packages/planned';
 import { getRunView } from '@/lib/runs/queries';
 import type { Text } from '@/lib/text';
 import type { Case, Operation } from '../operation';
 import { type RollbackInput, rollbackStages } from './plan-rollback';
-import { getUpgrade, stagesOf } from './queries';
+import { getUpgrade, hasBegun, stagesOf } from './queries';
 import { changeUpgrade } from './record';
 import { linesOf } from './rollback-refusals';
-import { rollbackSource } from './rollback-source';
 import { OfUpgrade } from './schemas';
 import { STARTED, wasAskedAndStopped } from './state';
 
@@ -92,18 +90,6 @@ async function wasStarted({ runId, clusterId, createdAt }: Upgrade): Promise<boo
 
 const ASK_MS = 5000;
 
-function stateNow(cluster: PlacedCluster): Promise<DataState | undefined> {
-  const controllers = controllersOf(cluster);
-  return consoleAccount(cluster.id, controllers)
-    .then((account) =>
-      onProvenLeader(controllers, account, (session) => readDataState(session), {
-        timeoutMs: ASK_MS,
-        electionMs: ASK_MS,
-      }),
-    )
-    .catch(() => undefined);
-}
-
 async function evidenceOf(
   upgrade: Upgrade,
   cluster: PlacedCluster,
@@ -111,7 +97,7 @@ async function evidenceOf(
   if (!(await wasStarted(upgrade))) return { evidence: 'never-started', written: [] };
   // Not `dataAfter`: clients write as soon as the new version is up, long before that is noted.
   const before = upgrade.dataBefore as unknown as DataState | null;
-  const now = before ? await stateNow(cluster) : undefined;
+  const now = before ? await onLeaderOf(cluster, ASK_MS, readDataState).catch(() => undefined) : undefined;
   if (!before || !now)
     return { evidence: wasAskedAndStopped(await stagesOf(upgrade)) ? 'asked' : 'unknown', written: [] };
   const written = newDataSince(before, now);
@@ -134,6 +120,20 @@ async function awayFor({ runId }: Upgrade): Promise<Pick<Facts, 'awayMs'>> {
 async function look(cluster: PlacedCluster, input: Input): Promise<Facts> {
   const known = await lookAtData(cluster, input);
   return { ...known, ...(await oldImage(cluster, known.upgrade)), ...(await awayFor(known.upgrade)) };
+}
+
+/** Gives what a rollback of this upgrade puts back: its backup, which a rolling upgrade takes host by host and lists at its end; undefined while nothing has been replaced. Copies of different moments do not fit each other, so a rolling upgrade's metadata stay as they are unless somebody says otherwise. */
+export async function rollbackSource(
+  upgrade: Upgrade,
+  keepMetadata = true,
+): Promise<RollbackInput['backup']> {
+  const settings = upgrade.settings as unknown as BackupPaths;
+  const id = upgrade.backupId;
+  if (upgrade.method === 'rolling')
+    return (await hasBegun(upgrade, 'replace-programs'))
+      ? { id, settings, byHost: true, keepMetadata }
+      : undefined;
+  return (await db().backup.findUnique({ where: { id } })) ? { id, settings } : undefined;
 }
 
 async function lookAtData(cluster: PlacedCluster, input: Input): Promise<Facts> {

@@ -1,7 +1,5 @@
 import { quote, shell } from '@/lib/commands/quote';
-import { ownMarker } from '@/lib/installations/claim';
 import { hashOf } from '@/lib/installations/hash';
-import { inspectDirectory } from '@/lib/installations/marker';
 import { misplaced, newPathsOf, readyPackage, unzipLines } from '@/lib/installations/new-programs';
 import { ownPathsOf, pathsOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS, linesOf } from '@/lib/installations/remote';
@@ -12,9 +10,10 @@ import {
   requireInPlace,
   requireStopped,
 } from '@/lib/installations/replacing';
+import { ownMarkerIn, run } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
-import { UpgradeScriptArgs } from './args-script';
+import { UpgradeScriptArgs } from './args';
 import { converse } from './script-conversation';
 import {
   BUSY,
@@ -117,8 +116,8 @@ export const runUpgradeScript: Action<UpgradeScriptArgs> = {
     const conn = await hostOf(ctx);
     const { dir } = args;
     await requireStopped(ctx, conn, args);
-    const marker = ownMarker(conn.address, dir, await inspectDirectory(ctx, conn, dir), args);
-    await conn.exec(`mkdir -p ${quote(newPathsOf(dir).root)}`, { timeoutMs: LOOK_MS, signal: ctx.signal });
+    const marker = await ownMarkerIn(ctx, conn, dir, args);
+    await run(ctx, conn, `mkdir -p ${quote(newPathsOf(dir).root)}`);
     if (marker) await keepRecord(ctx, conn, args, marker);
     if (await alreadyReplaced(ctx, conn, args))
       ctx.log({ en: 'upgrade.sh has done its work already', zh: 'upgrade.sh 此前已执行完成' });
@@ -126,8 +125,7 @@ export const runUpgradeScript: Action<UpgradeScriptArgs> = {
     const sha256 = await provenPackage(ctx, conn, args);
     if (!sha256)
       throw unproven(conn.address, `${args.zip}: ${(await hashOf(ctx, conn, args.zip)) ?? 'no file'}`);
-    const options = { timeoutMs: LOOK_MS, signal: ctx.signal, label: 'chmod' };
-    await conn.exec(`chmod +x ${quote(pathsOf(args).binary)}`, options);
+    await run(ctx, conn, `chmod +x ${quote(pathsOf(args).binary)}`, 'chmod');
     await requireInPlace(ctx, conn, args);
     await recordPrograms(ctx, conn, args, sha256);
   },

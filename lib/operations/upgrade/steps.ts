@@ -1,5 +1,4 @@
-import type { PlacedInstallation } from '@/lib/clusters/layout';
-import { agentsOf, type ClusterContext, ledOf } from '@/lib/clusters/layout';
+import { agentsOf, type ClusterContext, ledOf, type PlacedInstallation } from '@/lib/clusters/layout';
 import { installedAt } from '@/lib/clusters/node';
 import { hostInstallation, type NewProgramsArgs } from '@/lib/installations/args';
 import { type DeployContext, type HostGroup, zipOf } from '@/lib/operations/deploy/deploy-steps';
@@ -14,6 +13,7 @@ import type {
   OldProgramsArgs,
   ProbeDataArgs,
   RecordUpgradeArgs,
+  UpgradeScriptArgs,
   VerifyUpgradeArgs,
 } from './args';
 
@@ -24,10 +24,13 @@ export interface UpgradeContext extends DeployContext {
   roomFor(at: PlacedInstallation): Pick<CheckUpgradeArgs, 'needBytes' | 'base'>;
 }
 
-const titled = (at: PlacedInstallation, en: string, zh: string): Text => {
-  const place = at.number > 1 ? `${at.address}:${at.dir}` : at.address;
-  return { en: `${en} ${place}`, zh: `${zh} ${place}` };
-};
+const placeOf = ({ number, address, dir }: PlacedInstallation) =>
+  number > 1 ? `${address}:${dir}` : address;
+
+const titled = (at: PlacedInstallation, en: string, zh: string): Text => ({
+  en: `${en} ${placeOf(at)}`,
+  zh: `${zh} ${placeOf(at)}`,
+});
 
 /** Looks at one installation before anything is changed. */
 export function checkStep(
@@ -50,7 +53,7 @@ export function newPrograms(context: UpgradeContext, at: PlacedInstallation): Ne
 }
 
 /** Unpacks the package beside the programs that run. */
-export function unpackStep(context: UpgradeContext, _group: HostGroup, at: PlacedInstallation): PlanStep {
+export function unpackStep(context: UpgradeContext, at: PlacedInstallation): PlanStep {
   const title = titled(at, 'Unpack on', '解压');
   return stepOn(at, 'unpack-new', title, newPrograms(context, at), 10 * MINUTE);
 }
@@ -68,13 +71,8 @@ export function oldProgramsStep(
   version: string,
 ): PlanStep {
   const args: OldProgramsArgs = { ...owner, ...installedAt(at), version };
-  return stepOn(
-    at,
-    'recall-programs',
-    titled(at, 'Prove the old programs on', '核对旧程序'),
-    args,
-    3 * MINUTE,
-  );
+  const title = titled(at, 'Prove the old programs on', '核对旧程序');
+  return stepOn(at, 'recall-programs', title, args, 3 * MINUTE);
 }
 
 /** Proves versions, executables and nodes of the whole cluster. */
@@ -143,4 +141,35 @@ export function verifyStages(
     [provenStage(context, version), settleStage(context), ...probeStages(context, context.upgradeId)],
     [noteStage(context, 'after'), recordStage(context.upgradeId, 'verify-needed')],
   ];
+}
+
+/** What the vendor's script does for the package: download it, or take the one that lies there. */
+export type ScriptMode = UpgradeScriptArgs['mode'];
+
+/** Slower than any download that is worth waiting for while the cluster stands still. */
+const SLOW_BYTES_PER_MS = 200;
+const UNKNOWN_PACKAGE_BYTES = 200e6;
+
+/** Offline every installation of a host takes the zip that was sent there; online each keeps its own download. */
+function argsFor(context: UpgradeContext, mode: ScriptMode, at: PlacedInstallation): UpgradeScriptArgs {
+  const installations =
+    mode === 'online' ? [at] : context.installations.filter(({ hostId }) => hostId === at.hostId);
+  const group: HostGroup = { hostId: at.hostId, address: at.address, installations };
+  return { ...context.owner, ...installedAt(at), mode, zip: zipOf(context, group), package: context.package };
+}
+
+/** Looks at the script of one installation before anything is changed, and asks for the version where the script is to download it. */
+export function checkScriptStep(context: UpgradeContext, mode: ScriptMode, at: PlacedInstallation): PlanStep {
+  const title = { en: `Check upgrade.sh on ${placeOf(at)}`, zh: `检查 ${placeOf(at)} 上的 upgrade.sh` };
+  return stepOn(at, 'check-upgrade-script', title, argsFor(context, mode, at), 2 * MINUTE);
+}
+
+/** Has the vendor's script put the new programs in the place of the old ones. */
+export function runScriptStep(context: UpgradeContext, mode: ScriptMode, at: PlacedInstallation): PlanStep {
+  const title = { en: `Run upgrade.sh on ${placeOf(at)}`, zh: `在 ${placeOf(at)} 上执行 upgrade.sh` };
+  const download =
+    mode === 'online'
+      ? Math.ceil((context.package.sizeBytes ?? UNKNOWN_PACKAGE_BYTES) / SLOW_BYTES_PER_MS)
+      : 0;
+  return stepOn(at, 'run-upgrade-script', title, argsFor(context, mode, at), 15 * MINUTE + download);
 }

@@ -1,12 +1,12 @@
 import { quote, shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
 import { NewProgramsArgs } from '@/lib/installations/args';
-import { ownMarker } from '@/lib/installations/claim';
 import { hashOf } from '@/lib/installations/hash';
-import { inspectDirectory, isUnpacked } from '@/lib/installations/marker';
+import { isUnpacked } from '@/lib/installations/marker';
 import { KEPT, newPathsOf, readyPackage, unzipLines, upgradeNoSpace } from '@/lib/installations/new-programs';
 import { pathsOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { ownMarkerIn, run, tryLong } from '@/lib/operations/on-host';
 import type { Action } from '@/lib/runs/action';
 
 /** Beside the old programs on the same file system, so that each file comes into its place by a rename. */
@@ -46,7 +46,7 @@ export const unpackNew: Action<NewProgramsArgs> = {
   async check(ctx, args) {
     const conn = await hostOf(ctx);
     const { dir, package: pkg, zip } = args;
-    const marker = ownMarker(conn.address, dir, await inspectDirectory(ctx, conn, dir), args);
+    const marker = await ownMarkerIn(ctx, conn, dir, args);
     if (marker && isUnpacked(marker, pkg)) return 'done';
     const ready = await readyPackage(ctx, conn, dir);
     return ready && ready === (pkg.sha256 ?? (await hashOf(ctx, conn, zip))) ? 'done' : 'needed';
@@ -57,17 +57,10 @@ export const unpackNew: Action<NewProgramsArgs> = {
     const sha256 = (await hashOf(ctx, conn, zip)) ?? '';
     if (!sha256 || (pkg.sha256 && sha256 !== pkg.sha256))
       throw badPackage(conn.address, `${zip}: SHA-256 ${sha256 || 'none'}`);
-    const options = {
-      timeoutMs: ctx.step.timeoutMs,
-      signal: ctx.signal,
-      label: `unzip ${zip}`,
-      check: false,
-    };
-    const { exitCode, stdout, stderr } = await conn.exec(unpackCommand(dir, zip), options);
-    const seen = (stderr || stdout).trim().slice(-1000);
+    const { exitCode, seen } = await tryLong(ctx, conn, unpackCommand(dir, zip), `unzip ${zip}`);
     if (exitCode !== 0) {
       const { root } = newPathsOf(dir);
-      await conn.exec(`rm -rf ${quote(root)}`, { timeoutMs: LOOK_MS, signal: ctx.signal });
+      await run(ctx, conn, `rm -rf ${quote(root)}`);
       throw /No space left|disk full|write error/i.test(seen)
         ? upgradeNoSpace(conn.address, seen)
         : badPackage(conn.address, seen || `exit ${exitCode}`);

@@ -15,7 +15,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 // @ts-expect-error yazl has no types
 import yazl from 'yazl';
 import { sha256 } from '@/lib/sha256';
-import type { UpgradeScriptArgs } from './args-script';
+import type { UpgradeScriptArgs } from './args';
 import { hookText, KNOWN_WORDS, prepareCommand, questionsFor, scriptPathsOf } from './upgrade-script';
 import { scriptFailure } from './upgrade-script-errors';
 

@@ -2,7 +2,7 @@ import { quote } from '@/lib/commands/quote';
 import { newPathsOf } from '@/lib/installations/new-programs';
 import { ownPathsOf, pathsOf } from '@/lib/installations/places';
 import { versionName } from '@/lib/packages/name';
-import type { UpgradeScriptArgs } from './args-script';
+import type { UpgradeScriptArgs } from './args';
 import type { Question } from './script-dialogue';
 
 /** The script's questions (dolphindb-package.md 3.5). */
@@ -19,30 +19,19 @@ export const WRONG_PACKAGE = 77;
 
 const BUSY_SECONDS = 60;
 
-/** What `upgrade.sh` uses and makes in `clusterDemo`. */
-export interface ScriptPaths {
-  /** Where the package has brought the script, wherever the nodes work. */
-  folder: string;
-  script: string;
-  /** The text between `V` and `.zip`, as the script asks for it. */
-  label: string;
-  /** The package where the script looks for it and saves it. */
-  zip: string;
-  /** Where the script unpacks; it trips over one that is there already. */
-  unpacked: string;
-  hook: string;
-  lock: string;
-}
-
-/** Gives the places of the script in one installation. */
-export function scriptPathsOf(args: UpgradeScriptArgs): ScriptPaths {
+/** Gives what `upgrade.sh` uses and makes in `clusterDemo` of one installation. */
+export function scriptPathsOf(args: UpgradeScriptArgs) {
   const folder = `${pathsOf(args).programs}/clusterDemo`;
   const label = versionName(args.package);
   return {
+    /** Where the package has brought the script, wherever the nodes work. */
     folder,
     script: `${folder}/upgrade.sh`,
+    /** The text between `V` and `.zip`, as the script asks for it. */
     label,
+    /** The package where the script looks for it and saves it. */
     zip: `${folder}/DolphinDB_Linux64_V${label}.zip`,
+    /** Where the script unpacks; it trips over one that is there already. */
     unpacked: `${folder}/v${label}`,
     hook: `${newPathsOf(args.dir).root}/before-unzip.sh`,
     lock: `${ownPathsOf(args.dir).staging}/upgrade-script.lock`,

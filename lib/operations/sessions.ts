@@ -1,0 +1,26 @@
+import { consoleAccount } from '@/lib/clusters/console-account';
+import { controllersOf } from '@/lib/clusters/layout';
+import type { NodeArgs } from '@/lib/clusters/node';
+import type { PlacedCluster } from '@/lib/clusters/placed';
+import type { DdbSession } from '@/lib/dolphindb/session';
+import { onProvenLeader } from '@/lib/installations/leader';
+import { openNode } from '@/lib/installations/open-node';
+
+type Work<T> = (session: DdbSession) => Promise<T>;
+
+/** Runs `work` on a proven node without signing in, and closes the session. Throws as `openNode`. */
+export async function asGuest<T>(node: NodeArgs, timeoutMs: number, work: Work<T>): Promise<T> {
+  const session = await openNode(node, timeoutMs);
+  try {
+    return await work(session);
+  } finally {
+    session.close();
+  }
+}
+
+/** Runs `work` on a cluster's leader with the console account; `timeoutMs` is also how long an election is waited for. Throws as `onProvenLeader`. */
+export async function onLeaderOf<T>(cluster: PlacedCluster, timeoutMs: number, work: Work<T>): Promise<T> {
+  const controllers = controllersOf(cluster);
+  const account = await consoleAccount(cluster.id, controllers);
+  return onProvenLeader(controllers, account, work, { timeoutMs, electionMs: timeoutMs });
+}
