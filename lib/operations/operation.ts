@@ -6,7 +6,7 @@ import { type PlacedCluster, placedCluster } from '@/lib/clusters/placed';
 import { lookAgain } from '@/lib/clusters/typed-name';
 import type { Tx } from '@/lib/db/client';
 import { steadyNow } from '@/lib/db/steady-clock';
-import { AppError } from '@/lib/errors';
+import type { AppError } from '@/lib/errors';
 import { type Finding, forbids, keyOf } from '@/lib/finding';
 import { auditRefused, createRun } from '@/lib/runs/create';
 import { outlineOf, previewOf } from '@/lib/runs/outline';
@@ -14,6 +14,7 @@ import type { PlanPreview, StageOutline } from '@/lib/runs/outline-view';
 import type { Plan, PlanStage } from '@/lib/runs/plan';
 import { planHosts } from '@/lib/runs/plan-schema';
 import type { Text } from '@/lib/text';
+import { failure, say } from './say';
 
 /** What every input has. */
 type Asked = { clusterId: string };
@@ -78,19 +79,17 @@ function wordFor(findings: Finding[], name: string): string | undefined {
 function watchedOnly({ installations }: PlacedCluster, stages: PlanStage[]): Finding[] {
   const touched = planHosts({ stages });
   const hosts = installations.filter((at) => at.watchedOnly && touched.includes(at.hostId));
-  return [...new Set(hosts.map(({ address }) => address))].map((host) => ({
-    rule: 'HOST-WATCHED',
-    severity: 'error',
-    host,
-    message: {
+  return [...new Set(hosts.map(({ address }) => address))].map((host) =>
+    say.error('HOST-WATCHED', {
       en: `This needs ${host}, which Deck only watches because it cannot sign in there.`,
       zh: `此操作需要登录 ${host}，而 Deck 无法登录该主机，仅能监视。`,
-    },
-    remedy: {
-      en: 'Give the host a credential that works on the Hosts page. Then remove the cluster from Deck and take it over again; its nodes run on.',
-      zh: '请先在“主机”页为该主机配置可用的凭据，再将集群从 Deck 移除并重新接管，期间节点不会停止。',
-    },
-  }));
+      host,
+      remedy: {
+        en: 'Give the host a credential that works on the Hosts page. Then remove the cluster from Deck and take it over again; its nodes run on.',
+        zh: '请先在“主机”页为该主机配置可用的凭据，再将集群从 Deck 移除并重新接管，期间节点不会停止。',
+      },
+    }),
+  );
 }
 
 /** Judges a case and plans it; the plan has no stages while something forbids it. Pure. */
@@ -118,7 +117,7 @@ function requireRuntime(operation: { contained?: true }, cluster: PlacedCluster)
     en: 'docs/containers.md says how it is done with Docker Compose itself.',
     zh: '如何直接使用 Docker Compose 完成，见 docs/containers.zh.md。',
   };
-  throw new AppError('CONTAINER-NOT-YET', text, { remedy });
+  throw failure('CONTAINER-NOT-YET', { ...text, remedy });
 }
 
 async function examine<I extends Asked, F, S>(operation: Operation<I, F, S>, input: I) {
@@ -135,7 +134,8 @@ export function refusal([first, ...others]: Finding[]): AppError {
   if (!first) throw new Error('refused without a reason');
   const seen = [first.seen, ...others.map(({ rule, message }) => `${rule}: ${message.en}`)].filter(Boolean);
   const remedy = first.remedy ?? (first.accept && lookAgain);
-  return new AppError(first.rule, first.message, {
+  return failure(first.rule, {
+    ...first.message,
     ...(remedy && { remedy }),
     ...(seen.length > 0 && { seen: seen.join('\n') }),
   });

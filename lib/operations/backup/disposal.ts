@@ -2,6 +2,7 @@ import 'server-only';
 import { db } from '@/lib/db/client';
 import type { Finding } from '@/lib/finding';
 import { isReached } from '@/lib/hosts/check-hosts';
+import { say } from '@/lib/operations/say';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { activeStatuses } from '@/lib/runs/transitions';
@@ -21,15 +22,11 @@ export async function neededBy(id: string): Promise<Finding[]> {
   if (!upgrade) return [];
   const { fromVersion, toVersion } = upgrade;
   return [
-    {
-      rule: 'BACKUP-NEEDED',
-      severity: 'error',
-      message: {
-        en: `The upgrade from ${fromVersion} to ${toVersion} is not finalized: a rollback would need this backup.`,
-        zh: `从 ${fromVersion} 到 ${toVersion} 的升级尚未确认完成，回退需要该备份。`,
-      },
+    say.error('BACKUP-NEEDED', {
+      en: `The upgrade from ${fromVersion} to ${toVersion} is not finalized: a rollback would need this backup.`,
+      zh: `从 ${fromVersion} 到 ${toVersion} 的升级尚未确认完成，回退需要该备份。`,
       remedy: { en: 'Finalize the upgrade or roll it back first.', zh: '请先确认完成升级，或执行回退。' },
-    },
+    }),
   ];
 }
 

@@ -5,6 +5,7 @@ import { contextOf, type PlacedCluster } from '@/lib/clusters/placed';
 import { typeName } from '@/lib/clusters/typed-name';
 import { db } from '@/lib/db/client';
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 import { wholeRefusal } from '@/lib/rollout/refusals';
 import { startStages } from '@/lib/rollout/start-stages';
 import { stillStages, stopStages } from '@/lib/rollout/stop-stages';
@@ -29,15 +30,11 @@ interface TakeFacts extends Pick<BackupOptions, 'version' | 'settings'> {
   copyTo?: Omit<BackupPlaceArgs, 'path'> | null | undefined;
 }
 
-const noCopy: Finding = {
-  rule: 'BACKUP-NO-COPY',
-  severity: 'warning',
-  message: {
-    en: 'No copy is made: its host was removed from Deck.',
-    zh: '存放副本的主机已从 Deck 移除，本次不会复制。',
-  },
+const noCopy = say.warning('BACKUP-NO-COPY', {
+  en: 'No copy is made: its host was removed from Deck.',
+  zh: '存放副本的主机已从 Deck 移除，本次不会复制。',
   remedy: { en: 'Choose another one under “Schedule and place”.', zh: '请在“定时与位置”中另选主机。' },
-};
+});
 
 async function copyPlace(clusterId: string, { hostId, dir }: { hostId: string; dir: string }) {
   const host = await db().host.findUnique({ where: { id: hostId }, select: { address: true } });
@@ -113,13 +110,13 @@ export const verify: Operation<Verify, ListedBackup> = {
   plan: (it) => [verifyStage(it.facts, it.input.how, verifyTitle(it))],
 };
 
-const goesFor = (name: string): Finding => ({
-  rule: 'BACKUP-TYPED',
-  severity: 'warning',
-  accept: 'word',
-  message: { en: 'Its files are removed from all hosts.', zh: '将从所有主机删除备份文件。' },
-  remedy: typeName(name),
-});
+const goesFor = (name: string) =>
+  say.warning('BACKUP-TYPED', {
+    en: 'Its files are removed from all hosts.',
+    zh: '将从所有主机删除备份文件。',
+    accept: 'word',
+    remedy: typeName(name),
+  });
 
 /** Deletes a backup that no upgrade needs. */
 export const remove: Operation<One, { backup: ListedBackup; needed: Finding[] }> = {

@@ -4,6 +4,7 @@ import { contextOf, type PlacedCluster } from '@/lib/clusters/placed';
 import { typeName } from '@/lib/clusters/typed-name';
 import type { Finding } from '@/lib/finding';
 import { formatBytes } from '@/lib/format/units';
+import { say } from '@/lib/operations/say';
 import { settleStage } from '@/lib/rollout/rounds';
 import { startStages } from '@/lib/rollout/start-stages';
 import { heldStopStages, releaseStage } from '@/lib/rollout/stop-stages';
@@ -33,13 +34,6 @@ interface Facts {
 }
 type It = Case<Input, Facts>;
 
-const error = (rule: string, message: Finding['message'], remedy: Finding['message']): Finding => ({
-  rule,
-  severity: 'error',
-  message,
-  remedy,
-});
-
 /** Hosts and nodes are part of the metadata: those of other ones would not find each other. */
 function otherNodes({ cluster, facts: { backup } }: It): Finding[] {
   const known = (place: { hostId: string; dir: string }) => `${place.hostId} ${place.dir}`;
@@ -52,63 +46,49 @@ function otherNodes({ cluster, facts: { backup } }: It): Finding[] {
   if (names.length === 0) return [];
   const hosts = [...new Set(names)].join(', ');
   return [
-    error(
-      'RESTORE-HOSTS',
-      {
-        en: `The cluster has other hosts now than when the backup was taken: ${hosts}.`,
-        zh: `集群的主机与备份时不同：${hosts}。`,
-      },
-      {
+    say.error('RESTORE-HOSTS', {
+      en: `The cluster has other hosts now than when the backup was taken: ${hosts}.`,
+      zh: `集群的主机与备份时不同：${hosts}。`,
+      remedy: {
         en: 'Choose a backup taken since, or undo the change of hosts first.',
         zh: '请选择主机变更之后的备份，或先撤销主机变更。',
       },
-    ),
+    }),
   ];
 }
 
 function otherVersion({ facts: { backup, version } }: It): Finding[] {
   if (!backup.version || !version || backup.version === version) return [];
   return [
-    error(
-      'RESTORE-VERSION',
-      {
-        en: `The backup is of version ${backup.version}; the cluster runs ${version}.`,
-        zh: `备份来自版本 ${backup.version}，集群当前版本为 ${version}。`,
-      },
-      {
+    say.error('RESTORE-VERSION', {
+      en: `The backup is of version ${backup.version}; the cluster runs ${version}.`,
+      zh: `备份来自版本 ${backup.version}，集群当前版本为 ${version}。`,
+      remedy: {
         en: 'Choose a backup of the same version. An upgrade is taken back on the page Upgrade.',
         zh: '请选择相同版本的备份。如需撤销升级，请使用“升级”页面的回退。',
       },
-    ),
+    }),
   ];
 }
 
 /** What is lost, so that nobody takes this for a backup of rows. */
 function losses({ cluster: { name }, facts: { backup } }: It): Finding[] {
   const at = backup.createdAt.slice(0, 16).replace('T', ' ');
-  const loses: Finding = {
-    rule: 'RESTORE-LOSES',
-    severity: 'warning',
+  const loses = say.warning('RESTORE-LOSES', {
+    en: `The cluster forgets everything since ${at} UTC: rows, tables, accounts, rights and jobs.`,
+    zh: `集群将丢失 ${at} UTC 之后的全部变更：数据、表、账户、权限和作业。`,
     accept: 'word',
-    message: {
-      en: `The cluster forgets everything since ${at} UTC: rows, tables, accounts, rights and jobs.`,
-      zh: `集群将丢失 ${at} UTC 之后的全部变更：数据、表、账户、权限和作业。`,
-    },
     why: {
       en: 'A backup holds metadata, not rows. Rows written since then stay in files that the older metadata does not know.',
       zh: '备份只含元数据，不含数据行。此后写入的数据仍在文件中，但较旧的元数据不认识它们。',
     },
     remedy: typeName(name),
-  };
-  const apart: Finding = {
-    rule: 'RESTORE-MOMENTS',
-    severity: 'warning',
+  });
+  const apart = say.warning('RESTORE-MOMENTS', {
+    en: 'It was taken while the cluster ran: its nodes are not of the same moment, and chunks written just then may be missing.',
+    zh: '该备份在集群运行时创建：各节点不是同一时刻，当时正在写入的 chunk 可能缺失。',
     accept: 'read',
-    message: {
-      en: 'It was taken while the cluster ran: its nodes are not of the same moment, and chunks written just then may be missing.',
-      zh: '该备份在集群运行时创建：各节点不是同一时刻，当时正在写入的 chunk 可能缺失。',
-    },
-  };
+  });
   return backup.consistency === 'quiet' ? [loses, apart] : [loses];
 }
 
@@ -116,29 +96,21 @@ function judge(it: It): Finding[] {
   const { cluster, input, facts } = it;
   const metadata = input.what.includes('metadata');
   const size = formatBytes(facts.backup.sizeBytes);
-  const away: Finding = {
-    rule: 'RESTORE-AWAY',
-    severity: 'warning',
+  const away = say.warning('RESTORE-AWAY', {
+    en: `Nobody can read or write while the cluster stops, what it has now is backed up, up to ${size} are copied back, and it starts again.`,
+    zh: `期间无法读写：将依次停止集群、备份当前状态、恢复（最多 ${size}）并重新启动。`,
     accept: 'word',
-    message: {
-      en: `Nobody can read or write while the cluster stops, what it has now is backed up, up to ${size} are copied back, and it starts again.`,
-      zh: `期间无法读写：将依次停止集群、备份当前状态、恢复（最多 ${size}）并重新启动。`,
-    },
     remedy: typeName(cluster.name),
-  };
-  const drift: Finding = {
-    rule: 'RESTORE-DRIFT',
-    severity: 'info',
-    message: {
-      en: 'Settings changed since then show up under Config → Drift, where they can be set again.',
-      zh: '此后修改过的参数会出现在“配置 → 配置漂移”中，可在那里重新应用。',
-    },
-  };
-  const damaged = error(
-    'BACKUP-DAMAGED',
-    { en: 'The last check found this backup damaged.', zh: '最近一次校验发现该备份已损坏。' },
-    { en: 'Choose another backup.', zh: '请选择其他备份。' },
-  );
+  });
+  const drift = say.info('RESTORE-DRIFT', {
+    en: 'Settings changed since then show up under Config → Drift, where they can be set again.',
+    zh: '此后修改过的参数会出现在“配置 → 配置漂移”中，可在那里重新应用。',
+  });
+  const damaged = say.error('BACKUP-DAMAGED', {
+    en: 'The last check found this backup damaged.',
+    zh: '最近一次校验发现该备份已损坏。',
+    remedy: { en: 'Choose another backup.', zh: '请选择其他备份。' },
+  });
   return [
     ...(verdictOf(facts.backup) === 'damaged' ? [damaged] : []),
     ...otherNodes(it),

@@ -1,6 +1,7 @@
 import { entryChanges } from '@/lib/config/merge';
 import { shownValue } from '@/lib/config/secret-values';
-import { AppError } from '@/lib/errors';
+import type { AppError } from '@/lib/errors';
+import { failure } from '@/lib/operations/say';
 import { documentOf } from '@/lib/revisions/documents';
 
 const MOST_NAMED = 10;
@@ -22,23 +23,21 @@ export async function changedMeanwhile(
   const seen = differences
     .slice(0, MOST_NAMED)
     .map(({ name, before, after }) => `${name}: now ${shown(name, before)}, wanted ${shown(name, after)}`);
-  return new AppError(
-    'CONFIG-CHANGED',
-    by
-      ? {
-          en: `${key} (${where}) was changed by ${by.author} in revision ${by.revision} since this change was reviewed; it was not written.`,
-          zh: `${key}（${where}）在审阅之后被 ${by.author} 的第 ${by.revision} 版修改，未写入。`,
-        }
-      : {
-          en: `${key} (${where}) was changed outside Deck since this change was reviewed; it was not written.`,
-          zh: `${key}（${where}）在审阅之后被 Deck 之外的操作修改，未写入。`,
-        },
-    {
-      ...(seen.length > 0 ? { seen: seen.join('\n') } : {}),
-      remedy: {
-        en: 'Review the change again: Deck merges what does not contradict.',
-        zh: '请重新审阅此次修改，Deck 会合并不冲突的部分。',
-      },
+  const text = by
+    ? {
+        en: `${key} (${where}) was changed by ${by.author} in revision ${by.revision} since this change was reviewed; it was not written.`,
+        zh: `${key}（${where}）在审阅之后被 ${by.author} 的第 ${by.revision} 版修改，未写入。`,
+      }
+    : {
+        en: `${key} (${where}) was changed outside Deck since this change was reviewed; it was not written.`,
+        zh: `${key}（${where}）在审阅之后被 Deck 之外的操作修改，未写入。`,
+      };
+  return failure('CONFIG-CHANGED', {
+    ...text,
+    ...(seen.length > 0 ? { seen: seen.join('\n') } : {}),
+    remedy: {
+      en: 'Review the change again: Deck merges what does not contradict.',
+      zh: '请重新审阅此次修改，Deck 会合并不冲突的部分。',
     },
-  );
+  });
 }

@@ -1,6 +1,7 @@
 import type { PlacedInstallation } from '@/lib/clusters/layout';
 import type { ConfigDocument } from '@/lib/config/document';
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 import { placesOutside } from '@/lib/topology/compose';
 
 type Documents = readonly Pick<ConfigDocument, 'key' | 'text'>[];
@@ -23,15 +24,11 @@ export function unseenPlaces([was, before]: Placed, [is, after]: Placed): Findin
     const known = outside(there, before);
     return outside(at, after)
       .filter((place) => !known.includes(place))
-      .map(
-        (place): Finding => ({
-          rule: 'CONTAINER-PLACE',
-          severity: 'error',
+      .map((place) =>
+        say.error('CONTAINER-PLACE', {
+          en: `The containers on ${at.address} do not see ${place}: what nodes write there would be lost with them.`,
+          zh: `${at.address} 上的容器无法访问 ${place}：写入其中的数据会随容器一起丢失。`,
           host: at.address,
-          message: {
-            en: `The containers on ${at.address} do not see ${place}: what nodes write there would be lost with them.`,
-            zh: `${at.address} 上的容器无法访问 ${place}：写入其中的数据会随容器一起丢失。`,
-          },
           remedy: { en: `Name a directory below ${at.dir}.`, zh: `请使用 ${at.dir} 下的目录。` },
         }),
       );

@@ -8,7 +8,8 @@ import {
 } from '@/lib/dolphindb/cluster-config';
 import { isDdbError, type Site } from '@/lib/dolphindb/errors';
 import type { DdbSession } from '@/lib/dolphindb/session';
-import { AppError } from '@/lib/errors';
+import type { AppError } from '@/lib/errors';
+import { failure } from '@/lib/operations/say';
 import { type GroupKey, groupLines, groupText } from '@/lib/revisions/documents';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
@@ -57,23 +58,23 @@ export async function loadText(key: GroupKey, session: DdbSession, signal: Abort
 /** The leader refused what it was given; the old list is in force again. */
 function refused(key: GroupKey, cause: unknown, restored: boolean): AppError {
   const seen = isDdbError(cause) ? (cause.detail.seen ?? cause.text.en) : String(cause);
-  return new AppError(
-    'CONFIG-REFUSED',
-    restored
+  return failure('CONFIG-REFUSED', {
+    ...(restored
       ? {
           en: `The leader refused ${key}; the old content was saved back.`,
           zh: `leader 拒绝了 ${key}，已恢复原内容。`,
         }
-      : { en: `The leader refused ${key}; nothing was saved.`, zh: `leader 拒绝了 ${key}，未保存任何内容。` },
-    {
-      seen,
-      remedy: {
-        en: 'Correct the entry that the server names and apply again.',
-        zh: '请按服务器提示修正后重新应用。',
-      },
-      cause,
+      : {
+          en: `The leader refused ${key}; nothing was saved.`,
+          zh: `leader 拒绝了 ${key}，未保存任何内容。`,
+        }),
+    seen,
+    remedy: {
+      en: 'Correct the entry that the server names and apply again.',
+      zh: '请按服务器提示修正后重新应用。',
     },
-  );
+    cause,
+  });
 }
 
 const isRefusal = (error: unknown) => isDdbError(error, 'DDB-ERROR', 'DDB-NO-PRIVILEGE');
@@ -122,21 +123,16 @@ async function putBack(
 
 /** The worst case: the group holds what its leader refuses; the step's next try puts the old content back. */
 function stands(key: GroupKey, cause: unknown): AppError {
-  return new AppError(
-    'CONFIG-REFUSED-STANDS',
-    {
-      en: `The leader refused ${key}, and the connection was lost before the old content could be saved back.`,
-      zh: `leader 拒绝了 ${key}，且在恢复原内容之前连接中断。`,
+  return failure('CONFIG-REFUSED-STANDS', {
+    en: `The leader refused ${key}, and the connection was lost before the old content could be saved back.`,
+    zh: `leader 拒绝了 ${key}，且在恢复原内容之前连接中断。`,
+    ...(isDdbError(cause) ? { seen: cause.detail.seen ?? cause.text.en } : {}),
+    remedy: {
+      en: 'Resume the run: it has the old content saved back.',
+      zh: '请继续执行该运行，它会恢复原内容。',
     },
-    {
-      ...(isDdbError(cause) ? { seen: cause.detail.seen ?? cause.text.en } : {}),
-      remedy: {
-        en: 'Resume the run: it has the old content saved back.',
-        zh: '请继续执行该运行，它会恢复原内容。',
-      },
-      cause,
-    },
-  );
+    cause,
+  });
 }
 
 /** Saves one document on the leader unless it already holds it; throws CONFIG-CHANGED (by `changed`) when it holds something third. */

@@ -3,6 +3,7 @@ import { nodesIn } from '@/lib/clusters/layout';
 import { parameter } from '@/lib/config/catalogue';
 import { shownValue } from '@/lib/config/secret-values';
 import { checkValue } from '@/lib/config/value-check';
+import { say } from '@/lib/operations/say';
 import { stage } from '@/lib/runs/steps';
 import type { Text } from '@/lib/text';
 import type { Case, Operation } from '../operation';
@@ -50,7 +51,7 @@ export const setOnline: Operation<z.infer<typeof Input>, undefined> = {
   look: async () => undefined,
   judge(it) {
     const message = problemOf(it);
-    return message ? [{ rule: 'CONFIG-ONLINE-REFUSED', severity: 'error', message }] : [];
+    return message ? [say.error('CONFIG-ONLINE-REFUSED', message)] : [];
   },
   plan(it) {
     const steps = chosen(it).map((node) => onlineStep(it.cluster.id, node, [it.input], false));

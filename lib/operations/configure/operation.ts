@@ -6,6 +6,7 @@ import { withHidden } from '@/lib/config/secret-values';
 import { db } from '@/lib/db/client';
 import type { Finding } from '@/lib/finding';
 import { operate } from '@/lib/operations/operate/operation';
+import { say } from '@/lib/operations/say';
 import { conflictOf } from '@/lib/revisions/conflicts';
 import { documentOf, groupLines, groupText, isGroupKey } from '@/lib/revisions/documents';
 import { findingsOf, newErrors } from '@/lib/revisions/findings';
@@ -126,12 +127,6 @@ async function look(cluster: PlacedCluster, wish: ConfigChange): Promise<Facts> 
   };
 }
 
-const against = (rule: string, en: string, zh: string): Finding => ({
-  rule,
-  severity: 'error',
-  message: { en, zh },
-});
-
 function judge({ facts, ...it }: It): Finding[] {
   const { view, changes, copies, review, errors, rolling } = facts;
   const unknown = it.input.documents.filter(({ key }) => !view.documents.some((now) => now.key === key));
@@ -144,44 +139,41 @@ function judge({ facts, ...it }: It): Finding[] {
   const [error] = errors;
   const input = { clusterId: it.cluster.id, aliases: rolling?.aliases };
   return [
-    ...unknown.map(({ key }) => ({
-      ...against('CONFIG-NO-DOCUMENT', `The cluster has no document "${key}".`, `该集群没有文档“${key}”。`),
-      remedy: { en: 'Reload the page.', zh: '请刷新页面。' },
-    })),
-    ...review.conflicts.map(({ key }) => ({
-      ...against(
-        'CONFIG-CONFLICT',
-        `${key} was changed by somebody else since this edit began.`,
-        `${key} 在本次编辑开始后已被他人修改。`,
-      ),
-      remedy: { en: 'Look at what changed and merge.', zh: '请查看差异并合并。' },
-    })),
+    ...unknown.map(({ key }) =>
+      say.error('CONFIG-NO-DOCUMENT', {
+        en: `The cluster has no document "${key}".`,
+        zh: `该集群没有文档“${key}”。`,
+        remedy: { en: 'Reload the page.', zh: '请刷新页面。' },
+      }),
+    ),
+    ...review.conflicts.map(({ key }) =>
+      say.error('CONFIG-CONFLICT', {
+        en: `${key} was changed by somebody else since this edit began.`,
+        zh: `${key} 在本次编辑开始后已被他人修改。`,
+        remedy: { en: 'Look at what changed and merge.', zh: '请查看差异并合并。' },
+      }),
+    ),
     ...unwritable.map(({ key, problem }) =>
-      against(
-        'CONFIG-FINDINGS',
-        `${key} cannot be written now: ${problem?.en ?? 'it could not be read.'}`,
-        `目前无法写入 ${key}：${problem?.zh ?? '无法读取。'}`,
-      ),
+      say.error('CONFIG-FINDINGS', {
+        en: `${key} cannot be written now: ${problem?.en ?? 'it could not be read.'}`,
+        zh: `目前无法写入 ${key}：${problem?.zh ?? '无法读取。'}`,
+      }),
     ),
     ...(error
       ? [
-          {
-            ...against(
-              'CONFIG-FINDINGS',
-              `The change brings ${counted(errors.length, 'error')}: ${error.message.en}`,
-              `此修改会引入 ${errors.length} 个错误：${error.message.zh}`,
-            ),
+          say.error('CONFIG-FINDINGS', {
+            en: `The change brings ${counted(errors.length, 'error')}: ${error.message.en}`,
+            zh: `此修改会引入 ${errors.length} 个错误：${error.message.zh}`,
             seen,
-          },
+          }),
         ]
       : []),
     ...(changes.length + copies.length === 0
       ? [
-          against(
-            'CONFIG-UNCHANGED',
-            'The change leaves every document as it is.',
-            '此修改不会改变任何文档。',
-          ),
+          say.error('CONFIG-UNCHANGED', {
+            en: 'The change leaves every document as it is.',
+            zh: '此修改不会改变任何文档。',
+          }),
         ]
       : []),
     ...unseenPlaces(

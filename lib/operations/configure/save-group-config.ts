@@ -1,7 +1,8 @@
 import { shell } from '@/lib/commands/quote';
 import { isDdbError } from '@/lib/dolphindb/errors';
-import { AppError } from '@/lib/errors';
+import type { AppError } from '@/lib/errors';
 import { onLeader } from '@/lib/installations/controllers';
+import { failure } from '@/lib/operations/say';
 import { groupLines } from '@/lib/revisions/documents';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { type GroupDocumentArgs, SaveGroupArgs } from './args';
@@ -30,20 +31,15 @@ async function look(ctx: ActionContext, args: SaveGroupArgs): Promise<Found[]> {
 }
 
 function unknown(keys: string, cause: unknown): AppError {
-  return new AppError(
-    'CONFIG-UNKNOWN',
-    {
-      en: `The connection to the leader was lost while ${keys} was being saved, and no leader could be asked since: whether it was saved is not known.`,
-      zh: `保存 ${keys} 时与 leader 的连接中断，此后没有 leader 可供确认：是否已保存尚不清楚。`,
+  return failure('CONFIG-UNKNOWN', {
+    en: `The connection to the leader was lost while ${keys} was being saved, and no leader could be asked since: whether it was saved is not known.`,
+    zh: `保存 ${keys} 时与 leader 的连接中断，此后没有 leader 可供确认：是否已保存尚不清楚。`,
+    remedy: {
+      en: 'Bring a majority of the controllers up, then resume: Deck looks first and saves only what is missing.',
+      zh: '请恢复多数控制节点后继续执行：Deck 会先核对，只保存缺失的部分。',
     },
-    {
-      remedy: {
-        en: 'Bring a majority of the controllers up, then resume: Deck looks first and saves only what is missing.',
-        zh: '请恢复多数控制节点后继续执行：Deck 会先核对，只保存缺失的部分。',
-      },
-      cause,
-    },
-  );
+    cause,
+  });
 }
 
 /** Finds out from the present leader what became of a save whose answer never came; says it in the log and gives what is still to be saved. */

@@ -11,8 +11,9 @@ import {
 } from '@/lib/dolphindb/dynamic-config';
 import { isDdbError } from '@/lib/dolphindb/errors';
 import type { DdbSession } from '@/lib/dolphindb/session';
-import { AppError } from '@/lib/errors';
+import type { AppError } from '@/lib/errors';
 import { onNode } from '@/lib/installations/signed-in';
+import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { SetOnlineArgs } from './args';
 
@@ -25,17 +26,6 @@ export function typedValue(found: Parameter | undefined, value: string): Dynamic
   return found && NUMBERS.includes(found.type) && value.trim() !== '' && Number.isFinite(Number(value))
     ? Number(value)
     : value;
-}
-
-function notPossible(name: string, alias: string, seen: string): AppError {
-  return new AppError(
-    'CONFIG-NOT-ONLINE',
-    { en: `${alias} cannot change ${name} while it runs.`, zh: `${alias} 不支持在线修改 ${name}。` },
-    {
-      seen,
-      remedy: { en: 'Change it in the configuration and restart the node.', zh: '请修改配置并重启该节点。' },
-    },
-  );
 }
 
 async function setOne(
@@ -53,11 +43,12 @@ async function setOne(
   else if (setter && /^(set|reset)\w+$/.test(setter) && setter !== 'setDynamicConfig')
     await setBySetter(session, setter, typed, options);
   else
-    throw notPossible(
-      name,
-      alias,
-      names ? `getDynamicConfig: ${names.join(', ')}` : 'no setDynamicConfig on this version',
-    );
+    throw failure('CONFIG-NOT-ONLINE', {
+      en: `${alias} cannot change ${name} while it runs.`,
+      zh: `${alias} 不支持在线修改 ${name}。`,
+      seen: names ? `getDynamicConfig: ${names.join(', ')}` : 'no setDynamicConfig on this version',
+      remedy: { en: 'Change it in the configuration and restart the node.', zh: '请修改配置并重启该节点。' },
+    });
   const now = await runningValue(session, name, options);
   if (!sameValue(now, value)) throw unseen(name, alias, now);
   ctx.log(
@@ -71,14 +62,11 @@ async function setOne(
 }
 
 function unseen(name: string, alias: string, now: string): AppError {
-  return new AppError(
-    'CONFIG-ONLINE-UNSEEN',
-    {
-      en: `${alias} accepted ${name}, but still reports another value.`,
-      zh: `${alias} 接受了 ${name} 的修改，但读回的值不同。`,
-    },
-    { seen: `getConfig("${name}") = ${now}` },
-  );
+  return failure('CONFIG-ONLINE-UNSEEN', {
+    en: `${alias} accepted ${name}, but still reports another value.`,
+    zh: `${alias} 接受了 ${name} 的修改，但读回的值不同。`,
+    seen: `getConfig("${name}") = ${now}`,
+  });
 }
 
 /** Sets values in one running node and reads them back; they are lost when it restarts (dolphindb-server-api.md 3.5). */

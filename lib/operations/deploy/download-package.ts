@@ -1,11 +1,11 @@
 import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
 import { DownloadArgs } from '@/lib/installations/args';
 import { claim } from '@/lib/installations/claim';
 import { hashOf } from '@/lib/installations/hash';
 import { packagePresent } from '@/lib/installations/package-on-host';
 import { hostOf } from '@/lib/installations/remote';
 import { run } from '@/lib/operations/on-host';
+import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
@@ -19,37 +19,6 @@ function fetchCommand(url: string, part: string): string {
     `while kill -0 "$p" 2>/dev/null; do stat -c 'SIZE %s' ${quote(part)} 2>/dev/null; sleep 1; done`,
     'wait "$p"',
   ].join('\n');
-}
-
-function notDownloaded(address: string, url: string, seen: string): AppError {
-  return new AppError(
-    'DEPLOY-DOWNLOAD',
-    { en: `${address} could not download ${url}.`, zh: `${address} 无法下载 ${url}。` },
-    {
-      seen,
-      remedy: {
-        en: 'Check the version and that the host reaches the address, or upload the package to Deck instead.',
-        zh: '请检查版本号以及主机能否访问该地址，或改为将安装包上传到 Deck。',
-      },
-    },
-  );
-}
-
-function wrongContent(address: string, url: string, seen: string): AppError {
-  return new AppError(
-    'DEPLOY-PACKAGE-HASH',
-    {
-      en: `What ${address} downloaded from ${url} is not the expected package.`,
-      zh: `${address} 从 ${url} 下载的文件不是预期的安装包。`,
-    },
-    {
-      seen,
-      remedy: {
-        en: 'Try again; if it happens again, upload the package to Deck instead.',
-        zh: '请重试；若仍出现，请改为将安装包上传到 Deck。',
-      },
-    },
-  );
 }
 
 async function fetchPart(
@@ -70,7 +39,15 @@ async function fetchPart(
     },
   });
   if (result.exitCode !== 0)
-    throw notDownloaded(conn.address, url, result.stderr.trim() || `exit ${result.exitCode}`);
+    throw failure('DEPLOY-DOWNLOAD', {
+      en: `${conn.address} could not download ${url}.`,
+      zh: `${conn.address} 无法下载 ${url}。`,
+      seen: result.stderr.trim() || `exit ${result.exitCode}`,
+      remedy: {
+        en: 'Check the version and that the host reaches the address, or upload the package to Deck instead.',
+        zh: '请检查版本号以及主机能否访问该地址，或改为将安装包上传到 Deck。',
+      },
+    });
 }
 
 /** Lets one host download the package; the zip gets its name only after its hash (or, where none is known, its inner checks) was right. */
@@ -105,11 +82,15 @@ export const downloadPackage: Action<DownloadArgs> = {
       : (await conn.exec(`unzip -tqq ${quote(part)}`, options)).exitCode === 0;
     if (!intact) {
       await run(ctx, conn, `rm -f ${quote(part)}`);
-      throw wrongContent(
-        conn.address,
-        args.url,
-        sha256 ? `expected ${sha256}, seen ${found ?? 'nothing'}` : 'not an intact zip',
-      );
+      throw failure('DEPLOY-PACKAGE-HASH', {
+        en: `What ${conn.address} downloaded from ${args.url} is not the expected package.`,
+        zh: `${conn.address} 从 ${args.url} 下载的文件不是预期的安装包。`,
+        seen: sha256 ? `expected ${sha256}, seen ${found ?? 'nothing'}` : 'not an intact zip',
+        remedy: {
+          en: 'Try again; if it happens again, upload the package to Deck instead.',
+          zh: '请重试；若仍出现，请改为将安装包上传到 Deck。',
+        },
+      });
     }
     await run(ctx, conn, `mv -f ${quote(part)} ${quote(args.zip)}`);
     ctx.log(`${args.zip}: SHA-256 ${found ?? ''}`);

@@ -8,6 +8,7 @@ import { db } from '@/lib/db/client';
 import { findingOf } from '@/lib/errors';
 import { type Finding, forbids } from '@/lib/finding';
 import { EVERYWHERE } from '@/lib/hosts/address-range';
+import { say } from '@/lib/operations/say';
 import { plannedPackage } from '@/lib/packages/planned';
 import { newestApplied } from '@/lib/revisions/store';
 import type { Operation } from '../operation';
@@ -33,17 +34,12 @@ interface Facts extends Pick<DeployInput, 'documents'> {
   pending?: boolean;
 }
 
-const missing = (en: string, zh: string): Finding => ({
-  rule: 'DEPLOY-INCOMPLETE',
-  severity: 'error',
-  message: { en, zh },
-});
+const missing = (en: string, zh: string) => say.error('DEPLOY-INCOMPLETE', { en, zh });
 
-const samePassword: Finding = {
-  rule: 'DEPLOY-PASSWORD',
-  severity: 'info',
-  message: { en: 'The password from the previous attempt still applies.', zh: '沿用上次部署时设置的密码。' },
-};
+const samePassword = say.info('DEPLOY-PASSWORD', {
+  en: 'The password from the previous attempt still applies.',
+  zh: '沿用上次部署时设置的密码。',
+});
 
 /** What the rules find wrong with the configuration, once it is written, and whether the last step may sign in to the nodes: better said now than after everything else. */
 async function findingsOf({ id, spec }: PlacedCluster, until: Input['until']): Promise<Finding[]> {

@@ -1,6 +1,6 @@
 import type { PlacedInstallation } from '@/lib/clusters/layout';
-import { AppError } from '@/lib/errors';
 import type { PackageArgs } from '@/lib/installations/args';
+import { failure } from '@/lib/operations/say';
 import { startStages } from '@/lib/rollout/start-stages';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf } from '@/lib/runs/steps';
@@ -102,19 +102,14 @@ function fileStages(context: DeployContext, groups: HostGroup[]): PlanStage[] {
 /** Throws PLAN-NO-URL for a package that hosts are to download from nowhere. */
 export function requireDownloadAddress({ source, url, image }: DeployInput['package']): void {
   if (source === 'upload' || url || image) return;
-  throw new AppError(
-    'PLAN-NO-URL',
-    {
-      en: 'The package is to be downloaded by the hosts, but no address is known.',
-      zh: '安装包需由主机下载，但未设置下载地址。',
+  throw failure('PLAN-NO-URL', {
+    en: 'The package is to be downloaded by the hosts, but no address is known.',
+    zh: '安装包需由主机下载，但未设置下载地址。',
+    remedy: {
+      en: 'Set the base address under Settings and add the version again.',
+      zh: '请在“设置”中设置下载基址，然后重新添加该版本。',
     },
-    {
-      remedy: {
-        en: 'Set the base address under Settings and add the version again.',
-        zh: '请在“设置”中设置下载基址，然后重新添加该版本。',
-      },
-    },
-  );
+  });
 }
 
 /** Gives what the steps that handle a package share. */

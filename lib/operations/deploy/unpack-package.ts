@@ -1,5 +1,5 @@
 import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
+import type { AppError } from '@/lib/errors';
 import { UnpackArgs } from '@/lib/installations/args';
 import { claim } from '@/lib/installations/claim';
 import { hashesOf, hashOf } from '@/lib/installations/hash';
@@ -8,6 +8,7 @@ import { ownPathsOf, pathsOf } from '@/lib/installations/places';
 import { hostOf } from '@/lib/installations/remote';
 import { otherPackage, replaceable } from '@/lib/installations/replace';
 import { ownMarkerIn, run, succeeds, tryLong } from '@/lib/operations/on-host';
+import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
@@ -43,17 +44,15 @@ function placeCommand(dir: string, temporary: string): string {
 }
 
 function badPackage(address: string, zip: string, en: string, zh: string, seen: string): AppError {
-  return new AppError(
-    'DEPLOY-BAD-PACKAGE',
-    { en: `${zip} on ${address} ${en}.`, zh: `${address} 上的 ${zip} ${zh}。` },
-    {
-      seen,
-      remedy: {
-        en: 'Upload the vendor’s zip again, unchanged, and make a new plan.',
-        zh: '请重新上传厂商原始的 zip 安装包并重新生成计划。',
-      },
+  return failure('DEPLOY-BAD-PACKAGE', {
+    en: `${zip} on ${address} ${en}.`,
+    zh: `${address} 上的 ${zip} ${zh}。`,
+    seen,
+    remedy: {
+      en: 'Upload the vendor’s zip again, unchanged, and make a new plan.',
+      zh: '请重新上传厂商原始的 zip 安装包并重新生成计划。',
     },
-  );
+  });
 }
 
 async function unzip(
@@ -78,14 +77,12 @@ async function unzip(
 }
 
 function diskFull(address: string, path: string, seen: string): AppError {
-  return new AppError(
-    'DEPLOY-NO-SPACE',
-    {
-      en: `The disk of ${address} became full while ${path} was written.`,
-      zh: `写入 ${path} 时，${address} 的磁盘已满。`,
-    },
-    { seen, remedy: { en: 'Free some space, then resume.', zh: '请清理磁盘后继续执行。' } },
-  );
+  return failure('DEPLOY-NO-SPACE', {
+    en: `The disk of ${address} became full while ${path} was written.`,
+    zh: `写入 ${path} 时，${address} 的磁盘已满。`,
+    seen,
+    remedy: { en: 'Free some space, then resume.', zh: '请清理磁盘后继续执行。' },
+  });
 }
 
 async function stillUnpacked(

@@ -6,49 +6,42 @@ import { storePlaces } from '@/lib/clusters/placed';
 import { UpdateDraftInput } from '@/lib/clusters/schemas';
 import { db, type Tx } from '@/lib/db/client';
 import type { Cluster } from '@/lib/db/generated/client';
-import { AppError } from '@/lib/errors';
 import { withPlaces } from '@/lib/hosts/address-range';
 import { lintFacts } from '@/lib/hosts/lint-facts';
 import { forNodes } from '@/lib/hosts/node-address';
 import type { Licence } from '@/lib/licences/parse';
 import { advice, following, type Suggestion, valueNow } from '@/lib/lint/advice';
+import { failure } from '@/lib/operations/say';
 import { readClaims } from '@/lib/runs/read-claims';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { refreshSpecHosts } from '@/lib/topology/change-hosts';
 import { ClusterSpec } from '@/lib/topology/spec';
 
 const stale = () =>
-  new AppError(
-    'CLUSTER-CHANGED',
-    { en: 'Someone else has changed this cluster in the meantime.', zh: '在此期间其他人修改了该集群。' },
-    {
-      remedy: {
-        en: 'Reload the page to see the change, then repeat yours.',
-        zh: '请刷新页面查看对方的修改，再重新提交。',
-      },
+  failure('CLUSTER-CHANGED', {
+    en: 'Someone else has changed this cluster in the meantime.',
+    zh: '在此期间其他人修改了该集群。',
+    remedy: {
+      en: 'Reload the page to see the change, then repeat yours.',
+      zh: '请刷新页面查看对方的修改，再重新提交。',
     },
-  );
+  });
 
 const busy = () =>
-  new AppError('CLUSTER-BUSY', {
+  failure('CLUSTER-BUSY', {
     en: 'A run is under way on this cluster; its inputs cannot change until it has ended.',
     zh: '该集群正在执行运行任务，结束之前不能修改。',
   });
 
 const deployed = () =>
-  new AppError(
-    'CLUSTER-DEPLOYED',
-    {
-      en: 'This cluster is deployed; its topology, files and package no longer change through the wizard.',
-      zh: '该集群已部署，不能再通过向导修改其拓扑、配置文件和安装包。',
+  failure('CLUSTER-DEPLOYED', {
+    en: 'This cluster is deployed; its topology, files and package no longer change through the wizard.',
+    zh: '该集群已部署，不能再通过向导修改其拓扑、配置文件和安装包。',
+    remedy: {
+      en: 'Open the cluster: Config changes its parameters, Nodes Setup there its hosts and nodes, Upgrade its package.',
+      zh: '请打开该集群：在“配置”中修改参数，在其中的“节点管理”中增减主机和节点，在“升级”中更换安装包。',
     },
-    {
-      remedy: {
-        en: 'Open the cluster: Config changes its parameters, Nodes Setup there its hosts and nodes, Upgrade its package.',
-        zh: '请打开该集群：在“配置”中修改参数，在其中的“节点管理”中增减主机和节点，在“升级”中更换安装包。',
-      },
-    },
-  );
+  });
 
 /** What may still change after the deployment: the name and the account Deck uses. */
 const alwaysOpen = ['id', 'revision', 'name', 'consoleUser', 'consolePassword'];

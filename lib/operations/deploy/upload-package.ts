@@ -1,29 +1,25 @@
 import { sources } from '@/lib/clusters/sources';
 import { receiveUpload } from '@/lib/commands/files';
 import { shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
+import type { AppError } from '@/lib/errors';
 import { PackageOnHostArgs } from '@/lib/installations/args';
 import { claim } from '@/lib/installations/claim';
 import { hashOf } from '@/lib/installations/hash';
 import { packagePresent } from '@/lib/installations/package-on-host';
 import { hostOf } from '@/lib/installations/remote';
+import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { temporaryName } from '@/lib/ssh/files';
 import { pipeStraight } from '@/lib/ssh/straight';
 import type { HostConnection } from '@/lib/ssh/types';
 
 function changedPackage(fileName: string, expected: string, seen: string): AppError {
-  return new AppError(
-    'DEPLOY-PACKAGE-CHANGED',
-    {
-      en: `The stored file of ${fileName} is not the one that was planned.`,
-      zh: `已存储的安装包 ${fileName} 与计划中的不一致。`,
-    },
-    {
-      seen: `expected ${expected}, seen ${seen}`,
-      remedy: { en: 'Upload the package again and make a new plan.', zh: '请重新上传安装包并重新生成计划。' },
-    },
-  );
+  return failure('DEPLOY-PACKAGE-CHANGED', {
+    en: `The stored file of ${fileName} is not the one that was planned.`,
+    zh: `已存储的安装包 ${fileName} 与计划中的不一致。`,
+    seen: `expected ${expected}, seen ${seen}`,
+    remedy: { en: 'Upload the package again and make a new plan.', zh: '请重新上传安装包并重新生成计划。' },
+  });
 }
 
 /** Has another host send it, whose line is not Deck's; false where that host does not have it or cannot sign in here. */

@@ -1,19 +1,15 @@
 import { shell } from '@/lib/commands/quote';
 import type { LeaderView } from '@/lib/dolphindb/leader';
 import { loadedLicence } from '@/lib/dolphindb/licence';
-import { AppError } from '@/lib/errors';
 import { VerifyArgs } from '@/lib/installations/args';
 import { askControllers, ControllerGuard, onLeader } from '@/lib/installations/controllers';
 import { hashOf } from '@/lib/installations/hash';
 import { pathsOf } from '@/lib/installations/places';
 import { requireVersion } from '@/lib/installations/version';
 import { patienceOf, poll } from '@/lib/installations/wait';
+import { failure } from '@/lib/operations/say';
 import { offline } from '@/lib/rollout/await-agents';
 import type { Action, ActionContext } from '@/lib/runs/action';
-import type { Text } from '@/lib/text';
-
-const failed = (code: string, text: Text, seen: string, remedy: Text) =>
-  new AppError(code, text, { seen, remedy });
 
 /** Waits until the leader sees every node and gives its view; throws VERIFY-OFFLINE with who is missing. */
 export async function requireOnline(
@@ -36,18 +32,15 @@ export async function requireOnline(
     ...missing.map(({ alias, address, port }) => `offline: ${alias} ${address}:${port}`),
     `leader: ${leaders.join(', ') || 'none'}`,
   ];
-  throw failed(
-    'VERIFY-OFFLINE',
-    {
-      en: `${all.length - missing.length} of ${all.length} nodes are online.`,
-      zh: `${all.length} 个节点中有 ${all.length - missing.length} 个在线。`,
-    },
-    seen.join('\n'),
-    {
+  throw failure('VERIFY-OFFLINE', {
+    en: `${all.length - missing.length} of ${all.length} nodes are online.`,
+    zh: `${all.length} 个节点中有 ${all.length - missing.length} 个在线。`,
+    seen: seen.join('\n'),
+    remedy: {
       en: 'Look at the logs of the missing nodes, then deploy again or, in an upgrade, plan the rest anew, which starts them.',
       zh: '请查看离线节点的日志，然后重新部署；升级时请选择重新规划剩余步骤，以启动这些节点。',
     },
-  );
+  });
 }
 
 async function requireLicence(
@@ -59,15 +52,12 @@ async function requireLicence(
     const path = pathsOf(at).licence;
     const found = await hashOf(ctx, await ctx.connect(hostId), path);
     if (found === licenceSha256) continue;
-    throw failed(
-      'VERIFY-LICENCE',
-      {
-        en: `${path} on ${address} is not the licence that was deployed.`,
-        zh: `${address} 上的 ${path} 与所部署的授权许可不一致。`,
-      },
-      found ?? 'no file',
-      { en: 'Deploy again.', zh: '请重新部署。' },
-    );
+    throw failure('VERIFY-LICENCE', {
+      en: `${path} on ${address} is not the licence that was deployed.`,
+      zh: `${address} 上的 ${path} 与所部署的授权许可不一致。`,
+      seen: found ?? 'no file',
+      remedy: { en: 'Deploy again.', zh: '请重新部署。' },
+    });
   }
 }
 

@@ -1,10 +1,11 @@
 import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
+import type { AppError } from '@/lib/errors';
 import { ConfigArgs } from '@/lib/installations/args';
 import { differing, plannedFiles, writeFiles } from '@/lib/installations/config-files';
 import { fileOf, pathsOf } from '@/lib/installations/places';
 import { hostOf } from '@/lib/installations/remote';
 import { readText, succeeds } from '@/lib/operations/on-host';
+import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
@@ -31,23 +32,18 @@ function groupOwns(address: string, path: string, now: string, planned: string):
   const added = meaning(planned)
     .split('\n')
     .filter((line) => !lines.has(line));
-  return new AppError(
-    'DEPLOY-GROUP-OWNS',
-    {
-      en: `${path} on ${address} differs from the plan, but since its first start the cluster's Raft group owns its content; a change of the file would have no effect.`,
-      zh: `${address} 上的 ${path} 与计划不同，但集群首次启动后其内容由 Raft 组管理，直接修改文件不会生效。`,
+  return failure('DEPLOY-GROUP-OWNS', {
+    en: `${path} on ${address} differs from the plan, but since its first start the cluster's Raft group owns its content; a change of the file would have no effect.`,
+    zh: `${address} 上的 ${path} 与计划不同，但集群首次启动后其内容由 Raft 组管理，直接修改文件不会生效。`,
+    seen:
+      added.length > 0
+        ? `not on the host: ${added.slice(0, 10).join(' | ')}`
+        : 'lines on the host that the plan does not have',
+    remedy: {
+      en: 'Make the change on the cluster’s Config page, which saves it through the leader. Before the first deployment is complete: take it back, complete the deployment, then make it there.',
+      zh: '请在该集群的“配置”页中修改，由 Deck 通过 leader 保存；首次部署完成之前，请先撤回修改并完成部署，再到该页修改。',
     },
-    {
-      seen:
-        added.length > 0
-          ? `not on the host: ${added.slice(0, 10).join(' | ')}`
-          : 'lines on the host that the plan does not have',
-      remedy: {
-        en: 'Make the change on the cluster’s Config page, which saves it through the leader. Before the first deployment is complete: take it back, complete the deployment, then make it there.',
-        zh: '请在该集群的“配置”页中修改，由 Deck 通过 leader 保存；首次部署完成之前，请先撤回修改并完成部署，再到该页修改。',
-      },
-    },
-  );
+  });
 }
 
 /** Gives the files to write; those of a group that has started are left alone when they mean the same and refused when not. */

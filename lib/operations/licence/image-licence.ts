@@ -1,4 +1,5 @@
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 import type { LicencePrediction } from './predict';
 import type { ClusterLicences } from './view';
 
@@ -38,15 +39,11 @@ export function oneByOneFindings(
   const waiting = nodes.filter(({ alias, way }) => way === 'restart' && bare.has(alias));
   if (waiting.length === 0) return [];
   return [
-    {
-      rule: 'LICENCE-IMAGE',
-      severity: 'error',
+    say.error('LICENCE-IMAGE', {
+      en: 'These nodes use the licence of their image: restarted one by one they would go on with it.',
+      zh: '这些节点使用镜像自带的授权许可，逐个重启后仍会沿用。',
       alias: waiting.map(({ alias }) => alias).join(', '),
-      message: {
-        en: 'These nodes use the licence of their image: restarted one by one they would go on with it.',
-        zh: '这些节点使用镜像自带的授权许可，逐个重启后仍会沿用。',
-      },
       remedy: { en: 'Choose the restart of the whole cluster.', zh: '请选择重启整个集群。' },
-    },
+    }),
   ];
 }

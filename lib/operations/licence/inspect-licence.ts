@@ -1,11 +1,12 @@
 import { licenceBytes } from '@/lib/clusters/licence-bytes';
 import { quote, shell } from '@/lib/commands/quote';
 import { type LoadedLicence, licenceInFile } from '@/lib/dolphindb/licence';
-import { AppError, isAppError } from '@/lib/errors';
+import { type AppError, isAppError } from '@/lib/errors';
 import { openNode } from '@/lib/installations/open-node';
 import { ownPathsOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { sameTerms } from '@/lib/licences/terms';
+import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
 import { InspectLicenceArgs } from './args';
@@ -13,7 +14,8 @@ import { InspectLicenceArgs } from './args';
 const ASK_MS = 10_000;
 
 function refused(text: Text, seen: string): AppError {
-  return new AppError('LICENCE-INSPECT', text, {
+  return failure('LICENCE-INSPECT', {
+    ...text,
     seen,
     remedy: {
       en: 'Nothing was replaced. Check the file with the vendor, then make a new plan.',

@@ -6,6 +6,7 @@ import type { Finding } from '@/lib/finding';
 import { parseLicence } from '@/lib/licences/parse';
 import { candidateTerms, commonTerms, type LicenceTerms } from '@/lib/licences/terms';
 import { operate } from '@/lib/operations/operate/operation';
+import { say } from '@/lib/operations/say';
 import { licenceContent } from '@/lib/operations/sources';
 import type { OperateFacts } from '@/lib/rollout/operate-facts';
 import type { Case, Operation } from '../operation';
@@ -88,7 +89,7 @@ function restartFindings({ facts: { restart, prediction }, ...it }: It): Finding
   };
   const { operation, input } = restartBy(it.input, aliases);
   return [
-    { rule: 'LICENCE-RESTART', severity: 'warning', accept: 'read', alias, message },
+    say.warning('LICENCE-RESTART', { ...message, accept: 'read', alias }),
     ...operation.judge({ ...it, input, facts: restart }),
   ];
 }

@@ -3,6 +3,7 @@ import type { Finding } from '@/lib/finding';
 import { licenceDaysLeft } from '@/lib/licences/licence-days';
 import { type LicenceTerms, limitOf, sameLicence } from '@/lib/licences/terms';
 import { above } from '@/lib/lint/version';
+import { say } from '@/lib/operations/say';
 import { counted, type Text } from '@/lib/text';
 import { onlineObstacles } from './online-rules';
 
@@ -43,14 +44,6 @@ const other: Text = {
   zh: '请向厂商申请满足本集群的授权许可。',
 };
 
-const refused = (rule: string, message: Text, remedy = other): Finding => ({
-  rule,
-  severity: 'error',
-  message,
-  remedy,
-});
-const warning = (rule: string, message: Text): Finding => ({ rule, severity: 'warning', message });
-
 function expired(candidate: LicenceTerms, now: Date): Finding[] {
   const { expiration: last } = candidate;
   if ((licenceDaysLeft(last, now) ?? 0) >= 0) return [];
@@ -58,7 +51,7 @@ function expired(candidate: LicenceTerms, now: Date): Finding[] {
     en: `The licence expired on ${last}: nodes refuse it and do not start with it.`,
     zh: `该授权许可已于 ${last} 过期：节点拒绝加载，也无法启动。`,
   };
-  return [refused('LICENCE-EXPIRED', text, other)];
+  return [say.error('LICENCE-EXPIRED', { ...text, remedy: other })];
 }
 
 /** All nodes but agents count (docs/assumptions.md). */
@@ -69,7 +62,7 @@ function tooFewNodes({ maxNodes }: LicenceTerms, nodes: PredictedNode[]): Findin
     en: `The licence allows ${maxNodes} nodes, the cluster has ${count} (agents do not count).`,
     zh: `授权许可仅允许 ${maxNodes} 个节点，集群有 ${count} 个（不含代理节点）。`,
   };
-  return [refused('LICENCE-NODES', text, other)];
+  return [say.error('LICENCE-NODES', { ...text, remedy: other })];
 }
 
 function tooOldFor({ version }: LicenceTerms, nodes: PredictedNode[]): Finding[] {
@@ -79,7 +72,7 @@ function tooOldFor({ version }: LicenceTerms, nodes: PredictedNode[]): Finding[]
     en: `The licence covers servers up to ${show(version)}, but ${newer.alias} is ${newer.server}.`,
     zh: `授权许可支持的最高版本为 ${show(version)}，而 ${newer.alias} 的版本为 ${newer.server}。`,
   };
-  return [refused('LICENCE-VERSION', text, other)];
+  return [say.error('LICENCE-VERSION', { ...text, remedy: other })];
 }
 
 const least = (...limits: (number | null | undefined)[]) =>
@@ -101,7 +94,7 @@ function tooLittleMemory(candidate: LicenceTerms, nodes: PredictedNode[]): Findi
     en: 'Use a larger licence, or lower maxMemSize first.',
     zh: '请使用内存上限更大的授权许可，或先调低 maxMemSize。',
   };
-  return [refused('LICENCE-MEMORY', text, remedy)];
+  return [say.error('LICENCE-MEMORY', { ...text, remedy })];
 }
 
 const soonDays = 30;
@@ -116,21 +109,21 @@ function warningsOf(candidate: LicenceTerms, nodes: PredictedNode[], now: Date):
   const found: Finding[] = [];
   if (days !== undefined && days >= 0 && days <= soonDays)
     found.push(
-      warning('LICENCE-SOON', {
+      say.warning('LICENCE-SOON', {
         en: `The new licence ends in ${counted(days, 'day')}, on ${candidate.expiration}.`,
         zh: `新的授权许可将于 ${candidate.expiration} 到期，仅剩 ${days} 天。`,
       }),
     );
   if (wide)
     found.push(
-      warning('LICENCE-CORES', {
+      say.warning('LICENCE-CORES', {
         en: `The licence allows ${cores} cores a node, fewer than workerNum=${wide.workers} of ${wide.alias}.`,
         zh: `授权许可每节点仅允许 ${cores} 核，低于 ${wide.alias} 的 workerNum=${wide.workers}。`,
       }),
     );
   if (earlier)
     found.push(
-      warning('LICENCE-SHORTER', {
+      say.warning('LICENCE-SHORTER', {
         en: `The running licence lasts longer, until ${earlier.expiration}.`,
         zh: `当前运行的授权许可到期更晚（${earlier.expiration}）。`,
       }),

@@ -1,12 +1,13 @@
 import { dirname } from 'node:path/posix';
 import { licenceBytes } from '@/lib/clusters/licence-bytes';
 import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
+import type { AppError } from '@/lib/errors';
 import { hashOf } from '@/lib/installations/hash';
 import { clearForWriting } from '@/lib/installations/leftovers';
 import { pathsOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { placeLicence } from '@/lib/operations/deploy/place-licence';
+import { failure } from '@/lib/operations/say';
 import type { Action } from '@/lib/runs/action';
 import { RecordLicenceArgs, ReplaceLicenceArgs } from './args';
 
@@ -20,20 +21,15 @@ function keepCommand(args: ReplaceLicenceArgs): string {
 }
 
 function notThere(path: string, seen: string | undefined): AppError {
-  return new AppError(
-    'LICENCE-WRITE',
-    {
-      en: `${path} is not the new licence after it was written.`,
-      zh: `写入后 ${path} 与新的授权许可不一致。`,
+  return failure('LICENCE-WRITE', {
+    en: `${path} is not the new licence after it was written.`,
+    zh: `写入后 ${path} 与新的授权许可不一致。`,
+    seen: seen ?? 'no file',
+    remedy: {
+      en: 'See who else writes this file, then resume.',
+      zh: '请确认是否有其他程序写入该文件，然后继续执行。',
     },
-    {
-      seen: seen ?? 'no file',
-      remedy: {
-        en: 'See who else writes this file, then resume.',
-        zh: '请确认是否有其他程序写入该文件，然后继续执行。',
-      },
-    },
-  );
+  });
 }
 
 /** Replaces the licence file of one installation by a rename, after the old one was kept beside it with its time. */

@@ -1,5 +1,6 @@
 import type { PlacedInstallation } from '@/lib/clusters/layout';
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 import type { LicencePrediction } from './predict';
 import type { HostLicence, NodeLicence } from './view';
 
@@ -27,15 +28,11 @@ export function unreachableFindings(
   const needed =
     nodes.some((node) => node.loaded !== undefined && away.some(at(node))) ||
     prediction.nodes.some(({ way }) => way === 'restart');
-  const finding: Finding = {
-    rule: 'LICENCE-HOST',
-    severity: 'error',
+  const finding = say.error('LICENCE-HOST', {
+    en: `The file cannot be replaced on ${host}: Deck cannot look at it there.`,
+    zh: `Deck 无法访问 ${host}，不能替换该处的授权许可文件。`,
     host,
-    message: {
-      en: `The file cannot be replaced on ${host}: Deck cannot look at it there.`,
-      zh: `Deck 无法访问 ${host}，不能替换该处的授权许可文件。`,
-    },
-  };
+  });
   if (needed) {
     const remedy = {
       en: 'Make the host reachable over SSH first: its nodes need the new file now.',

@@ -1,8 +1,8 @@
 import { shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
 import { hashOf } from '@/lib/installations/hash';
 import { pathsOf } from '@/lib/installations/places';
 import { patienceOf, poll } from '@/lib/installations/wait';
+import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { VerifyLicenceArgs } from './args';
 import { askLicences, hasLicence, type LicenceAnswer, licenceLines } from './licences';
@@ -58,19 +58,14 @@ export const verifyLicences: Action<VerifyLicenceArgs> = {
       });
       return;
     }
-    throw new AppError(
-      'LICENCE-VERIFY',
-      {
-        en: `${odd.length} nodes and ${files.length} files do not have the new licence.`,
-        zh: `${odd.length} 个节点、${files.length} 个文件不是新的授权许可。`,
+    throw failure('LICENCE-VERIFY', {
+      en: `${odd.length} nodes and ${files.length} files do not have the new licence.`,
+      zh: `${odd.length} 个节点、${files.length} 个文件不是新的授权许可。`,
+      seen: [...files, ...licenceLines(odd, args.terms).map(({ en }) => en)].join('\n'),
+      remedy: {
+        en: 'Resume, or replace by the same licence once more on the page Licence, which skips what is done. There the old licence can be put back as well.',
+        zh: '可继续执行，或在“授权许可”页用同一授权许可再次更换，已完成的部分会跳过。也可在该页恢复旧的授权许可。',
       },
-      {
-        seen: [...files, ...licenceLines(odd, args.terms).map(({ en }) => en)].join('\n'),
-        remedy: {
-          en: 'Resume, or replace by the same licence once more on the page Licence, which skips what is done. There the old licence can be put back as well.',
-          zh: '可继续执行，或在“授权许可”页用同一授权许可再次更换，已完成的部分会跳过。也可在该页恢复旧的授权许可。',
-        },
-      },
-    );
+    });
   },
 };

@@ -1,9 +1,10 @@
 import { quote, shell } from '@/lib/commands/quote';
 import { backupSettings } from '@/lib/dolphindb/new-controllers';
-import { AppError, toAppError } from '@/lib/errors';
+import { type AppError, toAppError } from '@/lib/errors';
 import { askControllers, onLeader } from '@/lib/installations/controllers';
 import { LOOK_MS } from '@/lib/installations/remote';
 import { patienceOf, poll } from '@/lib/installations/wait';
+import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { CompareContentsArgs, NoteContentsArgs } from './args';
 import { type Contents, contentsNow, missingOf } from './contents';
@@ -63,20 +64,15 @@ export const noteContents: Action<NoteContentsArgs> = {
 };
 
 function lacks(missing: string[]): AppError {
-  return new AppError(
-    'SETUP-HA-MISSING',
-    {
-      en: 'The controllers do not have everything that the cluster held before.',
-      zh: '控制节点缺少集群原有的部分内容。',
+  return failure('SETUP-HA-MISSING', {
+    en: 'The controllers do not have everything that the cluster held before.',
+    zh: '控制节点缺少集群原有的部分内容。',
+    seen: missing.slice(0, 30).join('\n'),
+    remedy: {
+      en: 'Resume to look again. Unless somebody deleted this meanwhile, go back in Nodes Setup: take the change back, or make the opposite one. Deck has deleted nothing. For containers that were taken over, see docs/take-over.md.',
+      zh: '请继续执行以重新核对。若并非期间有人删除，请在“节点管理”中撤回变更或执行相反的变更，Deck 未删除任何数据。接管的容器见 docs/take-over.md。',
     },
-    {
-      seen: missing.slice(0, 30).join('\n'),
-      remedy: {
-        en: 'Resume to look again. Unless somebody deleted this meanwhile, go back in Nodes Setup: take the change back, or make the opposite one. Deck has deleted nothing. For containers that were taken over, see docs/take-over.md.',
-        zh: '请继续执行以重新核对。若并非期间有人删除，请在“节点管理”中撤回变更或执行相反的变更，Deck 未删除任何数据。接管的容器见 docs/take-over.md。',
-      },
-    },
-  );
+  });
 }
 
 /** Waits until the controllers have all databases, tables, rows and users that were noted; throws SETUP-HA-MISSING. */

@@ -2,6 +2,7 @@ import type { PlacedInstallation } from '@/lib/clusters/layout';
 import type { PlacedCluster } from '@/lib/clusters/placed';
 import { type Finding, forbids } from '@/lib/finding';
 import { unseenPlaces } from '@/lib/operations/configure/contained-places';
+import { say } from '@/lib/operations/say';
 import { changedDocuments } from '@/lib/topology/change-nodes-files';
 import { changedCluster } from './changed';
 import type { SetupFacts } from './look';
@@ -28,16 +29,13 @@ function inOldContainers(cluster: PlacedCluster, at: PlacedInstallation): Placed
   };
 }
 
-const shared = ({ address, project = '' }: PlacedInstallation): Finding => ({
-  rule: 'CONTAINER-SHARED',
-  severity: 'error',
-  host: address,
-  message: {
+const shared = ({ address, project = '' }: PlacedInstallation) =>
+  say.error('CONTAINER-SHARED', {
     en: `The project in ${project} on ${address} has several installations: Deck cannot add a service to it.`,
     zh: `${address} 上 ${project} 的项目包含多个安装，Deck 无法为其添加服务。`,
-  },
-  remedy: { en: 'Choose another host for it.', zh: '请为该节点选择其他主机。' },
-});
+    host: address,
+    remedy: { en: 'Choose another host for it.', zh: '请为该节点选择其他主机。' },
+  });
 
 /** Gives what stands against a change of nodes because they run in containers. Pure. */
 export function containerFindings(facts: SetupFacts): Finding[] {

@@ -8,12 +8,12 @@ import type { Finding } from '@/lib/finding';
 import { isReached } from '@/lib/hosts/check-hosts';
 import { inspectDirectory } from '@/lib/installations/marker';
 import { hostOf } from '@/lib/installations/remote';
+import { say } from '@/lib/operations/say';
 import type { Action } from '@/lib/runs/action';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { clusterStep, MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import { counted } from '@/lib/text';
-import { fault } from '@/lib/topology/change-nodes-controllers';
 import type { Operation } from '../operation';
 import { CarryNodeArgs } from './args';
 import { asideOf, handedOf } from './hand-over';
@@ -85,29 +85,29 @@ interface Facts {
   health: Finding[];
 }
 
-const unreached = (move: CarryNodeArgs): Finding =>
-  fault(
-    'MOVE-HOST-SILENT',
-    { severity: 'warning', accept: 'read', alias: move.alias, seen: pathsLeft(move).join('\n') },
-    `Deck cannot reach ${move.from.address}. The old copy of ${move.alias} stays there until you delete it`,
-    `Deck 无法连接 ${move.from.address}，${move.alias} 的旧数据将保留在该主机上，需手动删除`,
-  );
+const unreached = (move: CarryNodeArgs) =>
+  say.warning('MOVE-HOST-SILENT', {
+    en: `Deck cannot reach ${move.from.address}. The old copy of ${move.alias} stays there until you delete it`,
+    zh: `Deck 无法连接 ${move.from.address}，${move.alias} 的旧数据将保留在该主机上，需手动删除`,
+    accept: 'read',
+    alias: move.alias,
+    seen: pathsLeft(move).join('\n'),
+  });
 
-const doubtful = (alias: string): Finding =>
-  fault(
-    'MOVE-LAST-COPY',
-    { accept: 'answer', alias },
-    `${alias} has left the cluster or its move was not verified, so its old copy may be the last one. I no longer need it.`,
-    `${alias} 已退出集群或其迁移未通过核对，旧数据可能是最后一份。我确认不再需要。`,
-  );
+const doubtful = (alias: string) =>
+  say.error('MOVE-LAST-COPY', {
+    en: `${alias} has left the cluster or its move was not verified, so its old copy may be the last one. I no longer need it.`,
+    zh: `${alias} 已退出集群或其迁移未通过核对，旧数据可能是最后一份。我确认不再需要。`,
+    accept: 'answer',
+    alias,
+  });
 
-const incomplete = (count: number): Finding =>
-  fault(
-    'MOVE-INCOMPLETE',
-    { accept: 'read' },
-    `Not complete right now: ${counted(count, 'chunk')}. Keep the old copies unless this is due to writes in progress`,
-    `当前有 ${count} 个 chunk 的状态不是 COMPLETE。除非是正在写入所致，否则请保留旧数据`,
-  );
+const incomplete = (count: number) =>
+  say.error('MOVE-INCOMPLETE', {
+    en: `Not complete right now: ${counted(count, 'chunk')}. Keep the old copies unless this is due to writes in progress`,
+    zh: `当前有 ${count} 个 chunk 的状态不是 COMPLETE。除非是正在写入所致，否则请保留旧数据`,
+    accept: 'read',
+  });
 
 /** Ends moves for good: deletes the copies on the old hosts, while every node that has moved runs. */
 export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
@@ -134,7 +134,7 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
   },
   judge({ cluster, facts: { moves, health } }) {
     if (moves.length === 0)
-      return [fault('SETUP-NOTHING', {}, 'There is no move to finalize.', '没有待确认的迁移。')];
+      return [say.error('SETUP-NOTHING', { en: 'There is no move to finalize.', zh: '没有待确认的迁移。' })];
     const places = moves.flatMap((move) =>
       move.reached ? pathsLeft(move).map((path) => `${move.from.address}:${path}`) : [],
     );
@@ -142,12 +142,13 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
     const unsure = new Set(
       moves.flatMap(({ alias, reached, proven }) => (reached && !(proven && isIn(alias)) ? [alias] : [])),
     );
-    const harm = fault(
-      'MOVE-FINALIZE',
-      { severity: 'warning', accept: 'word', seen: places.join('\n'), remedy: typeName(cluster.name) },
-      'These old copies will be deleted permanently. Programs, licence, configuration, logs and backups stay on the old host.',
-      '以下旧数据将被永久删除。程序、授权许可、配置、日志和备份仍保留在原主机上。',
-    );
+    const harm = say.warning('MOVE-FINALIZE', {
+      en: 'These old copies will be deleted permanently. Programs, licence, configuration, logs and backups stay on the old host.',
+      zh: '以下旧数据将被永久删除。程序、授权许可、配置、日志和备份仍保留在原主机上。',
+      accept: 'word',
+      seen: places.join('\n'),
+      remedy: typeName(cluster.name),
+    });
     return [
       ...health,
       ...[...unsure].map(doubtful),

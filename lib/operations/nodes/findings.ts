@@ -5,6 +5,7 @@ import type { PlacedCluster } from '@/lib/clusters/placed';
 import type { CurrentDocument } from '@/lib/config/document';
 import type { LeaderView } from '@/lib/dolphindb/leader';
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 import { groupLines } from '@/lib/revisions/documents';
 import { findingsOf } from '@/lib/revisions/findings';
 import { changedSpec, type NodesWish } from '@/lib/topology/change-nodes';
@@ -27,16 +28,12 @@ export function controllerFindings(
   if (!controllers.some(({ reachable }) => reachable)) return [];
   return controllersOf(cluster).flatMap(({ alias, address }, at) => {
     if (controllers[at]?.reachable || wish.remove.includes(alias) || gone.includes(address)) return [];
-    return {
-      rule: 'SETUP-CONTROLLER-DOWN',
-      severity: 'error',
+    return say.error('SETUP-CONTROLLER-DOWN', {
+      en: `${alias} does not answer. It would keep the old list of nodes and lose the new ones once it leads: start it first (Start, on the cluster's overview)`,
+      zh: `${alias} 无响应。它会保留旧的节点列表，一旦成为 leader，新节点就会丢失。请先在集群概览页执行“启动”`,
       alias,
       host: address,
-      message: {
-        en: `${alias} does not answer. It would keep the old list of nodes and lose the new ones once it leads: start it first (Start, on the cluster's overview)`,
-        zh: `${alias} 无响应。它会保留旧的节点列表，一旦成为 leader，新节点就会丢失。请先在集群概览页执行“启动”`,
-      },
-    };
+    });
   });
 }
 
@@ -65,5 +62,5 @@ export function listFindings(spec: ClusterSpec, wish: NodesWish, documents: Curr
     en: `The list of nodes cannot be read from the cluster now. ${list?.problem?.en ?? ''}`.trim(),
     zh: `目前无法从集群读取节点列表。${list?.problem?.zh ?? ''}`,
   };
-  return [{ rule: 'SETUP-NO-LEADER', severity: 'error', message }];
+  return [say.error('SETUP-NO-LEADER', message)];
 }

@@ -10,13 +10,13 @@ import {
   readDataState,
 } from '@/lib/operations/backup/data-state';
 import { backupSettings } from '@/lib/operations/backup/settings';
+import { say } from '@/lib/operations/say';
 import { onLeaderOf } from '@/lib/operations/sessions';
 import { compareVersions, versionLine } from '@/lib/packages/name';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import type { Text } from '@/lib/text';
 import type { NodesWish } from '@/lib/topology/change-nodes';
-import { fault } from '@/lib/topology/change-nodes-controllers';
 import { nodesOf } from '@/lib/topology/nodes';
 import { NoteContentsArgs } from './args';
 import { proofOf } from './compare-contents';
@@ -89,57 +89,45 @@ export function canGather(version: string): boolean {
   return first !== undefined && compareVersions(version, first) >= 0;
 }
 
-const ask = (rule: string, en: string, zh: string): Finding => ({
-  rule,
-  severity: 'warning',
-  accept: 'answer',
-  message: { en, zh },
-});
-
 function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean): Finding[] {
-  const risk: Finding = {
-    rule: 'SETUP-HA-RISK',
-    severity: 'warning',
+  const risk = say.warning('SETUP-HA-RISK', {
+    en: 'DolphinDB rates this change as high risk: partitions may go missing, become inconsistent, or reappear after deletion. Deck verifies the result and keeps the previous controller ready',
+    zh: 'DolphinDB 将此变更列为高风险操作：变更后可能出现分区丢失、不一致或垃圾分区。Deck 会逐项核对，并保留原控制节点以便回退',
     accept: 'read',
-    message: {
-      en: 'DolphinDB rates this change as high risk: partitions may go missing, become inconsistent, or reappear after deletion. Deck verifies the result and keeps the previous controller ready',
-      zh: 'DolphinDB 将此变更列为高风险操作：变更后可能出现分区丢失、不一致或垃圾分区。Deck 会逐项核对，并保留原控制节点以便回退',
-    },
     remedy: {
       en: 'Stop all writers first. The backup contains metadata and configuration, not data.',
       zh: '请先停止写入。备份包含元数据和配置，不包含数据。',
     },
-  };
+  });
   const old = version !== undefined && !canGather(version);
   return [
     ...(old
       ? [
-          fault(
-            'SETUP-HA-VERSION',
-            { seen: version },
-            `Version ${version} does not support this; 2.00.12.8, 2.00.13.5, 3.00.1.4 or later is required. Upgrade the cluster first`,
-            `${version} 版本不支持此变更，需 2.00.12.8、2.00.13.5、3.00.1.4 或更高版本，请先升级集群`,
-          ),
+          say.error('SETUP-HA-VERSION', {
+            en: `Version ${version} does not support this; 2.00.12.8, 2.00.13.5, 3.00.1.4 or later is required. Upgrade the cluster first`,
+            zh: `${version} 版本不支持此变更，需 2.00.12.8、2.00.13.5、3.00.1.4 或更高版本，请先升级集群`,
+            seen: version,
+          }),
         ]
       : []),
     ...(version === undefined
       ? [
-          ask(
-            'SETUP-HA-VERSION',
-            'The servers run version 2.00.12.8, 2.00.13.5, 3.00.1.4 or later.',
-            '服务器版本为 2.00.12.8、2.00.13.5、3.00.1.4 或更高版本。',
-          ),
+          say.warning('SETUP-HA-VERSION', {
+            en: 'The servers run version 2.00.12.8, 2.00.13.5, 3.00.1.4 or later.',
+            zh: '服务器版本为 2.00.12.8、2.00.13.5、3.00.1.4 或更高版本。',
+            accept: 'answer',
+          }),
         ]
       : []),
     risk,
     ...(rehearse || ha.rehearsed
       ? []
       : [
-          ask(
-            'SETUP-HA-REHEARSAL',
-            'This has been tested on a copy of the cluster. (Or run the rehearsal here first.)',
-            '已在本集群的副本上演练过。（也可先在此处演练。）',
-          ),
+          say.warning('SETUP-HA-REHEARSAL', {
+            en: 'This has been tested on a copy of the cluster. (Or run the rehearsal here first.)',
+            zh: '已在本集群的副本上演练过。（也可先在此处演练。）',
+            accept: 'answer',
+          }),
         ]),
   ];
 }
@@ -147,25 +135,21 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
 function goingBack({ written }: NonNullable<HaFacts['back']>): Finding[] {
   if (!written)
     return [
-      ask(
-        'SETUP-HA-WRITTEN',
-        'No data has been written since high availability was enabled (the previous controller would not know it).',
-        '启用高可用后没有写入过数据（原控制节点无法识别这些数据）。',
-      ),
+      say.warning('SETUP-HA-WRITTEN', {
+        en: 'No data has been written since high availability was enabled (the previous controller would not know it).',
+        zh: '启用高可用后没有写入过数据（原控制节点无法识别这些数据）。',
+        accept: 'answer',
+      }),
     ];
   if (written.length === 0) return [];
   const names = written.map(({ database }) => database).join(', ');
   return [
-    {
-      rule: 'SETUP-HA-WRITTEN',
-      severity: 'error',
+    say.error('SETUP-HA-WRITTEN', {
+      en: 'These databases have been written to since. The previous controller does not know the new data: it would be lost or unreadable',
+      zh: '以下数据库在启用高可用后有写入，原控制节点无法识别这些内容，回退后将丢失或无法读取',
       accept: 'read',
       seen: names,
-      message: {
-        en: 'These databases have been written to since. The previous controller does not know the new data: it would be lost or unreadable',
-        zh: '以下数据库在启用高可用后有写入，原控制节点无法识别这些内容，回退后将丢失或无法读取',
-      },
-    },
+    }),
   ];
 }
 
@@ -183,12 +167,12 @@ export function offlineFindings({ spec }: PlacedCluster, online: readonly string
   return nodesOf(spec, 'datanode')
     .filter(({ alias }) => !online.includes(alias))
     .map(({ alias, host }) =>
-      fault(
-        'SETUP-HA-OFFLINE',
-        { alias, host },
-        `${alias} is not running. The new controllers need the metadata of every data node: start the cluster first`,
-        `${alias} 未运行。新控制节点的元数据来自全部数据节点，请先启动集群`,
-      ),
+      say.error('SETUP-HA-OFFLINE', {
+        en: `${alias} is not running. The new controllers need the metadata of every data node: start the cluster first`,
+        zh: `${alias} 未运行。新控制节点的元数据来自全部数据节点，请先启动集群`,
+        alias,
+        host,
+      }),
     );
 }
 

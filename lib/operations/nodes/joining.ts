@@ -6,6 +6,7 @@ import type { Finding } from '@/lib/finding';
 import { checkJoining } from '@/lib/hosts/check-between';
 import { forNodes } from '@/lib/hosts/node-address';
 import { findingsFor } from '@/lib/operations/deploy/pre-check';
+import { say } from '@/lib/operations/say';
 import type { PlannedPackage } from '@/lib/packages/planned';
 import type { Text } from '@/lib/text';
 import { changedSpec, type NodesWish } from '@/lib/topology/change-nodes';
@@ -44,15 +45,12 @@ async function findingsOn(
   return findingsFor(id, address, use);
 }
 
-const unknown = (address: string): Finding => ({
-  rule: 'SETUP-INVENTORY',
-  severity: 'error',
-  host: address,
-  message: {
+const unknown = (address: string) =>
+  say.error('SETUP-INVENTORY', {
     en: `${address} is not in the inventory, or belongs to the cluster already`,
     zh: `${address} 不在主机清单中，或已属于本集群`,
-  },
-});
+    host: address,
+  });
 
 /** Gives what speaks against the hosts that are to join; `known` are those that could. */
 export async function hostFindings(

@@ -3,9 +3,10 @@ import { isDdbError, type Site } from '@/lib/dolphindb/errors';
 import { saveNodeRows, saveSettingLines } from '@/lib/dolphindb/membership';
 import { type ClusterNode, clusterPerf } from '@/lib/dolphindb/perf';
 import type { DdbSession } from '@/lib/dolphindb/session';
-import { AppError, toAppError } from '@/lib/errors';
+import { type AppError, toAppError } from '@/lib/errors';
 import type { ControllersArgs } from '@/lib/installations/args';
 import { onLeader } from '@/lib/installations/controllers';
+import { failure } from '@/lib/operations/say';
 import type { ActionContext } from '@/lib/runs/action';
 import type { SaveRowsArgs } from './args';
 
@@ -48,17 +49,12 @@ export async function listedNodes(
 }
 
 function clash(alias: string, { site }: ClusterNode): AppError {
-  return new AppError(
-    'SETUP-CLASH',
-    {
-      en: `The leader already has a node ${alias} at another address.`,
-      zh: `leader 的节点列表中已有同名节点 ${alias}，但地址不同。`,
-    },
-    {
-      seen: site,
-      remedy: { en: 'Choose another alias and make a new plan.', zh: '请更换别名并重新生成计划。' },
-    },
-  );
+  return failure('SETUP-CLASH', {
+    en: `The leader already has a node ${alias} at another address.`,
+    zh: `leader 的节点列表中已有同名节点 ${alias}，但地址不同。`,
+    seen: site,
+    remedy: { en: 'Choose another alias and make a new plan.', zh: '请更换别名并重新生成计划。' },
+  });
 }
 
 type RowsChange = Pick<SaveRowsArgs, 'add' | 'remove' | 'settings'>;
@@ -87,19 +83,14 @@ export async function saveRows(ctx: ActionContext, session: DdbSession, change: 
       en: `cluster.nodes: ${rows.length} rows, read back from the leader`,
       zh: `cluster.nodes：${rows.length} 行，已从 leader 读回确认`,
     });
-  throw new AppError(
-    'SETUP-NOT-SAVED',
-    {
-      en: 'The leader answered, but its list of nodes does not hold the change.',
-      zh: 'leader 已应答，但回读的节点列表中没有这次变更。',
+  throw failure('SETUP-NOT-SAVED', {
+    en: 'The leader answered, but its list of nodes does not hold the change.',
+    zh: 'leader 已应答，但回读的节点列表中没有这次变更。',
+    remedy: {
+      en: 'Somebody else may be changing the list; look at it and resume.',
+      zh: '可能有其他人正在修改节点列表，请检查后继续执行。',
     },
-    {
-      remedy: {
-        en: 'Somebody else may be changing the list; look at it and resume.',
-        zh: '可能有其他人正在修改节点列表，请检查后继续执行。',
-      },
-    },
-  );
+  });
 }
 
 /** Gives the answer of a look, or undefined where nobody could be asked: `check` then leaves the decision to `apply`. */

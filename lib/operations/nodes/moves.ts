@@ -1,7 +1,6 @@
 import 'server-only';
 import { posix } from 'node:path';
-import type { PlacedInstallation } from '@/lib/clusters/layout';
-import { nodesIn } from '@/lib/clusters/layout';
+import { nodesIn, type PlacedInstallation } from '@/lib/clusters/layout';
 import type { PlacedCluster } from '@/lib/clusters/placed';
 import { quote } from '@/lib/commands/quote';
 import type { ConfigDocument } from '@/lib/config/document';
@@ -13,6 +12,7 @@ import { isWithin } from '@/lib/installations/identity';
 import { pathsOf } from '@/lib/installations/places';
 import { bytesOfPart } from '@/lib/operations/backup/commands';
 import { clusterCfgOf, keptBy } from '@/lib/operations/backup/items';
+import { say } from '@/lib/operations/say';
 import type { Text } from '@/lib/text';
 import { movedNodes, type NodesWish } from '@/lib/topology/change-nodes';
 import { type Handed, handedOf } from './hand-over';
@@ -46,34 +46,28 @@ export function movesOf(
   });
 }
 
-const error = (rule: string, about: Partial<Finding>, en: string, zh: string): Finding => ({
-  rule,
-  severity: 'error',
-  ...about,
-  message: { en, zh },
-});
-
 /** A node finds what it has written by absolute paths, and a directory is handed over by a rename. */
 function placeFindings({ alias, from, to, paths }: Move): Finding[] {
   const [was, is] = [pathsOf(from), pathsOf(to)];
   if (was.data !== is.data)
     return [
-      error(
-        'SETUP-MOVE-PATH',
-        { alias, host: to.address },
-        `${alias} keeps its data in ${was.data}, but nodes of ${to.address} keep theirs in ${is.data}: paths must be the same on both hosts`,
-        `${alias} 的数据位于 ${was.data}，而 ${to.address} 上的节点使用 ${is.data}：迁移前后的路径必须一致`,
-      ),
+      say.error('SETUP-MOVE-PATH', {
+        en: `${alias} keeps its data in ${was.data}, but nodes of ${to.address} keep theirs in ${is.data}: paths must be the same on both hosts`,
+        zh: `${alias} 的数据位于 ${was.data}，而 ${to.address} 上的节点使用 ${is.data}：迁移前后的路径必须一致`,
+        alias,
+        host: to.address,
+      }),
     ];
   return paths
     .filter((path) => isWithin(was.programs, path) || isWithin(was.data, path))
     .map((path) =>
-      error(
-        'SETUP-MOVE-SHARED',
-        { alias, host: from.address, seen: path },
-        `${alias} does not have ${path} to itself`,
-        `${path} 并非 ${alias} 独占的目录`,
-      ),
+      say.error('SETUP-MOVE-SHARED', {
+        en: `${alias} does not have ${path} to itself`,
+        zh: `${path} 并非 ${alias} 独占的目录`,
+        alias,
+        host: from.address,
+        seen: path,
+      }),
     );
 }
 
@@ -129,20 +123,21 @@ async function weighOne(asked: Move): Promise<Weighed> {
     })),
     findings: [
       ...deep.map((path) =>
-        error(
-          'SETUP-MOVE-MOUNT',
-          { alias, seen: path },
-          `${path} is mounted deep within what ${alias} keeps. Mount it at a directory that the configuration names`,
-          `${path} 挂载在 ${alias} 数据目录的深层子目录中，请将其挂载到配置所指定的目录`,
-        ),
+        say.error('SETUP-MOVE-MOUNT', {
+          en: `${path} is mounted deep within what ${alias} keeps. Mount it at a directory that the configuration names`,
+          zh: `${path} 挂载在 ${alias} 数据目录的深层子目录中，请将其挂载到配置所指定的目录`,
+          alias,
+          seen: path,
+        }),
       ),
       ...closed.map((path) =>
-        error(
-          'SETUP-MOVE-CLOSED',
-          { alias, host: to.address, seen: path },
-          `Deck may not write to ${path} on ${to.address}, where ${alias} needs a directory`,
-          `${alias} 需要在 ${to.address} 的 ${path} 下创建目录，但 Deck 没有写权限`,
-        ),
+        say.error('SETUP-MOVE-CLOSED', {
+          en: `Deck may not write to ${path} on ${to.address}, where ${alias} needs a directory`,
+          zh: `${alias} 需要在 ${to.address} 的 ${path} 下创建目录，但 Deck 没有写权限`,
+          alias,
+          host: to.address,
+          seen: path,
+        }),
       ),
     ],
   };
@@ -158,12 +153,12 @@ function spaceFindings(disks: Disk[]): Finding[] {
   return [...sums.values()]
     .filter(({ need, free }) => need > free)
     .map(({ host, disk, need, free }) =>
-      error(
-        'SETUP-MOVE-SPACE',
-        { host, seen: disk },
-        `${formatBytes(need)} are to go to ${disk} of ${host}, which has ${formatBytes(free)} free`,
-        `需向 ${host} 的 ${disk} 复制 ${formatBytes(need)} 数据，但仅剩 ${formatBytes(free)}`,
-      ),
+      say.error('SETUP-MOVE-SPACE', {
+        en: `${formatBytes(need)} are to go to ${disk} of ${host}, which has ${formatBytes(free)} free`,
+        zh: `需向 ${host} 的 ${disk} 复制 ${formatBytes(need)} 数据，但仅剩 ${formatBytes(free)}`,
+        host,
+        seen: disk,
+      }),
     );
 }
 

@@ -4,6 +4,7 @@ import 'server-only';
 import { typeName } from '@/lib/clusters/typed-name';
 import { type Finding, forbids } from '@/lib/finding';
 import { confirmJoining } from '@/lib/installations/confirm-account';
+import { say } from '@/lib/operations/say';
 import type { DocumentDiff } from '@/lib/revisions/types';
 import type { Text } from '@/lib/text';
 import { type ChangeWay, changeWay, controllersToRestart, movedNodes } from '@/lib/topology/change-nodes';
@@ -40,12 +41,6 @@ interface Shown {
   account?: string;
 }
 
-const error = (rule: string, en: string, zh: string): Finding => ({
-  rule,
-  severity: 'error',
-  message: { en, zh },
-});
-
 /** What must not happen by a slip of the hand. */
 function confirmations({ cluster: { spec, name }, wish }: SetupFacts): Finding[] {
   const stopped = changeWay(spec, wish).way === 'full-stop';
@@ -56,14 +51,14 @@ function confirmations({ cluster: { spec, name }, wish }: SetupFacts): Finding[]
         en: `To be taken out of the cluster: ${wish.remove.join(', ')}.`,
         zh: `将从集群中移除：${wish.remove.join('、')}。`,
       };
-  return [{ rule: 'SETUP-CONFIRM', severity: 'warning', accept: 'word', message, remedy: typeName(name) }];
+  return [say.warning('SETUP-CONFIRM', { ...message, accept: 'word', remedy: typeName(name) })];
 }
 
 function judge({ facts, input }: It): Finding[] {
   const { wish, findings, package: pkg, licence, cluster, home } = facts;
   if (home?.untouched) return [];
   if (wish.add.length + wish.remove.length === 0)
-    return [error('SETUP-NOTHING', 'There is nothing to change.', '没有任何变更。')];
+    return [say.error('SETUP-NOTHING', { en: 'There is nothing to change.', zh: '没有任何变更。' })];
   const en = 'New programs are needed on a host: the cluster must have a package and a licence in Deck.';
   const zh = '需要在主机上安装新程序：集群须在 Deck 中指定安装包和授权许可。';
   const fresh = () =>
@@ -80,14 +75,13 @@ function judge({ facts, input }: It): Finding[] {
     ...others,
     ...(also.length > 0
       ? [
-          error(
-            'SETUP-MOVE-ALONE',
-            `A move can be taken back only as a whole: remove ${also.join(', ')} in a change afterwards`,
-            `迁移只能整体撤回：请在迁移完成后另行移除 ${also.join('、')}`,
-          ),
+          say.error('SETUP-MOVE-ALONE', {
+            en: `A move can be taken back only as a whole: remove ${also.join(', ')} in a change afterwards`,
+            zh: `迁移只能整体撤回：请在迁移完成后另行移除 ${also.join('、')}`,
+          }),
         ]
       : []),
-    ...(bare ? [error('SETUP-NO-PACKAGE', en, zh)] : []),
+    ...(bare ? [say.error('SETUP-NO-PACKAGE', { en, zh })] : []),
     ...containerFindings(facts),
     ...confirmations(facts),
   ];

@@ -3,8 +3,9 @@ import { shell } from '@/lib/commands/quote';
 import { type HeldChunk, recoveryFailures, recoveryTasks, shortChunks } from '@/lib/dolphindb/chunks';
 import { type ClusterNode, clusterPerf } from '@/lib/dolphindb/perf';
 import type { DdbSession } from '@/lib/dolphindb/session';
-import { AppError } from '@/lib/errors';
+import type { AppError } from '@/lib/errors';
 import { patienceOf, poll } from '@/lib/installations/wait';
+import { failure } from '@/lib/operations/say';
 import { knownOf } from '@/lib/rollout/steps';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { PlanStage } from '@/lib/runs/plan';
@@ -23,17 +24,15 @@ const isFull = ({ diskFreeSpaceRatio, diskFreeSpace }: ClusterNode) =>
   Number(diskFreeSpaceRatio ?? 1) < RESERVE.share && Number(diskFreeSpace ?? 0) < RESERVE.bytes;
 
 function stuck(seen: string[]): AppError {
-  return new AppError(
-    'SETUP-REPLICAS-STUCK',
-    { en: 'Some replicas cannot be placed on another data node.', zh: '部分副本无法放置到其他数据节点。' },
-    {
-      seen: seen.join('\n'),
-      remedy: {
-        en: 'No data was lost. Make sure that the remaining data nodes run and have free disk space, then resume.',
-        zh: '数据未丢失。请确认保留的数据节点均在运行且磁盘空间充足，然后继续执行。',
-      },
+  return failure('SETUP-REPLICAS-STUCK', {
+    en: 'Some replicas cannot be placed on another data node.',
+    zh: '部分副本无法放置到其他数据节点。',
+    seen: seen.join('\n'),
+    remedy: {
+      en: 'No data was lost. Make sure that the remaining data nodes run and have free disk space, then resume.',
+      zh: '数据未丢失。请确认保留的数据节点均在运行且磁盘空间充足，然后继续执行。',
     },
-  );
+  });
 }
 
 async function lookAt(session: DdbSession, { placement, from, verb }: PlaceReplicasArgs) {

@@ -4,8 +4,8 @@ import { loneChunks } from '@/lib/dolphindb/chunks';
 import { removeComputeNodes } from '@/lib/dolphindb/membership';
 import { clusterPerf } from '@/lib/dolphindb/perf';
 import type { DdbSession } from '@/lib/dolphindb/session';
-import { AppError } from '@/lib/errors';
 import { patienceOf, poll } from '@/lib/installations/wait';
+import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { calledOn } from '@/lib/runs/log-words';
 import { RemoveNodesArgs } from './args';
@@ -14,23 +14,6 @@ import { hasRows, ifAsked, onLeaderAgain, saveRows } from './membership';
 
 const aliasesOf = (nodes: NodeArgs[], role?: NodeArgs['role']) =>
   nodes.filter((node) => !role || node.role === role).map(({ alias }) => alias);
-
-function lastReplica(count: number, examples: string[]): AppError {
-  return new AppError(
-    'SETUP-LAST-REPLICA',
-    {
-      en: `${count} chunks have no copy on a data node that stays and runs; removing would lose them.`,
-      zh: `有 ${count} 个 chunk 在保留且运行中的数据节点上没有副本，移除会造成数据丢失。`,
-    },
-    {
-      seen: examples.join('\n'),
-      remedy: {
-        en: 'Start the node on the overview, then resume: its replicas are moved first.',
-        zh: '请在概览页启动该节点后继续执行，Deck 会先迁出其副本。',
-      },
-    },
-  );
-}
 
 /** Throws SETUP-LAST-REPLICA when data would be gone with these nodes. */
 async function requireCopies(session: DdbSession, { nodes, staying, lost }: RemoveNodesArgs): Promise<void> {
@@ -45,7 +28,16 @@ async function requireCopies(session: DdbSession, { nodes, staying, lost }: Remo
     away,
     online.map(({ alias }) => alias),
   );
-  if (count > 0) throw lastReplica(count, examples);
+  if (count > 0)
+    throw failure('SETUP-LAST-REPLICA', {
+      en: `${count} chunks have no copy on a data node that stays and runs; removing would lose them.`,
+      zh: `有 ${count} 个 chunk 在保留且运行中的数据节点上没有副本，移除会造成数据丢失。`,
+      seen: examples.join('\n'),
+      remedy: {
+        en: 'Start the node on the overview, then resume: its replicas are moved first.',
+        zh: '请在概览页启动该节点后继续执行，Deck 会先迁出其副本。',
+      },
+    });
 }
 
 async function onlineOf(session: DdbSession, nodes: NodeArgs[]): Promise<string[]> {
@@ -64,19 +56,14 @@ async function waitUntilOffline(ctx: ActionContext, args: RemoveNodesArgs): Prom
     return left.length === 0 ? true : undefined;
   });
   if (gone) return;
-  throw new AppError(
-    'SETUP-STILL-RUNNING',
-    {
-      en: `The leader still sees these nodes online: ${left.join(', ')}.`,
-      zh: `leader 仍检测到以下节点在线：${left.join('、')}。`,
+  throw failure('SETUP-STILL-RUNNING', {
+    en: `The leader still sees these nodes online: ${left.join(', ')}.`,
+    zh: `leader 仍检测到以下节点在线：${left.join('、')}。`,
+    remedy: {
+      en: 'Stop them, see that nothing starts them again (datanodeRestartInterval, systemd), and resume.',
+      zh: '请停止这些节点，确认没有自动拉起（datanodeRestartInterval、systemd）后继续执行。',
     },
-    {
-      remedy: {
-        en: 'Stop them, see that nothing starts them again (datanodeRestartInterval, systemd), and resume.',
-        zh: '请停止这些节点，确认没有自动拉起（datanodeRestartInterval、systemd）后继续执行。',
-      },
-    },
-  );
+  });
 }
 
 async function isOut(session: DdbSession, { nodes }: RemoveNodesArgs): Promise<boolean> {
@@ -131,7 +118,7 @@ export const removeNodes: Action<RemoveNodesArgs> = {
       (await onLeaderAgain(ctx, args, (session) => isOut(session, args))) ? true : undefined,
     );
     if (!out)
-      throw new AppError('SETUP-STILL-LISTED', {
+      throw failure('SETUP-STILL-LISTED', {
         en: 'The leader still lists a node that it was told to remove.',
         zh: 'leader 仍列出已要求移除的节点。',
       });

@@ -6,10 +6,10 @@ import { clusterPerf } from '@/lib/dolphindb/perf';
 import type { DdbSession } from '@/lib/dolphindb/session';
 import { findingOf } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 import { onLeaderOf } from '@/lib/operations/sessions';
 import { counted } from '@/lib/text';
 import { leavingNodes, type NodesWish } from '@/lib/topology/change-nodes';
-import { fault } from '@/lib/topology/change-nodes-controllers';
 import { nodesOf } from '@/lib/topology/nodes';
 import { placementsOf } from '@/lib/topology/replicas';
 import type { NodeSpec } from '@/lib/topology/spec';
@@ -32,8 +32,12 @@ export async function foundOnLeader(
 }
 
 /** Gives the error about a node that has to run and does not. */
-export const mustRun = (alias: string): Finding =>
-  fault('SETUP-OFFLINE', { alias }, `${alias} is not running. Start it first`, `${alias} 未运行，请先启动`);
+export const mustRun = (alias: string) =>
+  say.error('SETUP-OFFLINE', {
+    en: `${alias} is not running. Start it first`,
+    zh: `${alias} 未运行，请先启动`,
+    alias,
+  });
 
 /** Gives what would happen to the data on data nodes that are to go; `silent` are the hosts that do not answer. */
 export async function replicaFindings(
@@ -56,28 +60,25 @@ export async function replicaFindings(
     const lone = await loneChunks(session, mute, all.filter(runs));
     if (lone.count > 0)
       return [
-        fault(
-          'SETUP-LAST-REPLICA',
-          { seen: lone.examples.join(', ') },
-          `The last replica of ${counted(lone.count, 'chunk')} is on ${mute.join(', ')}. It can be moved only while that node and another data node run`,
-          `${lone.count} 个 chunk 的最后一个副本位于 ${mute.join('、')}，须在该节点和另一个数据节点均运行时才能迁出`,
-        ),
+        say.error('SETUP-LAST-REPLICA', {
+          en: `The last replica of ${counted(lone.count, 'chunk')} is on ${mute.join(', ')}. It can be moved only while that node and another data node run`,
+          zh: `${lone.count} 个 chunk 的最后一个副本位于 ${mute.join('、')}，须在该节点和另一个数据节点均运行时才能迁出`,
+          seen: lone.examples.join(', '),
+        }),
       ];
     const lost = await loneChunks(session, dead, all);
     return [
       lost.count > 0
-        ? fault(
-            'SETUP-DATA-LOST',
-            { accept: 'answer', seen: lost.examples.join(', ') },
-            `I give up ${counted(lost.count, 'chunk')} whose last replica was on ${dead.join(', ')}: the server will not come back.`,
-            `该服务器无法恢复，确认放弃最后一个副本位于 ${dead.join('、')} 的 ${lost.count} 个 chunk。`,
-          )
-        : fault(
-            'SETUP-REPLICAS',
-            { severity: 'info' },
-            `${counted(held.count, 'chunk')} on ${away.join(', ')} will get a replica on another data node. A chunk cannot be written while it is copied`,
-            `${away.join('、')} 上的 ${held.count} 个 chunk 将在其他数据节点上建立副本，复制期间对应 chunk 不可写入`,
-          ),
+        ? say.error('SETUP-DATA-LOST', {
+            en: `I give up ${counted(lost.count, 'chunk')} whose last replica was on ${dead.join(', ')}: the server will not come back.`,
+            zh: `该服务器无法恢复，确认放弃最后一个副本位于 ${dead.join('、')} 的 ${lost.count} 个 chunk。`,
+            accept: 'answer',
+            seen: lost.examples.join(', '),
+          })
+        : say.info('SETUP-REPLICAS', {
+            en: `${counted(held.count, 'chunk')} on ${away.join(', ')} will get a replica on another data node. A chunk cannot be written while it is copied`,
+            zh: `${away.join('、')} 上的 ${held.count} 个 chunk 将在其他数据节点上建立副本，复制期间对应 chunk 不可写入`,
+          }),
     ];
   });
 }
@@ -98,14 +99,13 @@ export const restoreReplicas: Operation<{ clusterId: string }, Finding[]> = {
       let count = 0;
       for (const placement of placementsOf(cluster.spec))
         count += (await shortChunks(session, all, placement)).count;
-      if (count === 0) return [fault('SETUP-NOTHING', {}, 'No replicas are missing.', '没有缺少的副本。')];
+      if (count === 0)
+        return [say.error('SETUP-NOTHING', { en: 'No replicas are missing.', zh: '没有缺少的副本。' })];
       return [
-        fault(
-          'SETUP-REPLICAS',
-          { severity: 'info' },
-          `${counted(count, 'chunk')} will be copied to reach the replication factor. This takes disk space, and a chunk cannot be written while it is copied`,
-          `${count} 个 chunk 将补齐到配置的副本数。需占用磁盘空间，复制期间对应 chunk 不可写入`,
-        ),
+        say.info('SETUP-REPLICAS', {
+          en: `${counted(count, 'chunk')} will be copied to reach the replication factor. This takes disk space, and a chunk cannot be written while it is copied`,
+          zh: `${count} 个 chunk 将补齐到配置的副本数。需占用磁盘空间，复制期间对应 chunk 不可写入`,
+        }),
       ];
     }),
   judge: ({ facts }) => facts,

@@ -1,5 +1,6 @@
 import type { PlacedCluster } from '@/lib/clusters/placed';
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 import type { PlanStep } from '@/lib/runs/plan';
 import type { Text } from '@/lib/text';
 
@@ -22,19 +23,15 @@ export interface WayHome {
 export function homeFindings({ started }: WayHome): Finding[] {
   if (!started) return [];
   return [
-    {
-      rule: 'SETUP-MOVE-STARTED',
-      severity: 'error',
+    say.error('SETUP-MOVE-STARTED', {
+      en: 'The nodes have been started at their new places. What was written since then is lost on the way back',
+      zh: '节点已在新位置启动过，撤回后此后写入的内容将丢失',
       accept: 'read',
-      message: {
-        en: 'The nodes have been started at their new places. What was written since then is lost on the way back',
-        zh: '节点已在新位置启动过，撤回后此后写入的内容将丢失',
-      },
       remedy: {
         en: 'If all hosts work, go on with the change instead, and move the nodes back afterwards.',
         zh: '若所有主机均正常，请继续执行该变更，完成后再将节点迁回。',
       },
-    },
+    }),
   ];
 }
 

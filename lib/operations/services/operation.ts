@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { unitFile, unitName } from '@/lib/installations/systemd-unit';
+import { say } from '@/lib/operations/say';
 import type { InstallUnitArgs, UnitArgs } from '@/lib/rollout/args';
 import { nodeStep } from '@/lib/rollout/steps';
 import type { PlanStep } from '@/lib/runs/plan';
@@ -63,7 +64,7 @@ export const services = (operation: UnitOperation): Operation<Input, ServicesHos
     if (stepsOf(it, operation).length > 0) return [];
     const failed = it.facts.find(({ error }) => error)?.error;
     const seen = failed && `${failed.code}: ${failed.text.en}`;
-    return [{ rule: 'SERVICES-NOTHING', severity: 'error', message: nothing, ...(seen && { seen }) }];
+    return [say.error('SERVICES-NOTHING', { ...nothing, ...(seen && { seen }) })];
   },
   plan: (it) => [stage('services', verbs[operation], stepsOf(it, operation))],
 });

@@ -1,10 +1,11 @@
 import { quote, shell } from '@/lib/commands/quote';
-import { AppError, isAppError } from '@/lib/errors';
+import { type AppError, isAppError } from '@/lib/errors';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { asRoot, needsRoot, unitState } from '@/lib/installations/systemd';
 import type { UnitSight } from '@/lib/installations/systemd-scan';
 import { unitPath } from '@/lib/installations/systemd-unit';
 import { readText, succeeds } from '@/lib/operations/on-host';
+import { failure } from '@/lib/operations/say';
 import { InstallUnitArgs, UnitArgs } from '@/lib/rollout/args';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
@@ -12,33 +13,26 @@ import type { HostConnection } from '@/lib/ssh/types';
 async function requireSystemd(ctx: ActionContext, conn: HostConnection): Promise<void> {
   const command = '[ -d /run/systemd/system ] && command -v systemctl';
   if (await succeeds(ctx, conn, command)) return;
-  throw new AppError(
-    'SYSTEMD-MISSING',
-    { en: `${conn.address} does not run systemd.`, zh: `${conn.address} 未使用 systemd。` },
-    {
-      remedy: {
-        en: 'Start controllers and agents from Deck, or by the start mechanism of this host.',
-        zh: '请在 Deck 中启动控制节点和代理节点，或使用该主机自身的启动机制。',
-      },
+  throw failure('SYSTEMD-MISSING', {
+    en: `${conn.address} does not run systemd.`,
+    zh: `${conn.address} 未使用 systemd。`,
+    remedy: {
+      en: 'Start controllers and agents from Deck, or by the start mechanism of this host.',
+      zh: '请在 Deck 中启动控制节点和代理节点，或使用该主机自身的启动机制。',
     },
-  );
+  });
 }
 
 function notSo(unit: string, address: string, sight: UnitSight): AppError {
-  return new AppError(
-    'SYSTEMD-STATE',
-    {
-      en: `systemd on ${address} does not show ${unit} as it should be.`,
-      zh: `${address} 上 systemd 显示的 ${unit} 状态与预期不符。`,
+  return failure('SYSTEMD-STATE', {
+    en: `systemd on ${address} does not show ${unit} as it should be.`,
+    zh: `${address} 上 systemd 显示的 ${unit} 状态与预期不符。`,
+    seen: `LoadState=${sight.load} ActiveState=${sight.active} UnitFileState=${sight.file}`,
+    remedy: {
+      en: 'Look at `systemctl status` and at masks or overrides of this unit.',
+      zh: '请查看 systemctl status，并检查该服务是否被屏蔽或覆盖。',
     },
-    {
-      seen: `LoadState=${sight.load} ActiveState=${sight.active} UnitFileState=${sight.file}`,
-      remedy: {
-        en: 'Look at `systemctl status` and at masks or overrides of this unit.',
-        zh: '请查看 systemctl status，并检查该服务是否被屏蔽或覆盖。',
-      },
-    },
-  );
+  });
 }
 
 async function writeUnit(

@@ -4,6 +4,7 @@ import type { NodeArgs } from '@/lib/clusters/node';
 import { version } from '@/lib/dolphindb/nodes';
 import type { Finding } from '@/lib/finding';
 import { onProvenLeader } from '@/lib/installations/leader';
+import { say } from '@/lib/operations/say';
 import { asGuest } from '@/lib/operations/sessions';
 import type { GroupKey } from '@/lib/revisions/documents';
 import { groupTexts } from '@/lib/revisions/read-group';
@@ -65,15 +66,14 @@ export function mixedVersions({ versions }: Told): Finding[] {
   const numbers = new Map([...versions].map(([alias, full]) => [alias, versionIn(full).version]));
   if (new Set(numbers.values()).size < 2) return [];
   return [
-    {
-      rule: 'TAKE-VERSIONS',
-      severity: 'error',
-      message: { en: 'Its nodes run different versions.', zh: '各节点运行的版本不一致。' },
+    say.error('TAKE-VERSIONS', {
+      en: 'Its nodes run different versions.',
+      zh: '各节点运行的版本不一致。',
       seen: [...numbers].map(([alias, number]) => `${alias}: ${number}`).join('\n'),
       remedy: {
         en: 'Finish the upgrade that is under way, then look again.',
         zh: '请先完成正在进行的升级，再重新查看。',
       },
-    },
+    }),
   ];
 }

@@ -1,20 +1,12 @@
 import { entriesIn } from '@/lib/config/edit';
 import { siteOf } from '@/lib/config/site';
 import type { Finding } from '@/lib/finding';
-import type { Text } from '@/lib/text';
+import { say } from '@/lib/operations/say';
 import { holdsPrograms, placesOutside } from '@/lib/topology/compose';
 import { isWorker } from '@/lib/topology/nodes';
 import { projectFindings, spareSites } from './apart-files';
 import type { FoundCluster, NamedInstallation } from './clusters';
 import { misfits } from './places';
-
-const finding = (rule: string, about: Partial<Finding>, message: Text, remedy: Text): Finding => ({
-  rule,
-  severity: 'error',
-  ...about,
-  message,
-  remedy,
-});
 
 /** Nobody but Deck has use for the directory: what is in it now is another installation or a former one. */
 function occupied({ host, at: { programs } }: NamedInstallation): Finding[] {
@@ -27,7 +19,7 @@ function occupied({ host, at: { programs } }: NamedInstallation): Finding[] {
     en: `If nothing needs it any more, give it another name: mv ${programs} ${programs}.old. Then look again.`,
     zh: `若已不再使用，请将其改名：mv ${programs} ${programs}.old，然后重新查看。`,
   };
-  return [finding('TAKE-OCCUPIED', { host: host.address }, message, remedy)];
+  return [say.error('TAKE-OCCUPIED', { ...message, host: host.address, remedy })];
 }
 
 /** Behind addresses of their own containers may all have the same port. */
@@ -44,7 +36,7 @@ function samePorts({ spec }: FoundCluster): Finding[] {
       en: 'Give each node of the server a port of its own, then look again.',
       zh: '请为同一服务器上的每个节点设置不同的端口，然后重新查看。',
     };
-    return [finding('TAKE-PORT', { host: node.host, alias: node.alias }, message, remedy)];
+    return [say.error('TAKE-PORT', { ...message, host: node.host, alias: node.alias, remedy })];
   });
 }
 
@@ -70,7 +62,7 @@ function mixed({ installations }: FoundCluster): Finding[] {
       en: 'Stop those of the other clusters, then look again.',
       zh: '请停止其他集群的容器后重新查看。',
     };
-    return [finding('TAKE-SHARED', { host: host.address }, message, remedy)];
+    return [say.error('TAKE-SHARED', { ...message, host: host.address, remedy })];
   });
 }
 
@@ -81,15 +73,11 @@ function oneAddress({ installations }: FoundCluster): Finding[] {
     const agent = members.find(({ started }) => started.role === 'agent')?.site.alias ?? '';
     const spare = spareSites(host).map(({ alias }) => alias);
     return [
-      {
-        rule: 'TAKE-AGENTS',
-        severity: 'info',
+      say.info('TAKE-AGENTS', {
+        en: `Nodes of ${host.name} will have one address: ${agent} starts all of them, and ${spare.join(', ')} leave. Copies of a partition may lie on one server then, as they do now.`,
+        zh: `${host.name} 上的节点将共用一个地址：由 ${agent} 启动全部节点，${spare.join('、')} 将移除。分区的多个副本可位于同一服务器（与现状相同）。`,
         host: host.address,
-        message: {
-          en: `Nodes of ${host.name} will have one address: ${agent} starts all of them, and ${spare.join(', ')} leave. Copies of a partition may lie on one server then, as they do now.`,
-          zh: `${host.name} 上的节点将共用一个地址：由 ${agent} 启动全部节点，${spare.join('、')} 将移除。分区的多个副本可位于同一服务器（与现状相同）。`,
-        },
-      },
+      }),
     ];
   });
 }
@@ -108,7 +96,7 @@ function amongPrograms({ spec, documents }: FoundCluster, { host, at }: NamedIns
       en: `Name a directory below ${at.programs}/data there, restart the data nodes, then look again.`,
       zh: `请改为 ${at.programs}/data 下的目录，重启数据节点后重新查看。`,
     };
-    return finding('TAKE-LAYER', { host: host.address }, message, remedy);
+    return say.error('TAKE-LAYER', { ...message, host: host.address, remedy });
   });
 }
 
@@ -120,14 +108,10 @@ function remade(apart: NamedInstallation[]): Finding[] {
   });
   if (places.length === 0) return [];
   return [
-    {
-      rule: 'TAKE-REMADE',
-      severity: 'warning',
+    say.warning('TAKE-REMADE', {
+      en: 'Its containers have paths of their own, so Deck makes them anew from the same image. The cluster stops, its files are copied, and it starts again.',
+      zh: '其容器使用独立的路径，Deck 将以相同镜像重建容器：集群会停止，复制文件后重新启动。',
       accept: 'read',
-      message: {
-        en: 'Its containers have paths of their own, so Deck makes them anew from the same image. The cluster stops, its files are copied, and it starts again.',
-        zh: '其容器使用独立的路径，Deck 将以相同镜像重建容器：集群会停止，复制文件后重新启动。',
-      },
       seen: places.join('\n'),
       why: {
         en: 'Faults that are named V-CMP below go with the old containers.',
@@ -137,7 +121,7 @@ function remade(apart: NamedInstallation[]): Finding[] {
         en: 'The old containers and their files stay as they are, stopped, as the way back.',
         zh: '原容器及其文件保持原样（已停止），可用于回退。',
       },
-    },
+    }),
   ];
 }
 

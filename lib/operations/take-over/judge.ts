@@ -1,8 +1,8 @@
 import { posix as path } from 'node:path';
 import type { Finding } from '@/lib/finding';
 import { isLoopback } from '@/lib/lint/addresses';
+import { say } from '@/lib/operations/say';
 import { GROUP_KEYS, type GroupKey, groupLines } from '@/lib/revisions/documents';
-import type { Text } from '@/lib/text';
 import { specProblems } from '@/lib/topology/check';
 import { isWorker } from '@/lib/topology/nodes';
 import type { NodeSpec } from '@/lib/topology/spec';
@@ -29,14 +29,6 @@ export interface Surroundings {
   group?: Record<GroupKey, string>;
 }
 
-const error = (rule: string, subject: Partial<Finding>, message: Text, remedy: Text): Finding => ({
-  rule,
-  severity: 'error',
-  ...subject,
-  message,
-  remedy,
-});
-
 /** Gives the host of the look on which the cluster's nodes of this address run, also where the inventory has another one for it. */
 export function hostAt(
   cluster: FoundCluster,
@@ -49,20 +41,16 @@ export function hostAt(
 
 /** Its nodes can be asked, and nothing else. */
 function watched(address: string, aliases: string[]): Finding {
-  return {
-    rule: 'TAKE-WATCHED',
-    severity: 'warning',
+  return say.warning('TAKE-WATCHED', {
+    en: `Deck cannot sign in to ${address}, so it will only watch ${aliases.join(', ')}: whatever needs that host is refused.`,
+    zh: `Deck 无法登录 ${address}，仅能监视 ${aliases.join('、')}，需要该主机的操作均无法执行。`,
     accept: 'read',
     host: address,
-    message: {
-      en: `Deck cannot sign in to ${address}, so it will only watch ${aliases.join(', ')}: whatever needs that host is refused.`,
-      zh: `Deck 无法登录 ${address}，仅能监视 ${aliases.join('、')}，需要该主机的操作均无法执行。`,
-    },
     remedy: {
       en: 'For more than that, give the host a credential that works and look again.',
       zh: '如需完整管理，请为该主机配置可用的凭据后重新查看。',
     },
-  };
+  });
 }
 
 function missingHosts(cluster: FoundCluster, { hosts, others, silent = [] }: Surroundings): Finding[] {
@@ -77,7 +65,7 @@ function missingHosts(cluster: FoundCluster, { hosts, others, silent = [] }: Sur
     const remedy = others.includes(address)
       ? { en: 'Choose this host too and look again.', zh: '请同时勾选该主机后重新查看。' }
       : { en: 'Add it on the Hosts page, then look again.', zh: '请在“主机”页添加该主机后重新查看。' };
-    return error('TAKE-HOST', { host: address }, message, remedy);
+    return say.error('TAKE-HOST', { ...message, host: address, remedy });
   });
 }
 
@@ -87,7 +75,7 @@ function absent(cluster: FoundCluster, host: SeenHost, node: NodeSpec): Finding[
   if (isWorker(node)) {
     if (host.installations.some(({ workers }) => workers.includes(node.alias))) return [];
     const message = { en: `${node.alias} is not running.`, zh: `${node.alias} 未在运行。` };
-    return [{ rule: 'TAKE-NODE-DOWN', severity: 'info', ...subject, message }];
+    return [say.info('TAKE-NODE-DOWN', { ...message, ...subject })];
   }
   if (allMembers(cluster).some(({ site, host: on }) => on === host && site.alias === node.alias)) return [];
   const message = {
@@ -98,7 +86,7 @@ function absent(cluster: FoundCluster, host: SeenHost, node: NodeSpec): Finding[
     en: 'Start it as usual and look again: its process tells Deck where it is installed.',
     zh: '请按原有方式启动该节点后重新查看：Deck 根据其进程确定安装位置。',
   };
-  return [error('TAKE-DOWN', subject, message, remedy)];
+  return [say.error('TAKE-DOWN', { ...message, ...subject, remedy })];
 }
 
 function wrongUser({ host, started, site }: Member): Finding[] {
@@ -111,7 +99,7 @@ function wrongUser({ host, started, site }: Member): Finding[] {
     en: `Give the host a credential of ${started.user}, or one with ${started.user} as “DolphinDB user”, then look again.`,
     zh: `请为该主机配置 ${started.user} 的登录凭据，或在凭据的“DolphinDB 运行用户”中填写 ${started.user}，然后重新查看。`,
   };
-  return [error('TAKE-USER', { host: site.host, alias: site.alias }, message, remedy)];
+  return [say.error('TAKE-USER', { ...message, host: site.host, alias: site.alias, remedy })];
 }
 
 /** Deck's own record, backups and new programs go beside the programs. */
@@ -127,7 +115,7 @@ function closedDirectories({ installations }: FoundCluster): Finding[] {
       en: `Deck keeps its record and backups there. Run as root: chown ${host.user} ${dir}, then look again.`,
       zh: `Deck 需在此保存记录和备份。请以 root 执行 chown ${host.user} ${dir} 后重新查看。`,
     };
-    return [error('TAKE-CLOSED', { host: host.address }, message, remedy)];
+    return [say.error('TAKE-CLOSED', { ...message, host: host.address, remedy })];
   });
 }
 
@@ -144,7 +132,7 @@ function wrongProject({ host, at, started, site }: Member): Finding[] {
     en: `Stop the containers, move their project to the path that it has inside, and start it there with docker compose up -d.`,
     zh: `请停止容器，将项目移至与容器内一致的路径，并在该处执行 docker compose up -d。`,
   };
-  return [error('TAKE-PROJECT', { host: site.host, alias: site.alias }, message, remedy)];
+  return [say.error('TAKE-PROJECT', { ...message, host: site.host, alias: site.alias, remedy })];
 }
 
 function wrongAddress({ host, site }: Member): Finding[] {
@@ -159,7 +147,7 @@ function wrongAddress({ host, site }: Member): Finding[] {
       en: `Set ${site.host} as the host’s address for nodes on the Hosts page, then look again: Deck reaches them through SSH.`,
       zh: `请在“主机”页将该主机的节点地址设为 ${site.host} 后重新查看，Deck 将经 SSH 访问这些节点。`,
     };
-    return [error('TAKE-LOOPBACK', subject, message, remedy)];
+    return [say.error('TAKE-LOOPBACK', { ...message, ...subject, remedy })];
   }
   const message = {
     en: `${site.alias} is at ${site.host}, but the nodes of ${host.name} are expected at ${host.address}.`,
@@ -169,7 +157,7 @@ function wrongAddress({ host, site }: Member): Finding[] {
     en: `Set ${site.host} as the host’s address for nodes on the Hosts page, then look again.`,
     zh: `请在“主机”页将该主机的节点地址设为 ${site.host} 后重新查看。`,
   };
-  return [error('TAKE-ADDRESS', subject, message, remedy)];
+  return [say.error('TAKE-ADDRESS', { ...message, ...subject, remedy })];
 }
 
 /** Copies on hosts that say something else than the group, or than most of them. */
@@ -192,26 +180,25 @@ function differences(cluster: FoundCluster, { group }: Surroundings): Finding[] 
           };
       const file = key === 'cluster.cfg' ? started.clusterConfig : started.nodesFile;
       return [
-        {
-          rule: 'TAKE-DIFFERS',
-          severity: 'warning',
+        say.warning('TAKE-DIFFERS', {
+          ...message,
           host: site.host,
           alias: site.alias,
           ...(file && { file }),
-          message,
-        },
+        }),
       ];
     }),
   );
 }
 
 function unusable({ spec }: FoundCluster): Finding[] {
-  return specProblems(spec).map(({ path, text }) => ({
-    rule: 'TAKE-SPEC',
-    severity: 'error',
-    message: { en: `Its files cannot be managed: ${text.en}`, zh: `配置文件无法管理：${text.zh}` },
-    seen: path,
-  }));
+  return specProblems(spec).map(({ path, text }) =>
+    say.error('TAKE-SPEC', {
+      en: `Its files cannot be managed: ${text.en}`,
+      zh: `配置文件无法管理：${text.zh}`,
+      seen: path,
+    }),
+  );
 }
 
 /** Says what does not fit together in a cluster that was found: errors keep Deck from taking it over. Pure. */

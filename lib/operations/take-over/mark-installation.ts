@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { InstalledAt, NodeArgs } from '@/lib/clusters/node';
 import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
+import type { AppError } from '@/lib/errors';
 import { PackageArgs } from '@/lib/installations/args';
 import { programsCommand, programsOf } from '@/lib/installations/image';
 import { inspectDirectory, type Marker } from '@/lib/installations/marker';
@@ -10,6 +10,7 @@ import { hostOf } from '@/lib/installations/remote';
 import { recordPrograms } from '@/lib/installations/replacing';
 import { versionOf } from '@/lib/installations/version';
 import { run } from '@/lib/operations/on-host';
+import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
@@ -28,19 +29,14 @@ async function markerIn(ctx: ActionContext, conn: HostConnection, dir: string): 
 }
 
 function otherVersion(alias: string, found: string, wanted: string): AppError {
-  return new AppError(
-    'TAKE-VERSION',
-    {
-      en: `${alias} now runs version ${found}, not ${wanted}.`,
-      zh: `${alias} 当前运行 ${found} 版本，而非 ${wanted}。`,
+  return failure('TAKE-VERSION', {
+    en: `${alias} now runs version ${found}, not ${wanted}.`,
+    zh: `${alias} 当前运行 ${found} 版本，而非 ${wanted}。`,
+    remedy: {
+      en: 'Somebody is changing the cluster. Remove it from Deck, and take it over once that is done.',
+      zh: '集群正在被他人变更。请先将其从 Deck 移除，待变更完成后重新接管。',
     },
-    {
-      remedy: {
-        en: 'Somebody is changing the cluster. Remove it from Deck, and take it over once that is done.',
-        zh: '集群正在被他人变更。请先将其从 Deck 移除，待变更完成后重新接管。',
-      },
-    },
-  );
+  });
 }
 
 /** Records in an installation that was set up by others whose it is and what it runs, once its node has proven to run from there. */

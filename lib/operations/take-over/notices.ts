@@ -1,5 +1,6 @@
 import type { ServerProcess } from '@/lib/commands/processes';
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 import type { Text } from '@/lib/text';
 import { allMembers, type FoundCluster, membersOf, type SeenHost } from './clusters';
 import { isPlaced } from './installations';
@@ -75,7 +76,7 @@ export function noticesOf(hosts: readonly SeenHost[], clusters: readonly FoundCl
       zh: `${member.site.alias} 所属集群的控制节点不在所选主机上：${member.controllers.join('、')}。`,
     };
     const remedy = { en: 'Choose their hosts too and look again.', zh: '请同时勾选其所在主机后重新查看。' };
-    return { rule: 'TAKE-CONTROLLER', severity: 'warning', host: name, message, remedy };
+    return say.warning('TAKE-CONTROLLER', { ...message, host: name, remedy });
   });
   return [...hosts.flatMap(processNotices), ...leftovers];
 }

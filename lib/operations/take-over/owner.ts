@@ -1,6 +1,7 @@
 import type { Finding } from '@/lib/finding';
 import { Marker } from '@/lib/installations/marker';
 import { holdPath } from '@/lib/installations/systemd-unit';
+import { say } from '@/lib/operations/say';
 import type { FoundCluster } from './clusters';
 import { ownDirectory } from './places';
 import { markerOf } from './stored';
@@ -36,25 +37,17 @@ function readMarker(text: string | undefined): Marker['cluster'][] {
 /** Also a cluster that this Deck has let go may belong to another one since. */
 function replaces(names: string[]): Finding {
   const name = [...new Set(names)].join(', ');
-  return {
-    rule: 'TAKE-DECK',
-    severity: 'warning',
+  return say.warning('TAKE-DECK', {
+    en: `A Deck has managed it as ${name}. That Deck is gone or has let go of it, and this one takes its place.`,
+    zh: `该集群曾由某个 Deck 以名称 ${name} 管理。该 Deck 已不存在或已移除此集群，现由本 Deck 接替。`,
     accept: 'answer',
-    message: {
-      en: `A Deck has managed it as ${name}. That Deck is gone or has let go of it, and this one takes its place.`,
-      zh: `该集群曾由某个 Deck 以名称 ${name} 管理。该 Deck 已不存在或已移除此集群，现由本 Deck 接替。`,
-    },
-  };
+  });
 }
 
-const lost: Finding = {
-  rule: 'TAKE-LOST',
-  severity: 'info',
-  message: {
-    en: 'Its backups on the hosts are listed again. What that Deck had recorded itself does not come back: runs, revisions, figures, stored passwords.',
-    zh: '主机上的备份会重新列出。原 Deck 自身保存的运行记录、配置修订、监控数据和密码无法恢复。',
-  },
-};
+const lost = say.info('TAKE-LOST', {
+  en: 'Its backups on the hosts are listed again. What that Deck had recorded itself does not come back: runs, revisions, figures, stored passwords.',
+  zh: '主机上的备份会重新列出。原 Deck 自身保存的运行记录、配置修订、监控数据和密码无法恢复。',
+});
 
 /** An upgrade whose Deck is gone holds the services back for good. */
 function heldServices({ installations }: FoundCluster): Finding[] {
@@ -69,7 +62,7 @@ function heldServices({ installations }: FoundCluster): Finding[] {
       en: `Make sure that all hosts have the programs of one version, then run: rm ${path}`,
       zh: `请先确认各主机的程序版本一致，然后执行：rm ${path}`,
     };
-    return [{ rule: 'TAKE-HELD', severity: 'error', host: host.address, message, remedy }];
+    return [say.error('TAKE-HELD', { ...message, host: host.address, remedy })];
   });
 }
 

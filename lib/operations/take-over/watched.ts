@@ -3,6 +3,7 @@ import type { StoredInstallation } from '@/lib/clusters/layout';
 import type { Finding } from '@/lib/finding';
 import { homeOf } from '@/lib/installations/open-node';
 import { packagePlaces } from '@/lib/installations/places';
+import { say } from '@/lib/operations/say';
 import { isWorker, nodesOn } from '@/lib/topology/nodes';
 import type { NodeSpec } from '@/lib/topology/spec';
 import type { FoundCluster, HostAt } from './clusters';
@@ -28,20 +29,17 @@ function installationsOf({ id: hostId }: HostAt, nodes: Told[]): StoredInstallat
   });
 }
 
-const muteNode = ({ alias, host }: NodeSpec): Finding => ({
-  rule: 'TAKE-MUTE',
-  severity: 'error',
-  host,
-  alias,
-  message: {
+const muteNode = ({ alias, host }: NodeSpec) =>
+  say.error('TAKE-MUTE', {
     en: `Deck cannot sign in to ${host}, and ${alias} does not tell where it lies either.`,
     zh: `Deck 无法登录 ${host}，也无法从 ${alias} 得知其安装位置。`,
-  },
-  remedy: {
-    en: 'Start it if it is down, or give the host a credential that works, then look again.',
-    zh: '若该节点未运行请先启动，或为该主机配置可用的凭据，然后重新查看。',
-  },
-});
+    host,
+    alias,
+    remedy: {
+      en: 'Start it if it is down, or give the host a credential that works, then look again.',
+      zh: '若该节点未运行请先启动，或为该主机配置可用的凭据，然后重新查看。',
+    },
+  });
 
 /** Asks the controllers and agents of hosts that Deck cannot sign in to where they lie. Those that do not tell are findings. */
 export async function askWatched(

@@ -1,32 +1,27 @@
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 import type { UpgradeFacts } from './facts';
-import { ask, say } from './finding';
+import { ask } from './finding';
 
 const HOUR = 3_600_000;
 
 function online({ nodes, leader, stranger }: UpgradeFacts): Finding[] {
   const away = nodes.filter((node) => !node.online).map(({ alias }) => alias);
-  if (stranger) return [say('V-UPG-03', 'error', stranger.en, stranger.zh)];
+  if (stranger) return [say.error('V-UPG-03', stranger)];
   if (!leader)
     return [
-      say(
-        'V-UPG-03',
-        'error',
-        'No controller leads: the cluster cannot be asked',
-        '当前没有 leader，无法查询集群',
-        {
-          remedy: { en: 'Start the cluster first.', zh: '请先启动集群。' },
-        },
-      ),
+      say.error('V-UPG-03', {
+        en: 'No controller leads: the cluster cannot be asked',
+        zh: '当前没有 leader，无法查询集群',
+        remedy: { en: 'Start the cluster first.', zh: '请先启动集群。' },
+      }),
     ];
   if (away.length === 0) return [];
   return [
-    say(
-      'V-UPG-03',
-      'warning',
-      `Offline: ${away.join(', ')}; the upgrade starts them`,
-      `离线节点：${away.join('、')}；升级过程会启动它们`,
-    ),
+    say.warning('V-UPG-03', {
+      en: `Offline: ${away.join(', ')}; the upgrade starts them`,
+      zh: `离线节点：${away.join('、')}；升级过程会启动它们`,
+    }),
   ];
 }
 
@@ -34,13 +29,11 @@ function versions({ nodes, from }: UpgradeFacts): Finding[] {
   return nodes
     .filter(({ version }) => version !== undefined && version !== from.version)
     .map(({ alias, version }) =>
-      say(
-        'V-UPG-01',
-        'warning',
-        `${alias} runs ${version}, not ${from.version}`,
-        `${alias} 运行的是 ${version}，而非 ${from.version}`,
-        { alias },
-      ),
+      say.warning('V-UPG-01', {
+        en: `${alias} runs ${version}, not ${from.version}`,
+        zh: `${alias} 运行的是 ${version}，而非 ${from.version}`,
+        alias,
+      }),
     );
 }
 
@@ -48,23 +41,19 @@ function chunks({ chunks: seen, leader }: UpgradeFacts): Finding[] {
   if (!leader) return [];
   if (!seen)
     return [
-      say(
-        'V-UPG-03',
-        'warning',
-        'Whether all chunks are COMPLETE could not be asked',
-        '无法查询全部 chunk 是否为 COMPLETE',
-      ),
+      say.warning('V-UPG-03', {
+        en: 'Whether all chunks are COMPLETE could not be asked',
+        zh: '无法查询全部 chunk 是否为 COMPLETE',
+      }),
       ask('CHUNKS', 'All data is complete.', '全部数据均已完整。'),
     ];
   if (seen.incomplete === 0 && seen.recovering === 0) return [];
   return [
-    say(
-      'V-UPG-03',
-      'error',
-      `${seen.incomplete} of ${seen.chunks} chunks are not COMPLETE, ${seen.recovering} recoveries wait or run`,
-      `${seen.chunks} 个 chunk 中有 ${seen.incomplete} 个不是 COMPLETE，${seen.recovering} 个恢复任务未完成`,
-      { remedy: { en: 'Wait until the recovery is over.', zh: '请等待恢复完成。' } },
-    ),
+    say.error('V-UPG-03', {
+      en: `${seen.incomplete} of ${seen.chunks} chunks are not COMPLETE, ${seen.recovering} recoveries wait or run`,
+      zh: `${seen.chunks} 个 chunk 中有 ${seen.incomplete} 个不是 COMPLETE，${seen.recovering} 个恢复任务未完成`,
+      remedy: { en: 'Wait until the recovery is over.', zh: '请等待恢复完成。' },
+    }),
   ];
 }
 
@@ -74,36 +63,28 @@ function work({ jobs, streams, leader }: UpgradeFacts): Finding[] {
   const findings: Finding[] = [];
   if (jobs && jobs.length > 0)
     findings.push(
-      say(
-        'V-OPS-01',
-        'warning',
-        `${jobs.length} queries or jobs are running; stopping the nodes ends them`,
-        `有 ${jobs.length} 个查询或作业正在运行，停止节点会中断它们`,
-        {
-          seen: jobs
-            .slice(0, 5)
-            .map(({ node, what }) => `${node}: ${what}`)
-            .join('\n'),
-        },
-      ),
+      say.warning('V-OPS-01', {
+        en: `${jobs.length} queries or jobs are running; stopping the nodes ends them`,
+        zh: `有 ${jobs.length} 个查询或作业正在运行，停止节点会中断它们`,
+        seen: jobs
+          .slice(0, 5)
+          .map(({ node, what }) => `${node}: ${what}`)
+          .join('\n'),
+      }),
     );
   if (streams)
     findings.push(
-      say(
-        'V-OPS-01',
-        'warning',
-        `${streams} stream subscriptions are running; they end with the nodes`,
-        `有 ${streams} 个流订阅正在运行，停止节点会中断订阅`,
-      ),
+      say.warning('V-OPS-01', {
+        en: `${streams} stream subscriptions are running; they end with the nodes`,
+        zh: `有 ${streams} 个流订阅正在运行，停止节点会中断订阅`,
+      }),
     );
   if (unknown)
     findings.push(
-      say(
-        'V-OPS-01',
-        'info',
-        `Could not be asked: ${[jobs === undefined ? 'running jobs' : '', streams === undefined ? 'stream subscriptions' : ''].filter(Boolean).join(', ')}`,
-        `无法查询：${[jobs === undefined ? '运行中的作业' : '', streams === undefined ? '流订阅' : ''].filter(Boolean).join('、')}`,
-      ),
+      say.info('V-OPS-01', {
+        en: `Could not be asked: ${[jobs === undefined ? 'running jobs' : '', streams === undefined ? 'stream subscriptions' : ''].filter(Boolean).join(', ')}`,
+        zh: `无法查询：${[jobs === undefined ? '运行中的作业' : '', streams === undefined ? '流订阅' : ''].filter(Boolean).join('、')}`,
+      }),
     );
   if (findings.length === 0) return [];
   return [
@@ -119,12 +100,10 @@ function work({ jobs, streams, leader }: UpgradeFacts): Finding[] {
 function restarts({ restartInterval }: UpgradeFacts): Finding[] {
   if (!restartInterval) return [];
   return [
-    say(
-      'V-OPS-03',
-      'info',
-      `The leader starts nodes again after ${restartInterval} s; while nodes are stopped Deck stops the controllers too`,
-      `leader 会在 ${restartInterval} 秒后重新拉起节点；升级期间 Deck 会一并停止控制节点`,
-    ),
+    say.info('V-OPS-03', {
+      en: `The leader starts nodes again after ${restartInterval} s; while nodes are stopped Deck stops the controllers too`,
+      zh: `leader 会在 ${restartInterval} 秒后重新拉起节点；升级期间 Deck 会一并停止控制节点`,
+    }),
   ];
 }
 
@@ -138,12 +117,10 @@ function backups({ lastBackup, now }: UpgradeFacts): Finding[] {
           zh: `最近一次备份在 ${hours < 48 ? `${hours} 小时` : `${Math.floor(hours / 24)} 天`}前`,
         };
   return [
-    say(
-      'V-UPG-05',
-      'info',
-      `${said.en}; the upgrade takes one of metadata, configuration and programs before it replaces anything`,
-      `${said.zh}；升级在替换程序前会备份元数据、配置和程序`,
-    ),
+    say.info('V-UPG-05', {
+      en: `${said.en}; the upgrade takes one of metadata, configuration and programs before it replaces anything`,
+      zh: `${said.zh}；升级在替换程序前会备份元数据、配置和程序`,
+    }),
   ];
 }
 

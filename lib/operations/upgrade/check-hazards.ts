@@ -1,9 +1,10 @@
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 import { compareVersions, versionLine } from '@/lib/packages/name';
 import type { Text } from '@/lib/text';
 import type { ClusterSpec } from '@/lib/topology/spec';
 import type { HazardSettings, UpgradeFacts } from './facts';
-import { ask, say } from './finding';
+import { ask } from './finding';
 
 interface Hazard {
   /** Whether an upgrade between these versions meets it. */
@@ -120,7 +121,7 @@ export function hazardSettings(spec: ClusterSpec): HazardSettings {
 export function hazardChecks({ from, to, settings }: UpgradeFacts): Finding[] {
   const met = HAZARDS.filter(({ when }) => when(from.version, to.version, settings));
   return met.flatMap(({ severity, message, remedy, question }) => [
-    say('V-UPG-12', severity, message.en, message.zh, { remedy }),
+    say[severity]('V-UPG-12', { ...message, remedy }),
     ...(question ? [question] : []),
   ]);
 }

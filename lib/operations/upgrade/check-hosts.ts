@@ -1,33 +1,30 @@
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 import { versionName } from '@/lib/packages/name';
 import { spaceChecks } from './check-space';
 import type { InstallationFacts, UpgradeFacts } from './facts';
-import { ask, say } from './finding';
+import { ask } from './finding';
 
 function architecture({ to }: UpgradeFacts, { host, arch }: InstallationFacts): Finding[] {
   // An image that hosts pull comes for the processor of each.
   if (!arch || !to.arch || arch === to.arch) return [];
   return [
-    say(
-      'V-UPG-08',
-      'error',
-      `The package is for ${to.arch}, ${host} is ${arch}`,
-      `安装包适用于 ${to.arch}，而 ${host} 为 ${arch}`,
-      { host },
-    ),
+    say.error('V-UPG-08', {
+      en: `The package is for ${to.arch}, ${host} is ${arch}`,
+      zh: `安装包适用于 ${to.arch}，而 ${host} 为 ${arch}`,
+      host,
+    }),
   ];
 }
 
 function ownership({ clusterId }: UpgradeFacts, { host, dir, recorded }: InstallationFacts): Finding[] {
   if (recorded?.clusterId === clusterId) return [];
   return [
-    say(
-      'UPGRADE-NOT-OURS',
-      'error',
-      `${dir} on ${host} was not unpacked by Deck for this cluster`,
-      `${host} 上的 ${dir} 不是 Deck 为本集群解压的目录`,
-      { host },
-    ),
+    say.error('UPGRADE-NOT-OURS', {
+      en: `${dir} on ${host} was not unpacked by Deck for this cluster`,
+      zh: `${host} 上的 ${dir} 不是 Deck 为本集群解压的目录`,
+      host,
+    }),
   ];
 }
 
@@ -37,43 +34,36 @@ function program({ from }: UpgradeFacts, at: InstallationFacts): Finding[] {
   const seen = versionName(recorded);
   if (recorded.version !== from.version || recorded.variant !== from.variant)
     return [
-      say(
-        'V-UPG-01',
-        'warning',
-        `${host} has ${seen}, the cluster ${versionName(from)}`,
-        `${host} 上为 ${seen}，与集群版本 ${versionName(from)} 不一致`,
-        { host },
-      ),
+      say.warning('V-UPG-01', {
+        en: `${host} has ${seen}, the cluster ${versionName(from)}`,
+        zh: `${host} 上为 ${seen}，与集群版本 ${versionName(from)} 不一致`,
+        host,
+      }),
     ];
   if (!binarySha256 || binarySha256 === recorded.binarySha256) return [];
   return [
-    say(
-      'V-UPG-01',
-      'warning',
-      `The executable on ${host} is not the one that Deck unpacked`,
-      `${host} 上的可执行文件不是 Deck 解压的版本`,
-      {
-        host,
-        seen: `SHA-256 ${binarySha256}`,
-        why: {
-          en: 'Somebody has replaced it by hand; a rollback brings back what is there now.',
-          zh: '该文件已被手工替换；回退时恢复的是当前文件。',
-        },
+    say.warning('V-UPG-01', {
+      en: `The executable on ${host} is not the one that Deck unpacked`,
+      zh: `${host} 上的可执行文件不是 Deck 解压的版本`,
+      host,
+      seen: `SHA-256 ${binarySha256}`,
+      why: {
+        en: 'Somebody has replaced it by hand; a rollback brings back what is there now.',
+        zh: '该文件已被手工替换；回退时恢复的是当前文件。',
       },
-    ),
+    }),
   ];
 }
 
 function tools({ host, missingTools }: InstallationFacts): Finding[] {
   if (missingTools.length === 0) return [];
   return [
-    say(
-      'H-TLS-01',
-      'error',
-      `${host} lacks ${missingTools.join(', ')}`,
-      `${host} 缺少 ${missingTools.join('、')}`,
-      { host, remedy: { en: 'Install it.', zh: '请先安装。' } },
-    ),
+    say.error('H-TLS-01', {
+      en: `${host} lacks ${missingTools.join(', ')}`,
+      zh: `${host} 缺少 ${missingTools.join('、')}`,
+      host,
+      remedy: { en: 'Install it.', zh: '请先安装。' },
+    }),
   ];
 }
 
@@ -83,12 +73,10 @@ function plugins({ to, installations }: UpgradeFacts): Finding[] {
   const { plugins: shipped } = to;
   if (shipped === undefined)
     return [
-      say(
-        'V-UPG-07',
-        'warning',
-        `Plugins on the hosts: ${found.join(', ')}. Whether the new package has them is not known before it is downloaded`,
-        `主机上的插件：${found.join('、')}。下载前无法确认新安装包是否包含`,
-      ),
+      say.warning('V-UPG-07', {
+        en: `Plugins on the hosts: ${found.join(', ')}. Whether the new package has them is not known before it is downloaded`,
+        zh: `主机上的插件：${found.join('、')}。下载前无法确认新安装包是否包含`,
+      }),
       ask(
         'PLUGINS',
         `These plugins exist for version ${to.version}.`,
@@ -98,30 +86,24 @@ function plugins({ to, installations }: UpgradeFacts): Finding[] {
   const left = found.filter((name) => !shipped.includes(name));
   if (left.length === 0)
     return [
-      say(
-        'V-UPG-07',
-        'info',
-        `Plugins that are replaced with the programs: ${found.join(', ')}`,
-        `随程序一同更新的插件：${found.join('、')}`,
-      ),
+      say.info('V-UPG-07', {
+        en: `Plugins that are replaced with the programs: ${found.join(', ')}`,
+        zh: `随程序一同更新的插件：${found.join('、')}`,
+      }),
     ];
   return [
-    say(
-      'V-UPG-07',
-      'warning',
-      `The new package does not have the plugins ${left.join(', ')}: they stay as they are`,
-      `新安装包不包含插件 ${left.join('、')}：将保持原样`,
-      {
-        why: {
-          en: 'A plugin of another version may not load; functions that need it then fail.',
-          zh: '版本不一致的插件可能无法加载，依赖它的函数将报错。',
-        },
-        remedy: {
-          en: 'Get these plugins for the new version and replace them after the upgrade.',
-          zh: '请准备新版本对应的插件，升级后替换。',
-        },
+    say.warning('V-UPG-07', {
+      en: `The new package does not have the plugins ${left.join(', ')}: they stay as they are`,
+      zh: `新安装包不包含插件 ${left.join('、')}：将保持原样`,
+      why: {
+        en: 'A plugin of another version may not load; functions that need it then fail.',
+        zh: '版本不一致的插件可能无法加载，依赖它的函数将报错。',
       },
-    ),
+      remedy: {
+        en: 'Get these plugins for the new version and replace them after the upgrade.',
+        zh: '请准备新版本对应的插件，升级后替换。',
+      },
+    }),
     ask('PLUGINS', `I see to the plugins ${left.join(', ')}.`, `插件 ${left.join('、')} 由我自行处理。`),
   ];
 }
@@ -130,7 +112,7 @@ function plugins({ to, installations }: UpgradeFacts): Finding[] {
 export function hostChecks(facts: UpgradeFacts): Finding[] {
   const perHost = facts.installations.flatMap((at) =>
     at.error
-      ? [say(at.error.code, 'error', at.error.text.en, at.error.text.zh, { host: at.host })]
+      ? [say.error(at.error.code, { ...at.error.text, host: at.host })]
       : [
           ...ownership(facts, at),
           ...program(facts, at),

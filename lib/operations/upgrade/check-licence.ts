@@ -1,7 +1,8 @@
 import type { Finding } from '@/lib/finding';
 import { above } from '@/lib/lint/version';
+import { say } from '@/lib/operations/say';
 import type { InstallationFacts, UpgradeFacts } from './facts';
-import { ask, say } from './finding';
+import { ask } from './finding';
 
 const DAY = 86_400_000;
 const SOON_DAYS = 30;
@@ -13,13 +14,12 @@ const replaceIt = {
 function version({ to }: UpgradeFacts, { host, licenceVersion = '' }: InstallationFacts): Finding[] {
   if (!licenceVersion || !above(to.version, licenceVersion)) return [];
   return [
-    say(
-      'V-LIC-04',
-      'error',
-      `The licence on ${host} covers versions up to ${licenceVersion}, not ${to.version}`,
-      `${host} 上的授权许可最高支持 ${licenceVersion} 版本，不支持 ${to.version}`,
-      { host, ...replaceIt },
-    ),
+    say.error('V-LIC-04', {
+      en: `The licence on ${host} covers versions up to ${licenceVersion}, not ${to.version}`,
+      zh: `${host} 上的授权许可最高支持 ${licenceVersion} 版本，不支持 ${to.version}`,
+      host,
+      ...replaceIt,
+    }),
   ];
 }
 
@@ -34,22 +34,19 @@ function expiry({ now }: UpgradeFacts, { host, licenceExpires }: InstallationFac
   if (Number.isNaN(days) || days > SOON_DAYS) return [];
   if (days >= 0)
     return [
-      say(
-        'V-LIC-02',
-        'warning',
-        `The licence on ${host} expires on ${licenceExpires}, in ${days} days`,
-        `${host} 上的授权许可将于 ${licenceExpires} 到期，还剩 ${days} 天`,
-        { host },
-      ),
+      say.warning('V-LIC-02', {
+        en: `The licence on ${host} expires on ${licenceExpires}, in ${days} days`,
+        zh: `${host} 上的授权许可将于 ${licenceExpires} 到期，还剩 ${days} 天`,
+        host,
+      }),
     ];
   return [
-    say(
-      'V-LIC-01',
-      'error',
-      `The licence on ${host} expired on ${licenceExpires}: nodes that are stopped do not start again`,
-      `${host} 上的授权许可已于 ${licenceExpires} 过期，节点停止后将无法再启动`,
-      { host, ...replaceIt },
-    ),
+    say.error('V-LIC-01', {
+      en: `The licence on ${host} expired on ${licenceExpires}: nodes that are stopped do not start again`,
+      zh: `${host} 上的授权许可已于 ${licenceExpires} 过期，节点停止后将无法再启动`,
+      host,
+      ...replaceIt,
+    }),
   ];
 }
 
@@ -60,12 +57,10 @@ function different({ installations }: UpgradeFacts): Finding[] {
   if (!first || other.length === 0) return [];
   const hosts = other.map(({ host }) => host);
   return [
-    say(
-      'V-LIC-03',
-      'warning',
-      `The licence file on ${hosts.join(', ')} is not the one on ${first.host}: after the start every node has that of its host`,
-      `${hosts.join('、')} 上的授权许可文件与 ${first.host} 不同：启动后各节点加载本机文件`,
-    ),
+    say.warning('V-LIC-03', {
+      en: `The licence file on ${hosts.join(', ')} is not the one on ${first.host}: after the start every node has that of its host`,
+      zh: `${hosts.join('、')} 上的授权许可文件与 ${first.host} 不同：启动后各节点加载本机文件`,
+    }),
   ];
 }
 
@@ -74,12 +69,10 @@ function unread({ to, installations }: UpgradeFacts): Finding[] {
   if (hosts.length === 0) return [];
   const names = hosts.map(({ host }) => host);
   return [
-    say(
-      'V-LIC-04',
-      'warning',
-      `The licence on ${names.join(', ')} could not be read`,
-      `无法读取 ${names.join('、')} 上的授权许可`,
-    ),
+    say.warning('V-LIC-04', {
+      en: `The licence on ${names.join(', ')} could not be read`,
+      zh: `无法读取 ${names.join('、')} 上的授权许可`,
+    }),
     ask(
       'LICENCE',
       `The licence of these hosts is valid and covers version ${to.version}.`,

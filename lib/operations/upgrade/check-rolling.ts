@@ -1,7 +1,8 @@
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 import { compatibilityOf } from './compatibility';
 import type { UpgradeFacts } from './facts';
-import { ask, say } from './finding';
+import { ask } from './finding';
 
 /** What only an upgrade host by host depends on. */
 export interface RollingFacts {
@@ -28,24 +29,21 @@ function group({ hosts }: RollingFacts): Finding[] {
   const remedy = { en: 'Upgrade the whole cluster at once.', zh: '请改用整集群升级。' };
   if (all < 3)
     return [
-      say(
-        'V-UPG-02',
-        'error',
-        `A rolling upgrade needs at least 3 controllers, this cluster has ${all}`,
-        `滚动升级至少需要 3 个控制节点，该集群只有 ${all} 个`,
-        { remedy },
-      ),
+      say.error('V-UPG-02', {
+        en: `A rolling upgrade needs at least 3 controllers, this cluster has ${all}`,
+        zh: `滚动升级至少需要 3 个控制节点，该集群只有 ${all} 个`,
+        remedy,
+      }),
     ];
   return hosts
     .filter(({ controllers }) => (all - controllers) * 2 <= all)
     .map(({ host, controllers }) =>
-      say(
-        'V-UPG-02',
-        'error',
-        `${controllers} of ${all} controllers run on ${host}: without it there is no majority`,
-        `${all} 个控制节点中有 ${controllers} 个在 ${host} 上：停止该主机后不足多数`,
-        { host, remedy },
-      ),
+      say.error('V-UPG-02', {
+        en: `${controllers} of ${all} controllers run on ${host}: without it there is no majority`,
+        zh: `${all} 个控制节点中有 ${controllers} 个在 ${host} 上：停止该主机后不足多数`,
+        host,
+        remedy,
+      }),
     );
 }
 
@@ -55,28 +53,23 @@ function level({ from, to }: UpgradeFacts): Finding[] {
   if (found !== null && found >= 4) return [];
   if (found !== null)
     return [
-      say(
-        'V-UPG-02',
-        'error',
-        `Compatibility level ${found}: nodes of both versions cannot work together, a rolling upgrade needs 4 or 5`,
-        `兼容性等级 ${found}：两个版本的节点不能同时工作，滚动升级要求等级 4 或 5`,
-        { seen, remedy: { en: 'Upgrade the whole cluster at once.', zh: '请改用整集群升级。' } },
-      ),
+      say.error('V-UPG-02', {
+        en: `Compatibility level ${found}: nodes of both versions cannot work together, a rolling upgrade needs 4 or 5`,
+        zh: `兼容性等级 ${found}：两个版本的节点不能同时工作，滚动升级要求等级 4 或 5`,
+        seen,
+        remedy: { en: 'Upgrade the whole cluster at once.', zh: '请改用整集群升级。' },
+      }),
     ];
   return [
-    say(
-      'V-UPG-02',
-      'warning',
-      'Nodes of both versions work together for a while; only compatibility levels 4 and 5 allow that',
-      '滚动升级期间两个版本的节点会同时工作，仅兼容性等级 4 和 5 允许这样做',
-      {
-        seen,
-        why: {
-          en: 'At a lower level the new nodes may write what the old ones cannot read, and the cluster may lose its metadata.',
-          zh: '等级较低时，新版本节点写入的内容旧版本可能无法读取，可能导致集群元数据损坏。',
-        },
+    say.warning('V-UPG-02', {
+      en: 'Nodes of both versions work together for a while; only compatibility levels 4 and 5 allow that',
+      zh: '滚动升级期间两个版本的节点会同时工作，仅兼容性等级 4 和 5 允许这样做',
+      seen,
+      why: {
+        en: 'At a lower level the new nodes may write what the old ones cannot read, and the cluster may lose its metadata.',
+        zh: '等级较低时，新版本节点写入的内容旧版本可能无法读取，可能导致集群元数据损坏。',
       },
-    ),
+    }),
     ask(
       'LEVEL',
       `The release notes give level 4 or 5 for every version from ${from.version} to ${to.version}.`,
@@ -89,13 +82,11 @@ function online({ nodes }: UpgradeFacts): Finding[] {
   const away = nodes.filter((node) => !node.online).map(({ alias }) => alias);
   if (away.length === 0) return [];
   return [
-    say(
-      'V-UPG-03',
-      'error',
-      `Offline: ${away.join(', ')}; a rolling upgrade begins with every node online`,
-      `离线节点：${away.join('、')}；滚动升级要求全部节点在线`,
-      { remedy: { en: 'Start them first.', zh: '请先启动这些节点。' } },
-    ),
+    say.error('V-UPG-03', {
+      en: `Offline: ${away.join(', ')}; a rolling upgrade begins with every node online`,
+      zh: `离线节点：${away.join('、')}；滚动升级要求全部节点在线`,
+      remedy: { en: 'Start them first.', zh: '请先启动这些节点。' },
+    }),
   ];
 }
 
@@ -104,12 +95,10 @@ function factor({ hosts, replicationFactor }: RollingFacts): Finding[] {
   const most = Math.max(0, ...hosts.map(({ dataNodes }) => dataNodes));
   if (replicationFactor === undefined || all === 0 || all - most >= replicationFactor) return [];
   return [
-    say(
-      'V-REP-06',
-      'warning',
-      `New partitions get ${replicationFactor} replicas, and only ${all - most} data nodes are left while a host is away: writes that need a new partition fail meanwhile`,
-      `新分区需要 ${replicationFactor} 个副本，而一台主机停止期间仅剩 ${all - most} 个数据节点：需要新建分区的写入会失败`,
-    ),
+    say.warning('V-REP-06', {
+      en: `New partitions get ${replicationFactor} replicas, and only ${all - most} data nodes are left while a host is away: writes that need a new partition fail meanwhile`,
+      zh: `新分区需要 ${replicationFactor} 个副本，而一台主机停止期间仅剩 ${all - most} 个数据节点：需要新建分区的写入会失败`,
+    }),
   ];
 }
 
@@ -119,20 +108,17 @@ export function loneChecks({ hosts }: RollingFacts): Finding[] {
   const bad = hosts.flatMap(({ host, lone }) => (lone && lone.count > 0 ? [{ host, ...lone }] : []));
   if (!unknown && bad.length === 0) return [];
   const findings = bad.map(({ host, count, examples }) =>
-    say(
-      'V-UPG-03',
-      'warning',
-      `${count} chunks lie on ${host} only: while it is away they can neither be read nor written, and clients that need them fail`,
-      `${count} 个 chunk 仅存于 ${host}：该主机停止期间这些数据无法读写，相关客户端会报错`,
-      { host, seen: examples.join('\n') },
-    ),
+    say.warning('V-UPG-03', {
+      en: `${count} chunks lie on ${host} only: while it is away they can neither be read nor written, and clients that need them fail`,
+      zh: `${count} 个 chunk 仅存于 ${host}：该主机停止期间这些数据无法读写，相关客户端会报错`,
+      host,
+      seen: examples.join('\n'),
+    }),
   );
-  const asked = say(
-    'V-UPG-03',
-    'warning',
-    'Whether all data has a replica on another host could not be asked',
-    '无法查询数据是否在其他主机上均有副本',
-  );
+  const asked = say.warning('V-UPG-03', {
+    en: 'Whether all data has a replica on another host could not be asked',
+    zh: '无法查询数据是否在其他主机上均有副本',
+  });
   return [...findings, ...(unknown ? [asked] : []), loneQuestion];
 }
 

@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 import { scriptModeOf } from './check-script';
-import { say } from './finding';
 import type { UpgradeMethod } from './schemas';
 
 interface Runtime {
@@ -16,22 +16,20 @@ export function runtimeChecks({ contained, image, method }: Runtime): Finding[] 
   if (contained !== image)
     return [
       contained
-        ? say(
-            'UPGRADE-RUNTIME',
-            'error',
-            'The cluster runs in containers and needs an image, not a package',
-            '该集群在容器中运行，需要镜像而不是安装包',
-          )
-        : say(
-            'UPGRADE-RUNTIME',
-            'error',
-            'The cluster runs from programs on its hosts and needs a package, not an image',
-            '该集群使用主机上的程序，需要安装包而不是镜像',
-          ),
+        ? say.error('UPGRADE-RUNTIME', {
+            en: 'The cluster runs in containers and needs an image, not a package',
+            zh: '该集群在容器中运行，需要镜像而不是安装包',
+          })
+        : say.error('UPGRADE-RUNTIME', {
+            en: 'The cluster runs from programs on its hosts and needs a package, not an image',
+            zh: '该集群使用主机上的程序，需要安装包而不是镜像',
+          }),
     ];
   if (!contained || !scriptModeOf(method)) return [];
   return [
-    say('UPGRADE-RUNTIME', 'error', 'upgrade.sh does not know containers', 'upgrade.sh 不支持容器', {
+    say.error('UPGRADE-RUNTIME', {
+      en: 'upgrade.sh does not know containers',
+      zh: 'upgrade.sh 不支持容器',
       remedy: { en: 'Choose Deck’s own way.', zh: '请选择 Deck 自有方式。' },
     }),
   ];

@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 import type { UpgradeFacts } from './facts';
-import { say } from './finding';
 import type { UpgradeMethod } from './schemas';
 import type { ScriptMode } from './steps';
 
@@ -19,28 +19,22 @@ export function scriptChecks({ to }: UpgradeFacts, mode: ScriptMode | undefined)
   const findings = [];
   if (to.arch !== SCRIPT_ARCH)
     findings.push(
-      say(
-        'V-UPG-08',
-        'error',
-        `upgrade.sh knows only packages for ${SCRIPT_ARCH}; this one is for ${to.arch}`,
-        `upgrade.sh 只支持 ${SCRIPT_ARCH} 安装包，该安装包适用于 ${to.arch}`,
-        { remedy: { en: 'Choose Deck’s own way.', zh: '请选择 Deck 自有方式。' } },
-      ),
+      say.error('V-UPG-08', {
+        en: `upgrade.sh knows only packages for ${SCRIPT_ARCH}; this one is for ${to.arch}`,
+        zh: `upgrade.sh 只支持 ${SCRIPT_ARCH} 安装包，该安装包适用于 ${to.arch}`,
+        remedy: { en: 'Choose Deck’s own way.', zh: '请选择 Deck 自有方式。' },
+      }),
     );
   if (mode === 'online')
     findings.push(
-      say(
-        'UPGRADE-SCRIPT',
-        'warning',
-        'Every host downloads the package while the cluster is stopped',
-        '各主机在集群停止期间下载安装包',
-        {
-          why: {
-            en: 'upgrade.sh downloads and replaces in one go: a slow line makes the outage longer.',
-            zh: 'upgrade.sh 下载后立即替换，网络慢会延长停机时间。',
-          },
+      say.warning('UPGRADE-SCRIPT', {
+        en: 'Every host downloads the package while the cluster is stopped',
+        zh: '各主机在集群停止期间下载安装包',
+        why: {
+          en: 'upgrade.sh downloads and replaces in one go: a slow line makes the outage longer.',
+          zh: 'upgrade.sh 下载后立即替换，网络慢会延长停机时间。',
         },
-      ),
+      }),
     );
   return findings;
 }

@@ -1,7 +1,7 @@
 import type { Finding } from '@/lib/finding';
 import { formatBytes } from '@/lib/format/units';
+import { say } from '@/lib/operations/say';
 import type { InstallationFacts, UpgradeFacts } from './facts';
-import { say } from './finding';
 
 /** Copies and unpacked files need somewhat more room than their bytes. */
 const MARGIN = 1.1;
@@ -40,24 +40,20 @@ function backupBase(at: InstallationFacts): Finding[] {
   const options = { host, remedy: otherPlace };
   if (!base.writable)
     return [
-      say(
-        'V-UPG-06',
-        'error',
-        `The directory for backups, ${base.dir}, cannot be written to`,
-        `备份目录 ${base.dir} 不可写`,
-        options,
-      ),
+      say.error('V-UPG-06', {
+        en: `The directory for backups, ${base.dir}, cannot be written to`,
+        zh: `备份目录 ${base.dir} 不可写`,
+        ...options,
+      }),
     ];
   const need = neededInBase(at);
   if (base.freeBytes === undefined || base.freeBytes >= need) return [];
   return [
-    say(
-      'V-UPG-06',
-      'error',
-      `The backup needs ${formatBytes(need)} in ${base.dir}; ${formatBytes(base.freeBytes)} are free`,
-      `备份需要 ${formatBytes(need)}，${base.dir} 仅剩 ${formatBytes(base.freeBytes)}`,
-      options,
-    ),
+    say.error('V-UPG-06', {
+      en: `The backup needs ${formatBytes(need)} in ${base.dir}; ${formatBytes(base.freeBytes)} are free`,
+      zh: `备份需要 ${formatBytes(need)}，${base.dir} 仅剩 ${formatBytes(base.freeBytes)}`,
+      ...options,
+    }),
   ];
 }
 
@@ -65,7 +61,9 @@ function space({ to }: UpgradeFacts, at: InstallationFacts): Finding[] {
   const { host, dir, freeBytes } = at;
   if (freeBytes === undefined)
     return [
-      say('V-UPG-06', 'warning', `The free space on ${host} is not known`, `无法获知 ${host} 的可用空间`, {
+      say.warning('V-UPG-06', {
+        en: `The free space on ${host} is not known`,
+        zh: `无法获知 ${host} 的可用空间`,
         host,
       }),
     ];
@@ -75,13 +73,12 @@ function space({ to }: UpgradeFacts, at: InstallationFacts): Finding[] {
     ? { en: 'The new package needs', zh: '新安装包需要' }
     : { en: 'Backup and new package need', zh: '备份与新安装包需要' };
   return [
-    say(
-      'V-UPG-06',
-      'error',
-      `${what.en} ${formatBytes(need)} in ${dir}; ${formatBytes(freeBytes)} are free`,
-      `${what.zh} ${formatBytes(need)}，${dir} 仅剩 ${formatBytes(freeBytes)}`,
-      { host, remedy: { en: 'Free some space.', zh: '请清理磁盘空间。' } },
-    ),
+    say.error('V-UPG-06', {
+      en: `${what.en} ${formatBytes(need)} in ${dir}; ${formatBytes(freeBytes)} are free`,
+      zh: `${what.zh} ${formatBytes(need)}，${dir} 仅剩 ${formatBytes(freeBytes)}`,
+      host,
+      remedy: { en: 'Free some space.', zh: '请清理磁盘空间。' },
+    }),
   ];
 }
 
@@ -92,13 +89,12 @@ function rollbackSpace({ to }: UpgradeFacts, at: InstallationFacts): Finding[] {
   if (!isApart(at) || freeBytes === undefined || freeBytes >= need || freeBytes < neededBytes(to, at))
     return [];
   return [
-    say(
-      'V-UPG-06',
-      'warning',
-      `A rollback would need ${formatBytes(backupBytes)} more in ${dir} than the upgrade; ${formatBytes(freeBytes)} are free`,
-      `若回退，${dir} 还需要 ${formatBytes(backupBytes)}，目前剩余 ${formatBytes(freeBytes)}`,
-      { host, remedy: { en: 'Free some space before you roll back.', zh: '回退前请先清理磁盘空间。' } },
-    ),
+    say.warning('V-UPG-06', {
+      en: `A rollback would need ${formatBytes(backupBytes)} more in ${dir} than the upgrade; ${formatBytes(freeBytes)} are free`,
+      zh: `若回退，${dir} 还需要 ${formatBytes(backupBytes)}，目前剩余 ${formatBytes(freeBytes)}`,
+      host,
+      remedy: { en: 'Free some space before you roll back.', zh: '回退前请先清理磁盘空间。' },
+    }),
   ];
 }
 
@@ -106,23 +102,19 @@ function rollbackSpace({ to }: UpgradeFacts, at: InstallationFacts): Finding[] {
 function largePrograms({ host, dir, programBytes = 0 }: InstallationFacts): Finding[] {
   if (programBytes < LARGE_PROGRAMS) return [];
   return [
-    say(
-      'V-UPG-06',
-      'warning',
-      `${dir}/server on ${host} holds ${formatBytes(programBytes)}, all of which is backed up as programs while nodes are stopped`,
-      `${host} 上的 ${dir}/server 共有 ${formatBytes(programBytes)}，停机期间会全部作为程序备份`,
-      {
-        host,
-        why: {
-          en: 'The outage becomes longer, and a copy that takes more than 30 minutes fails.',
-          zh: '停机时间会延长；复制超过 30 分钟则备份失败。',
-        },
-        remedy: {
-          en: 'Move files of your own out of this directory first.',
-          zh: '请先将自己的文件移出该目录。',
-        },
+    say.warning('V-UPG-06', {
+      en: `${dir}/server on ${host} holds ${formatBytes(programBytes)}, all of which is backed up as programs while nodes are stopped`,
+      zh: `${host} 上的 ${dir}/server 共有 ${formatBytes(programBytes)}，停机期间会全部作为程序备份`,
+      host,
+      why: {
+        en: 'The outage becomes longer, and a copy that takes more than 30 minutes fails.',
+        zh: '停机时间会延长；复制超过 30 分钟则备份失败。',
       },
-    ),
+      remedy: {
+        en: 'Move files of your own out of this directory first.',
+        zh: '请先将自己的文件移出该目录。',
+      },
+    }),
   ];
 }
 

@@ -1,5 +1,4 @@
 import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
 import { formatBytes } from '@/lib/format/units';
 import type { PackageArgs } from '@/lib/installations/args';
 import { occupied } from '@/lib/installations/claim';
@@ -10,6 +9,7 @@ import { ownPathsOf } from '@/lib/installations/places';
 import { hostOf } from '@/lib/installations/remote';
 import { noSpace } from '@/lib/operations/backup/errors';
 import { onlyLooks, ownMarkerIn, succeeds } from '@/lib/operations/on-host';
+import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { Text } from '@/lib/text';
@@ -23,19 +23,14 @@ async function requireOpenImage(ctx: ActionContext, conn: HostConnection, projec
   const names = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
   const command = `cd ${quote(project)} && grep -qsE '[$][{]?IMAGE' ${names.join(' ')} && grep -q '^IMAGE=' .env`;
   if (await succeeds(ctx, conn, command)) return;
-  throw new AppError(
-    'UPGRADE-IMAGE-FIXED',
-    {
-      en: `The project in ${project} on ${conn.address} does not take its image from .env.`,
-      zh: `${conn.address} 上 ${project} 的项目未使用 .env 中的镜像。`,
+  throw failure('UPGRADE-IMAGE-FIXED', {
+    en: `The project in ${project} on ${conn.address} does not take its image from .env.`,
+    zh: `${conn.address} 上 ${project} 的项目未使用 .env 中的镜像。`,
+    remedy: {
+      en: 'Write IMAGE=… with the present image in .env, and image: $IMAGE in its services.',
+      zh: '请在 .env 中以 IMAGE=… 写明当前镜像，并在各服务中使用 image: $IMAGE。',
     },
-    {
-      remedy: {
-        en: 'Write IMAGE=… with the present image in .env, and image: $IMAGE in its services.',
-        zh: '请在 .env 中以 IMAGE=… 写明当前镜像，并在各服务中使用 image: $IMAGE。',
-      },
-    },
-  );
+  });
 }
 
 /** What an earlier upgrade has left is what is installed now; a package without a known hash is another one. */
@@ -54,14 +49,11 @@ async function look(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text> {
   if (pkg.arch && facts.machine && pkg.arch !== facts.machine)
     throw wrongArchitecture(conn.address, facts.machine, pkg.arch);
   if (marker.package.variant !== pkg.variant)
-    throw new AppError(
-      'UPGRADE-VARIANT',
-      {
-        en: `${conn.address} has another build of DolphinDB than the package.`,
-        zh: `${conn.address} 上 DolphinDB 的变体与安装包不同。`,
-      },
-      { seen: `${marker.package.variant || 'standard'} / ${pkg.variant || 'standard'}` },
-    );
+    throw failure('UPGRADE-VARIANT', {
+      en: `${conn.address} has another build of DolphinDB than the package.`,
+      zh: `${conn.address} 上 DolphinDB 的变体与安装包不同。`,
+      seen: `${marker.package.variant || 'standard'} / ${pkg.variant || 'standard'}`,
+    });
   const done = isUnpacked(marker, pkg) || isReady(await readyPackage(ctx, conn, dir), marker.package, pkg);
   if (!done && facts.freeBytes < needBytes) throw spaceMissing(conn.address, dir, facts.freeBytes, needBytes);
   if (!done && args.base) {

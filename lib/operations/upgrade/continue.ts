@@ -4,6 +4,7 @@ import { db } from '@/lib/db/client';
 import { Prisma, type Upgrade } from '@/lib/db/generated/client';
 import type { Finding } from '@/lib/finding';
 import type { BackupPaths } from '@/lib/operations/backup/items';
+import { say } from '@/lib/operations/say';
 import { getRunPlan } from '@/lib/runs/queries';
 import type { Text } from '@/lib/text';
 import type { Case, Operation } from '../operation';
@@ -54,30 +55,21 @@ function awayFindings(installations: InstallationFacts[]): Finding[] {
   if (away.length === 0) return [];
   const names = [...new Set(away.map(({ host }) => host))];
   return [
-    {
-      rule: 'UPGRADE-HOST-AWAY',
-      severity: 'error',
-      message: {
-        en: `The rest cannot be planned while hosts do not answer: ${names.join(', ')}.`,
-        zh: `以下主机没有响应，无法规划剩余步骤：${names.join('、')}。`,
-      },
+    say.error('UPGRADE-HOST-AWAY', {
+      en: `The rest cannot be planned while hosts do not answer: ${names.join(', ')}.`,
+      zh: `以下主机没有响应，无法规划剩余步骤：${names.join('、')}。`,
       seen: away.map(({ host, error }) => `${host}: ${error?.code} ${error?.text.en}`).join('\n'),
       remedy: {
         en: 'Bring them back and try again. If a host is lost for good, an administrator can end the upgrade as it is.',
         zh: '请恢复这些主机后重试。若主机已永久丢失，管理员可将该升级就此结束。',
       },
-    },
+    }),
   ];
 }
 
 /** What becomes of the nodes that run. */
 function stopFinding(name: string, { method, replaced }: Rest): Finding {
-  const note = (message: Text, why: Text): Finding => ({
-    rule: 'UPGRADE-REST',
-    severity: 'info',
-    message,
-    why,
-  });
+  const note = (message: Text, why: Text) => say.info('UPGRADE-REST', { ...message, why });
   if (method === 'rolling')
     return note(
       { en: 'Host by host, as before', zh: '与之前一样逐台主机执行' },

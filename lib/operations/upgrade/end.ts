@@ -2,8 +2,8 @@ import 'server-only';
 import { about, writeAudit } from '@/lib/audit/write';
 import { contextOf } from '@/lib/clusters/placed';
 import type { Upgrade } from '@/lib/db/generated/client';
-import { AppError } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
+import { failure, say } from '@/lib/operations/say';
 import { versionName } from '@/lib/packages/name';
 import { releasing } from '@/lib/rollout/hold';
 import { releaseStage } from '@/lib/rollout/stop-stages';
@@ -50,14 +50,10 @@ function hostOf(view: UpgradeView, at: InstallationFacts): EndHost {
 function judge({ cluster: { name }, facts: { view, hosts } }: It): Finding[] {
   if (view.untouched)
     return [
-      {
-        rule: 'UPGRADE-END',
-        severity: 'info',
-        message: {
-          en: 'Nothing was stopped and no program was replaced: the cluster stays as it is.',
-          zh: '尚未停止任何节点，也未替换任何程序：集群保持现状。',
-        },
-      },
+      say.info('UPGRADE-END', {
+        en: 'Nothing was stopped and no program was replaced: the cluster stays as it is.',
+        zh: '尚未停止任何节点，也未替换任何程序：集群保持现状。',
+      }),
     ];
   const held = hosts.filter(({ error }) => error);
   return [
@@ -72,15 +68,11 @@ function judge({ cluster: { name }, facts: { view, hosts } }: It): Finding[] {
         zh: '用于既不能继续也不能回退的升级，例如主机已永久丢失。不会恢复、替换或启动任何内容，其他操作重新可用。请自行确保所有节点版本一致，例如移除丢失的主机后重新升级。备份和旁置的内容仍保留在主机上。',
       },
     ),
-    ...held.map(
-      ({ host, dir }): Finding => ({
-        rule: 'UPGRADE-HELD',
-        severity: 'warning',
+    ...held.map(({ host, dir }) =>
+      say.warning('UPGRADE-HELD', {
+        en: 'This host does not answer. Should it come back, its services start no node before this was run on it:',
+        zh: '该主机没有响应。若其恢复，需先在其上执行以下命令，系统服务才会启动节点：',
         host,
-        message: {
-          en: 'This host does not answer. Should it come back, its services start no node before this was run on it:',
-          zh: '该主机没有响应。若其恢复，需先在其上执行以下命令，系统服务才会启动节点：',
-        },
         seen: releasing(dir),
       }),
     ),
@@ -125,7 +117,7 @@ export const end: Operation<OfUpgrade, Facts, EndHost[]> = {
     const { cluster, input, facts } = it;
     const { upgrade, view, hosts } = facts;
     if (!view.untouched && actor.role !== 'administrator')
-      throw new AppError('AUTH-FORBIDDEN', {
+      throw failure('AUTH-FORBIDDEN', {
         en: 'Hosts have been changed: only an administrator may end this upgrade as it is.',
         zh: '主机已有改动：仅管理员可就此结束该升级。',
       });

@@ -1,4 +1,5 @@
 import 'server-only';
+import { say } from '@/lib/operations/say';
 import type { Operation } from '../operation';
 import { getUpgrade } from './queries';
 import { changeUpgrade } from './record';
@@ -16,15 +17,11 @@ export const finalize: Operation<OfUpgrade, Awaited<ReturnType<typeof getUpgrade
   }),
   look: (_, input) => getUpgrade(input, 'finalize'),
   judge: ({ facts: { view } }) => [
-    {
-      rule: 'UPGRADE-FINALIZE',
-      severity: 'info',
-      message: {
-        en: `From now on Deck no longer offers to go back to ${view.from}.`,
-        zh: `此后 Deck 不再提供回退到 ${view.from} 的操作。`,
-      },
+    say.info('UPGRADE-FINALIZE', {
+      en: `From now on Deck no longer offers to go back to ${view.from}.`,
+      zh: `此后 Deck 不再提供回退到 ${view.from} 的操作。`,
       why: { en: 'The backup stays until somebody deletes it.', zh: '备份会保留，直到有人删除。' },
-    },
+    }),
   ],
   plan: ({ input }) => [recordStage(input.upgradeId, 'finalized')],
   record: (tx, { facts }, { actor }) => changeUpgrade(tx, facts.upgrade, { endedBy: actor.userName }),

@@ -1,15 +1,5 @@
-import type { Finding, Severity } from '@/lib/finding';
-
-/** Makes a finding; `more` adds where, what was seen and what to do. */
-export function say(
-  rule: string,
-  severity: Severity,
-  en: string,
-  zh: string,
-  more: Omit<Partial<Finding>, 'rule' | 'severity' | 'message'> = {},
-): Finding {
-  return { rule, severity, message: { en, zh }, ...more };
-}
+import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/operations/say';
 
 const unanswered = {
   en: 'Nobody has confirmed this yet: check again.',
@@ -18,5 +8,5 @@ const unanswered = {
 
 /** Makes a question about what Deck cannot see: somebody says that it is taken care of. */
 export function ask(id: string, en: string, zh: string): Finding {
-  return say(`UPGRADE-ASK-${id}`, 'warning', en, zh, { accept: 'answer', remedy: unanswered });
+  return say.warning(`UPGRADE-ASK-${id}`, { en, zh, accept: 'answer', remedy: unanswered });
 }

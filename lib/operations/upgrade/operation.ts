@@ -4,9 +4,9 @@ import { about, writeAudit } from '@/lib/audit/write';
 import type { PlacedCluster } from '@/lib/clusters/placed';
 import { typeName } from '@/lib/clusters/typed-name';
 import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
 import { backupPaths } from '@/lib/operations/backup/paths';
+import { failure, say } from '@/lib/operations/say';
 import { versionName } from '@/lib/packages/name';
 import type { PlanStage } from '@/lib/runs/plan';
 import { json } from '@/lib/runs/store';
@@ -51,14 +51,8 @@ export const stagesOf = (input: UpgradeInput): PlanStage[] =>
   input.method === 'rolling' ? rollingStages(input) : upgradeStages(input);
 
 /** Makes what only somebody may begin who types the cluster's name. */
-export const wantsName = (name: string, message: Text, why?: Text): Finding => ({
-  rule: 'UPGRADE-CONFIRM',
-  severity: 'warning',
-  accept: 'word',
-  message,
-  ...(why && { why }),
-  remedy: typeName(name),
-});
+export const wantsName = (name: string, message: Text, why?: Text) =>
+  say.warning('UPGRADE-CONFIRM', { ...message, accept: 'word', ...(why && { why }), remedy: typeName(name) });
 
 async function look(cluster: PlacedCluster, { clusterId, packageId, method }: Input): Promise<Facts> {
   await requireNoneOpen(clusterId);
@@ -67,7 +61,7 @@ async function look(cluster: PlacedCluster, { clusterId, packageId, method }: In
     include: { package: true },
   });
   if (!from)
-    throw new AppError('UPGRADE-NO-VERSION', {
+    throw failure('UPGRADE-NO-VERSION', {
       en: 'Deck does not know which package this cluster runs.',
       zh: 'Deck 不知道该集群使用的安装包。',
     });

@@ -2,8 +2,9 @@ import type { NodeArgs } from '@/lib/clusters/node';
 import { shell } from '@/lib/commands/quote';
 import type { DdbSession } from '@/lib/dolphindb/session';
 import { scalar } from '@/lib/dolphindb/values';
-import { AppError, toAppError } from '@/lib/errors';
+import { toAppError } from '@/lib/errors';
 import { fullName, onNode, readRow, TABLES, tablesNow } from '@/lib/installations/old-tables';
+import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { ProbeDataArgs } from './args';
 
@@ -81,20 +82,15 @@ export const probeData: Action<ProbeDataArgs> = {
       ctx.signal.throwIfAborted();
       const { code, text, detail } = toAppError(caught);
       const cause = detail.cause instanceof Error ? detail.cause.message : '';
-      throw new AppError(
-        'UPGRADE-PROBE',
-        {
-          en: `Writing and reading through ${node.alias} does not work.`,
-          zh: `通过 ${node.alias} 读写数据失败。`,
+      throw failure('UPGRADE-PROBE', {
+        en: `Writing and reading through ${node.alias} does not work.`,
+        zh: `通过 ${node.alias} 读写数据失败。`,
+        seen: [code, detail.seen ?? (cause || text.en)].join(': '),
+        remedy: {
+          en: 'Look at the log of this node, then resume, or roll back.',
+          zh: '请查看该节点日志后继续执行，或回退。',
         },
-        {
-          seen: [code, detail.seen ?? (cause || text.en)].join(': '),
-          remedy: {
-            en: 'Look at the log of this node, then resume, or roll back.',
-            zh: '请查看该节点日志后继续执行，或回退。',
-          },
-        },
-      );
+      });
     }
   },
 };

@@ -1,11 +1,11 @@
 import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
 import { programsCommand, programsName, programsOf } from '@/lib/installations/image';
 import { Marker, writeMarker } from '@/lib/installations/marker';
 import { newPathsOf } from '@/lib/installations/new-programs';
 import { ownPathsOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { ownMarkerIn, run } from '@/lib/operations/on-host';
+import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import { OldProgramsArgs } from './args';
@@ -32,23 +32,6 @@ async function packageBefore(
   return { marker, package: marker?.package, kept: false };
 }
 
-function notOld(address: string, version: string, seen: string): AppError {
-  return new AppError(
-    'ROLLBACK-PROGRAMS',
-    {
-      en: `The programs on ${address} are not those of version ${version} after they were put back.`,
-      zh: `恢复后 ${address} 上的程序不是 ${version} 版本。`,
-    },
-    {
-      seen,
-      remedy: {
-        en: 'Look at the step that put the backup back, then resume.',
-        zh: '请查看恢复备份的步骤后继续执行。',
-      },
-    },
-  );
-}
-
 /** Proves by its hash that the executable or the image is the one from before the upgrade, brings Deck's record of it back, and removes what the upgrade had unpacked. */
 export const recallPrograms: Action<OldProgramsArgs> = {
   name: 'recall-programs',
@@ -66,11 +49,15 @@ export const recallPrograms: Action<OldProgramsArgs> = {
     if (project) await recallImage(ctx, conn, project, version);
     const now = await programsOf(ctx, conn, args);
     if (before?.version !== version || !now || (kept && now !== before.binarySha256))
-      throw notOld(
-        conn.address,
-        version,
-        `recorded ${before?.version ?? 'nothing'} ${before?.binarySha256 ?? ''}, seen ${now ?? 'no file'}`,
-      );
+      throw failure('ROLLBACK-PROGRAMS', {
+        en: `The programs on ${conn.address} are not those of version ${version} after they were put back.`,
+        zh: `恢复后 ${conn.address} 上的程序不是 ${version} 版本。`,
+        seen: `recorded ${before?.version ?? 'nothing'} ${before?.binarySha256 ?? ''}, seen ${now ?? 'no file'}`,
+        remedy: {
+          en: 'Look at the step that put the backup back, then resume.',
+          zh: '请查看恢复备份的步骤后继续执行。',
+        },
+      });
     // Never replaced by Deck, but by somebody else before: what is there now is what was backed up.
     if (marker && now !== before.binarySha256)
       await writeMarker(ctx, conn, dir, { ...marker, package: { ...before, binarySha256: now } });

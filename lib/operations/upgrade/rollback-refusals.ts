@@ -1,10 +1,12 @@
-import { AppError } from '@/lib/errors';
+import type { AppError } from '@/lib/errors';
 import type { NewData } from '@/lib/operations/backup/data-state';
+import { failure } from '@/lib/operations/say';
 import type { Text } from '@/lib/text';
 
 /** Gives the refusal of a rollback that would lose new data. */
 export function losesData(text: Text, seen: string): AppError {
-  return new AppError('ROLLBACK-NEW-DATA', text, {
+  return failure('ROLLBACK-NEW-DATA', {
+    ...text,
     seen,
     remedy: {
       en: 'Confirm the rollback with the name of the cluster when the new data may go.',

@@ -15,6 +15,7 @@ import {
 } from '@/lib/operations/backup/data-state';
 import type { BackupPaths } from '@/lib/operations/backup/items';
 import { deployContext, distributeStages, groupByHost } from '@/lib/operations/deploy/plan';
+import { say } from '@/lib/operations/say';
 import { onLeaderOf } from '@/lib/operations/sessions';
 import { versionName } from '@/lib/packages/name';
 import { type PlannedPackage, plannedPackage } from '@/lib/packages/planned';
@@ -148,33 +149,30 @@ async function lookAtData(cluster: PlacedCluster, input: Input): Promise<Facts> 
   return { upgrade, backup, ...(await evidenceOf(upgrade, cluster)) };
 }
 
-const mixes = (name: string): Finding => ({
-  rule: 'UPGRADE-CONFIRM',
-  severity: 'warning',
-  accept: 'word',
-  message: { en: 'Metadata of different moments is mixed', zh: '将混合不同时刻的元数据' },
-  why: {
-    en: 'Every host was backed up right before its own turn, and hosts that had no turn keep what they have. Controllers then start with Raft logs, and data nodes with chunk metadata, that do not belong together: a majority with older logs can discard newer entries of the rest, and chunks that were written meanwhile may be missing. Only for a cluster whose old version cannot read what is there now.',
-    zh: '各主机的备份取自各自升级之前，尚未升级的主机则保留现状。控制节点的 Raft 日志与数据节点的 chunk 元数据因此并非同一时刻：持有较旧日志的多数节点可能使其他节点丢弃较新的条目，期间写入的 chunk 可能缺失。仅在旧版本无法读取当前元数据时使用。',
-  },
-  remedy: typeName(name),
-});
+const mixes = (name: string) =>
+  say.warning('UPGRADE-CONFIRM', {
+    en: 'Metadata of different moments is mixed',
+    zh: '将混合不同时刻的元数据',
+    accept: 'word',
+    why: {
+      en: 'Every host was backed up right before its own turn, and hosts that had no turn keep what they have. Controllers then start with Raft logs, and data nodes with chunk metadata, that do not belong together: a majority with older logs can discard newer entries of the rest, and chunks that were written meanwhile may be missing. Only for a cluster whose old version cannot read what is there now.',
+      zh: '各主机的备份取自各自升级之前，尚未升级的主机则保留现状。控制节点的 Raft 日志与数据节点的 chunk 元数据因此并非同一时刻：持有较旧日志的多数节点可能使其他节点丢弃较新的条目，期间写入的 chunk 可能缺失。仅在旧版本无法读取当前元数据时使用。',
+    },
+    remedy: typeName(name),
+  });
 
 function timeAway(awayMs: number | undefined): Finding {
   const told = awayMs && formatDuration(awayMs);
-  return {
-    rule: 'ROLLBACK-AWAY',
-    severity: 'info',
-    message: told
-      ? {
-          en: `Nobody can read or write meanwhile. The upgrade kept the cluster away for ${told}; the way back takes about as long.`,
-          zh: `期间无法读写。升级时集群停机 ${told}，回退所需时间大致相同。`,
-        }
-      : {
-          en: 'Nobody can read or write while the cluster stops, is put back and starts again: usually for minutes.',
-          zh: '停止、恢复并重新启动集群期间无法读写，通常为数分钟。',
-        },
-  };
+  const message = told
+    ? {
+        en: `Nobody can read or write meanwhile. The upgrade kept the cluster away for ${told}; the way back takes about as long.`,
+        zh: `期间无法读写。升级时集群停机 ${told}，回退所需时间大致相同。`,
+      }
+    : {
+        en: 'Nobody can read or write while the cluster stops, is put back and starts again: usually for minutes.',
+        zh: '停止、恢复并重新启动集群期间无法读写，通常为数分钟。',
+      };
+  return say.info('ROLLBACK-AWAY', message);
 }
 
 function judge({ cluster: { name }, facts: { backup, evidence, written, awayMs } }: It): Finding[] {

@@ -1,5 +1,5 @@
 import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
+import type { AppError } from '@/lib/errors';
 import { NewProgramsArgs } from '@/lib/installations/args';
 import { hashOf } from '@/lib/installations/hash';
 import { isUnpacked } from '@/lib/installations/marker';
@@ -7,6 +7,7 @@ import { KEPT, newPathsOf, readyPackage, unzipLines, upgradeNoSpace } from '@/li
 import { pathsOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { ownMarkerIn, run, tryLong } from '@/lib/operations/on-host';
+import { failure } from '@/lib/operations/say';
 import type { Action } from '@/lib/runs/action';
 
 /** Beside the old programs on the same file system, so that each file comes into its place by a rename. */
@@ -16,20 +17,15 @@ function unpackCommand(dir: string, zip: string): string {
 }
 
 function badPackage(address: string, seen: string): AppError {
-  return new AppError(
-    'UPGRADE-BAD-PACKAGE',
-    {
-      en: `The package on ${address} cannot be unpacked or is not a DolphinDB server.`,
-      zh: `${address} 上的安装包无法解压或不是 DolphinDB server 安装包。`,
+  return failure('UPGRADE-BAD-PACKAGE', {
+    en: `The package on ${address} cannot be unpacked or is not a DolphinDB server.`,
+    zh: `${address} 上的安装包无法解压或不是 DolphinDB server 安装包。`,
+    seen,
+    remedy: {
+      en: 'Nothing has been replaced yet. Upload the vendor’s zip again, unchanged.',
+      zh: '尚未替换任何程序。请重新上传厂商原始的 zip 安装包。',
     },
-    {
-      seen,
-      remedy: {
-        en: 'Nothing has been replaced yet. Upload the vendor’s zip again, unchanged.',
-        zh: '尚未替换任何程序。请重新上传厂商原始的 zip 安装包。',
-      },
-    },
-  );
+  });
 }
 
 /** Unpacks the new package beside the programs that run, with the hash of every file. */

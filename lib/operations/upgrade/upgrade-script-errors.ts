@@ -1,5 +1,6 @@
-import { AppError } from '@/lib/errors';
+import type { AppError } from '@/lib/errors';
 import { upgradeNoSpace } from '@/lib/installations/new-programs';
+import { failure } from '@/lib/operations/say';
 import type { Text } from '@/lib/text';
 import { BUSY, WRONG_PACKAGE } from './upgrade-script';
 
@@ -23,21 +24,6 @@ const perhapsTouched: Text = {
   zh: '该主机的程序可能已部分替换。请继续执行（Deck 会清理后重新运行脚本），或回退。',
 };
 
-const failed = (code: string, text: Text, seen: string, remedy: Text) =>
-  new AppError(code, text, { seen, remedy });
-
-function busy(address: string, seen: string): AppError {
-  return failed(
-    'UPGRADE-SCRIPT-BUSY',
-    {
-      en: `upgrade.sh of an earlier attempt is still running on ${address}.`,
-      zh: `${address} 上此前启动的 upgrade.sh 仍在运行。`,
-    },
-    seen,
-    { en: 'Wait until it is over, then resume.', zh: '请等待其结束后继续执行。' },
-  );
-}
-
 /** Gives why the script did not succeed; undefined only for `UpgradeSuccess` with exit code 0, because it ends with 0 after most failures too (dolphindb-package.md 3.5). */
 export function scriptFailure(address: string, end: ScriptEnd): AppError | undefined {
   const { exitCode, text, unexpected } = end;
@@ -45,87 +31,72 @@ export function scriptFailure(address: string, end: ScriptEnd): AppError | undef
   const seen = [...end.lines.slice(-12), `exit ${exitCode}`].join('\n');
   const remedy = said('UnzipSuccess') ? perhapsTouched : untouched;
   if (unexpected !== undefined)
-    return failed(
-      'UPGRADE-SCRIPT-PROMPT',
-      {
-        en: `upgrade.sh on ${address} asked something that Deck does not know, and was ended.`,
-        zh: `${address} 上的 upgrade.sh 提出了 Deck 未知的问题，已终止。`,
-      },
-      `${unexpected}\n---\n${seen}`,
+    return failure('UPGRADE-SCRIPT-PROMPT', {
+      en: `upgrade.sh on ${address} asked something that Deck does not know, and was ended.`,
+      zh: `${address} 上的 upgrade.sh 提出了 Deck 未知的问题，已终止。`,
+      seen: `${unexpected}\n---\n${seen}`,
       remedy,
-    );
-  if (exitCode === BUSY) return busy(address, seen);
+    });
+  if (exitCode === BUSY)
+    return failure('UPGRADE-SCRIPT-BUSY', {
+      en: `upgrade.sh of an earlier attempt is still running on ${address}.`,
+      zh: `${address} 上此前启动的 upgrade.sh 仍在运行。`,
+      seen,
+      remedy: { en: 'Wait until it is over, then resume.', zh: '请等待其结束后继续执行。' },
+    });
   if (exitCode === 0 && said('UpgradeSuccess')) return undefined;
   if (/No space left|disk full|write error/i.test(text)) return upgradeNoSpace(address, seen);
   if (said('Start to wget') && !said('DownLoadSuccess'))
-    return failed(
-      'UPGRADE-SCRIPT-DOWNLOAD',
-      {
-        en: `upgrade.sh on ${address} could not download the package.`,
-        zh: `${address} 上的 upgrade.sh 无法下载安装包。`,
-      },
+    return failure('UPGRADE-SCRIPT-DOWNLOAD', {
+      en: `upgrade.sh on ${address} could not download the package.`,
+      zh: `${address} 上的 upgrade.sh 无法下载安装包。`,
       seen,
-      untouched,
-    );
+      remedy: untouched,
+    });
   if (said('UpLoadFailure') || exitCode === WRONG_PACKAGE || (said('UpLoadSuccess') && !said('UnzipSuccess')))
-    return failed(
-      'UPGRADE-SCRIPT-PACKAGE',
-      {
-        en: `upgrade.sh on ${address} found no package, a damaged one, or not the expected one.`,
-        zh: `${address} 上的 upgrade.sh 未找到安装包，或安装包损坏、与预期不符。`,
-      },
+    return failure('UPGRADE-SCRIPT-PACKAGE', {
+      en: `upgrade.sh on ${address} found no package, a damaged one, or not the expected one.`,
+      zh: `${address} 上的 upgrade.sh 未找到安装包，或安装包损坏、与预期不符。`,
       seen,
-      untouched,
-    );
-  return failed(
-    'UPGRADE-SCRIPT-FAILED',
-    {
-      en: `upgrade.sh on ${address} ended without UpgradeSuccess.`,
-      zh: `${address} 上的 upgrade.sh 结束时没有 UpgradeSuccess。`,
-    },
+      remedy: untouched,
+    });
+  return failure('UPGRADE-SCRIPT-FAILED', {
+    en: `upgrade.sh on ${address} ended without UpgradeSuccess.`,
+    zh: `${address} 上的 upgrade.sh 结束时没有 UpgradeSuccess。`,
     seen,
     remedy,
-  );
+  });
 }
 
 /** Gives the error for a script that Deck cannot drive, before anything is stopped. */
 export function unknownScript(address: string, seen: string): AppError {
-  return failed(
-    'UPGRADE-SCRIPT-UNKNOWN',
-    {
-      en: `upgrade.sh on ${address} is missing or not the one that Deck knows. Nothing was changed.`,
-      zh: `${address} 上没有 upgrade.sh，或与 Deck 已知的脚本不同。未做任何改动。`,
-    },
+  return failure('UPGRADE-SCRIPT-UNKNOWN', {
+    en: `upgrade.sh on ${address} is missing or not the one that Deck knows. Nothing was changed.`,
+    zh: `${address} 上没有 upgrade.sh，或与 Deck 已知的脚本不同。未做任何改动。`,
     seen,
-    { en: 'Upgrade in Deck’s own way instead.', zh: '请改用 Deck 自有方式升级。' },
-  );
+    remedy: { en: 'Upgrade in Deck’s own way instead.', zh: '请改用 Deck 自有方式升级。' },
+  });
 }
 
 /** Gives the error for a version that the host cannot get, before anything is stopped. */
 export function notThere(address: string, url: string, seen: string): AppError {
-  return failed(
-    'UPGRADE-SCRIPT-NOT-THERE',
-    {
-      en: `${address} cannot get ${url}, or it is not the expected package. Nothing was changed.`,
-      zh: `${address} 无法获取 ${url}，或其与预期的安装包不符。未做任何改动。`,
-    },
+  return failure('UPGRADE-SCRIPT-NOT-THERE', {
+    en: `${address} cannot get ${url}, or it is not the expected package. Nothing was changed.`,
+    zh: `${address} 无法获取 ${url}，或其与预期的安装包不符。未做任何改动。`,
     seen,
-    {
+    remedy: {
       en: 'Check the version and the way to the internet, or choose another way to replace the programs.',
       zh: '请检查版本号和网络，或改用其他替换方式。',
     },
-  );
+  });
 }
 
 /** Gives the error for a success that cannot be proven, because what the script has unpacked was not kept. */
 export function unproven(address: string, seen: string): AppError {
-  return failed(
-    'UPGRADE-SCRIPT-UNPROVEN',
-    {
-      en: `upgrade.sh on ${address} reported success, but what it has put in place cannot be compared with a package.`,
-      zh: `${address} 上的 upgrade.sh 报告成功，但无法与安装包核对。`,
-    },
+  return failure('UPGRADE-SCRIPT-UNPROVEN', {
+    en: `upgrade.sh on ${address} reported success, but what it has put in place cannot be compared with a package.`,
+    zh: `${address} 上的 upgrade.sh 报告成功，但无法与安装包核对。`,
     seen,
-    perhapsTouched,
-  );
+    remedy: perhapsTouched,
+  });
 }

@@ -1,0 +1,18 @@
+import { AppError } from '@/lib/errors';
+import type { Finding, Severity } from '@/lib/finding';
+import type { Text } from '@/lib/text';
+
+/** A sentence with whom it is about, what was seen and what to do. */
+type Said = Text & Omit<Finding, 'rule' | 'severity' | 'message'>;
+
+const of =
+  (severity: Severity) =>
+  (rule: string, { en, zh, ...more }: Said): Finding => ({ rule, severity, message: { en, zh }, ...more });
+
+/** Makes a finding of each severity: `say.error('RULE', { en, zh, host, remedy })`. */
+export const say = { error: of('error'), warning: of('warning'), info: of('info') };
+
+/** Makes an error for users, written like a finding: `failure('CODE', { en, zh, seen, remedy })`. */
+export function failure(code: string, { en, zh, ...detail }: Text & AppError['detail']): AppError {
+  return new AppError(code, { en, zh }, detail);
+}
