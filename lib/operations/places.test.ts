@@ -5,6 +5,7 @@ import { type PlacedInstallation, placed, storedOf } from '@/lib/clusters/layout
 import type { Places } from '@/lib/clusters/node';
 import { contextOf, type PlacedCluster, place } from '@/lib/clusters/placed';
 import { packagePlaces } from '@/lib/installations/places';
+import { terms, zipOf } from '@/lib/operations/testing/known';
 import { documentsOfSpec } from '@/lib/revisions/documents';
 import { rollingRestartStages } from '@/lib/rollout/rounds';
 import { startStages } from '@/lib/rollout/start-stages';
@@ -57,14 +58,7 @@ const upgrade = (method: UpgradeMethod): PlanStage[] =>
     upgradeId: 'u',
     backupId: 'b',
     settings,
-    package: {
-      id: 'p',
-      version: '3.00.2',
-      variant: '',
-      fileName: 'DolphinDB_Linux64_V3.00.2.zip',
-      sha256,
-      source: 'upload',
-    },
+    package: zipOf('3.00.2'),
     seen: { from: { version: '2.00.11.3', variant: '' }, installations: [], leader: null },
   });
 const backup = {
@@ -75,10 +69,6 @@ const backup = {
   version: '',
   programs: true,
 } as const;
-const terms = {
-  ...{ client: 'Bank', authorization: 'trial', expiration: '2030-01-01', version: '' },
-  ...{ maxMemoryPerNodeGb: 1, maxCoresPerNode: 1, maxNodes: 9, bindCpu: false, modules: null },
-};
 const changes = documentsOfSpec(spec).map(({ key, text }) => ({ key, base: text, text: `${text}\n` }));
 
 const plans: Record<string, PlanStage[]> = {

@@ -1,11 +1,11 @@
-import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { isAppError } from '@/lib/errors';
 import { checkRollback } from '@/lib/operations/upgrade/check-rollback';
+import { sha256 } from '@/lib/sha256';
 import { localContext } from '@/lib/testing/local-host';
+import { outcome } from '@/lib/testing/outcome';
 import { setBackupStore } from './backup-store';
 import { deleteBackup } from './delete-backup';
 import type { Verification } from './types';
@@ -15,7 +15,6 @@ const id = 'b-1';
 let base: string;
 let place: string;
 let noted: Verification['places'];
-const sha256 = (content: string | Buffer) => createHash('sha256').update(content).digest('hex');
 
 const manifest = (kind: 'configuration' | 'chunkMeta', path: string, files: Record<string, string>) =>
   JSON.stringify({
@@ -67,13 +66,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(base, { recursive: true, force: true }));
 
-const codeOf = (work: Promise<unknown>) =>
-  work.then(
-    () => 'done',
-    (error: unknown) => (isAppError(error) ? error.code : String(error)),
-  );
 const remove = (at: { id: string; place: string }) =>
-  codeOf(deleteBackup.apply(localContext(), { dir: base, ...at }));
+  outcome(deleteBackup.apply(localContext(), { dir: base, ...at }));
 
 describe('a deletion', () => {
   test('removes the backup, also one whose manifest is damaged', async () => {
@@ -93,7 +87,7 @@ describe('a deletion', () => {
 test('a backup whose files and manifest were changed together is damaged', async () => {
   const manifestSha256 = sha256(readFileSync(join(place, 'manifest.json')));
   const verify = () =>
-    codeOf(verifyBackup.apply(localContext(), { id, dir: base, place, how: 'hashes', manifestSha256 }));
+    outcome(verifyBackup.apply(localContext(), { id, dir: base, place, how: 'hashes', manifestSha256 }));
   expect(await verify()).toBe('done');
   write('new');
   expect(await verify()).toBe('BACKUP-DAMAGED');
@@ -109,7 +103,7 @@ test('where a rolling upgrade never came to there is no backup to verify; where 
   );
   rmSync(place, { recursive: true });
   const verify = (more: { untouched?: string }) =>
-    codeOf(verifyBackup.apply(localContext(), { id, dir: base, place, how: 'hashes', ...more }));
+    outcome(verifyBackup.apply(localContext(), { id, dir: base, place, how: 'hashes', ...more }));
   expect(await verify({ untouched: version })).toBe('done');
   expect(noted).toEqual([]);
   expect(await verify({})).toBe('BACKUP-GONE');
@@ -131,7 +125,7 @@ test('new rows are found behind any number of checkpoints that a start alone has
   writeFileSync(join(path, 'editlog.1'), 'old', { mode: 0o644 });
   put('new');
   const look = () =>
-    codeOf(checkRollback.check?.(localContext(), { id, dir: base, place }) ?? Promise.resolve());
+    outcome(checkRollback.check?.(localContext(), { id, dir: base, place }) ?? Promise.resolve());
   expect(await look()).toBe('done');
   writeFileSync(join(path, 'editlog.1'), 'old and rows');
   expect(await look()).toBe('ROLLBACK-NEW-DATA');

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { placed, storedOf } from '@/lib/clusters/layout';
+import { knownCluster } from '@/lib/operations/testing/known';
 import { parsePlan } from '@/lib/runs/plan-schema';
 import { caseOf, clusterContext } from '@/lib/testing/case';
-import { defaultHaSpec } from '@/lib/topology/defaults';
+import { containedPlaces } from '@/lib/topology/compose';
 import type { ClusterSpec } from '@/lib/topology/spec';
 import { decide } from '../operation';
 import { type TakeBackupArgs, TakeBackupArgs as TakeSchema } from './args';
@@ -10,15 +11,15 @@ import { backupItems } from './items';
 import { backup, remove } from './operation';
 import { type BackupOptions, restoreStages } from './stages';
 
-const addresses = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
-const hosts = addresses.map((address) => ({ id: `h-${address}`, address }));
-
 function input(change?: (spec: ClusterSpec) => void) {
-  const spec = defaultHaSpec(addresses.map((address, at) => ({ name: `P${at + 1}`, address })));
+  const known = knownCluster();
+  const { spec } = known.cluster;
   spec.nodeSettings = spec.nodeSettings.filter(({ name }) => name !== 'volumes' && name !== 'chunkMetaDir');
   change?.(spec);
-  return { cluster: { id: 'c1', name: 'demo', installDir: '/opt/dolphindb', spec }, hosts };
+  return known;
 }
+
+const seen = { version: '', settings: { ha: true, documents: [] }, prune: [] };
 
 type Documents = BackupOptions['settings']['documents'];
 
@@ -116,15 +117,9 @@ test('configuration that lies among other files is taken by the names of its own
 test('containers are backed up with their project, and without the programs of their image', () => {
   const dir = '/opt/dolphindb';
   const asked = { mode: 'stopped' as const, programs: true, note: '' };
-  const it = caseOf(input(), asked, { version: '', settings: { ha: true, documents: [] }, prune: [] });
-  const { installations, spec } = it.cluster;
-  const places = {
-    programs: dir,
-    work: dir,
-    config: `${dir}/config`,
-    data: `${dir}/data`,
-    log: `${dir}/log`,
-  };
+  const it = caseOf(input(), asked, seen);
+  const { installations, spec, hosts } = it.cluster;
+  const places = containedPlaces(dir);
   const by = (service: string) => ({ service, project: dir });
   const start = { controller: by('controller'), agent: by('agent') };
   const contained = installations.map((at) => ({ ...storedOf(at), places, start }));
@@ -173,9 +168,9 @@ test('a restore asks for the kinds wanted only, on the hosts wanted only', () =>
     settings: { ha: true, documents: [] },
     what: ['configuration'],
     stamp: 's',
-    hosts: ['h-10.0.0.2'],
+    hosts: ['host-10.0.0.81'],
   });
-  expect(stages.map(({ key }) => key)).toEqual(['restore@10.0.0.2']);
+  expect(stages.map(({ key }) => key)).toEqual(['restore@10.0.0.81']);
   const items = stages[0]?.steps.flatMap(({ args }) => args.items as { kind: string }[]);
   expect([...new Set(items?.map(({ kind }) => kind))]).toEqual(['configuration']);
 });
@@ -191,9 +186,8 @@ test('a deletion takes the backup off the list only after its files are gone', (
 });
 
 test('with the cluster stopped for it, all is stopped in order, nodes that came up again too, and started again after the backup is listed', () => {
-  const facts = { version: '', settings: { ha: true, documents: [] }, prune: [] };
   const wish = { mode: 'stop' as const, programs: false, note: '' };
-  const { findings, plan } = decide(backup('manual'), caseOf(input(), wish, facts));
+  const { findings, plan } = decide(backup('manual'), caseOf(input(), wish, seen));
   expect(findings).toMatchObject([{ rule: 'OPERATE-CONFIRM', accept: 'word' }]);
   const keys = plan.stages.map(({ key }) => key);
   expect(keys.slice(0, 7)).toEqual([
@@ -210,12 +204,7 @@ test('with the cluster stopped for it, all is stopped in order, nodes that came 
 
 test('a copy that fails does not keep older backups from being removed', () => {
   const copyTo = { hostId: 'vault', address: '10.0.0.90', dir: '/vault' };
-  const facts = {
-    version: '',
-    settings: { ha: true, documents: [] },
-    prune: [{ id: 'old', places: [] }],
-    copyTo,
-  };
+  const facts = { ...seen, prune: [{ id: 'old', places: [] }], copyTo };
   const wish = { mode: 'running' as const, programs: false, note: '' };
   const { stages } = decide(backup('scheduled'), caseOf(input(), wish, facts)).plan;
   expect(stages.slice(-2).map(({ key }) => key)).toEqual(['forget-backup#old', 'copy-backup']);

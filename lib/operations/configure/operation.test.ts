@@ -1,16 +1,14 @@
 import { expect, test } from 'vitest';
+import { knownCluster } from '@/lib/operations/testing/known';
 import { documentsOfSpec } from '@/lib/revisions/documents';
 import { effectOf, withoutOnline } from '@/lib/revisions/restart-needs';
 import type { PlanStage } from '@/lib/runs/plan';
 import { caseOf } from '@/lib/testing/case';
-import { hosts } from '@/lib/testing/hosts';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { decide } from '../operation';
 import { configure, type Facts } from './operation';
 
-const machines = hosts(3);
-const spec = defaultHaSpec(machines);
-const cluster = { id: 'c', name: 'demo', installDir: '/opt/dolphindb', spec };
+const known = knownCluster();
+const { spec } = known.cluster;
 const documents = documentsOfSpec(spec);
 const all = spec.nodes.map(({ alias }) => alias);
 
@@ -37,7 +35,6 @@ function changed(added: Record<string, string>, wish: object = {}, seen: Partial
     marked: effect.restart.map(({ alias }) => alias),
     ...seen,
   };
-  const known = { cluster, hosts: machines.map(({ address }) => ({ id: address, address })) };
   const { findings, plan } = decide(configure, caseOf(known, input, facts));
   return { rules: findings.map(({ rule }) => rule), stages: plan.stages };
 }

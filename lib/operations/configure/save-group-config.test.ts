@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { DdbError } from '@/lib/dolphindb/errors';
 import { onLeader } from '@/lib/installations/controllers';
+import { nodeOf } from '@/lib/operations/testing/known';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
 import { saveGroupConfig } from './save-group-config';
@@ -49,9 +50,7 @@ const ctx = {
 let said: string[];
 const args = {
   clusterId: 'c1',
-  controllers: [
-    { alias: 'controller1', role: 'controller' as const, address: 'h', port: 1, hostId: 'h', dir: '/d' },
-  ],
+  controllers: [nodeOf('controller1', 'controller')],
   documents: [{ key: 'cluster.cfg' as const, base: text(BEFORE), text: text(WANTED) }],
 };
 const saves = () => calls.filter((call) => call.endsWith('saveClusterNodesConfigs'));

@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import { nodeOf } from '@/lib/operations/testing/known';
 import type { ActionContext } from '@/lib/runs/action';
 import { sha256 } from '@/lib/sha256';
 import { verifyBase } from './verify-base';
@@ -17,9 +18,7 @@ const file = {
 };
 const args = {
   clusterId: 'c1',
-  controllers: [
-    { alias: 'controller1', role: 'controller' as const, address: 'h', port: 1, hostId: 'h', dir: '/d' },
-  ],
+  controllers: [nodeOf('controller1', 'controller')],
   group: [],
   files: [file],
 };

@@ -1,36 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import type { ConfigArgs, LedNodesArgs } from '@/lib/installations/args';
 import { allActions } from '@/lib/operations';
+import { inContainers, knownCluster, pulledImage, zipOf } from '@/lib/operations/testing/known';
 import { caseOf, planDeploy } from '@/lib/testing/case';
+import { hosts } from '@/lib/testing/hosts';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 import { decide } from '../operation';
 import { deploy } from './operation';
 import type { DeployInput } from './plan';
 
 const addresses = ['10.0.0.80', '10.0.0.81', '10.0.0.82'];
-const hostsOf = (list: string[]) => list.map((address, at) => ({ name: `P${at + 1}`, address }));
 
 function input(change: Partial<DeployInput> = {}): DeployInput {
-  return {
-    cluster: {
-      id: 'c1',
-      name: 'demo',
-      installDir: '/opt/dolphindb/',
-      spec: defaultHaSpec(hostsOf(addresses)),
-    },
-    hosts: addresses.map((address) => ({ id: `id-${address}`, address })),
-    package: {
-      id: 'p1',
-      version: '2.00.11.3',
-      variant: '',
-      fileName: 'DolphinDB_Linux64_V2.00.11.3.zip',
-      sha256: 'a'.repeat(64),
-      sizeBytes: 70_000_000,
-      source: 'upload',
-    },
-    licence: { id: 'l1', sha256: 'b'.repeat(64) },
-    ...change,
-  };
+  const known = knownCluster(defaultHaSpec(hosts(3)), hosts(3), '/opt/dolphindb/');
+  return { ...known, package: { ...zipOf('2.00.11.3'), sizeBytes: 70_000_000 }, ...change };
 }
 
 const stepsOf = (given: DeployInput) => planDeploy(given).stages.flatMap(({ steps }) => steps);
@@ -68,7 +51,7 @@ describe('the plan of the tutorial’s cluster', () => {
     const steps = stepsOf(input());
     expect(new Set(steps.map(({ key }) => key)).size).toBe(steps.length);
     expect(steps.find(({ key }) => key === 'start-controller@10.0.0.80')).toMatchObject({
-      hostId: 'id-10.0.0.80',
+      hostId: 'host-10.0.0.80',
       host: '10.0.0.80',
     });
     for (const { title } of [...steps, ...planDeploy(input()).stages]) {
@@ -146,7 +129,7 @@ describe('a step of the wizard', () => {
 
 describe('variants', () => {
   test('several installations on a host have directories of their own and one zip', () => {
-    const spec = defaultHaSpec(hostsOf(['10.0.0.80']), { ha: true });
+    const spec = defaultHaSpec(hosts(1), { ha: true });
     const steps = stepsOf(input({ cluster: { ...input().cluster, spec } }));
     const unpack = steps.filter(({ action }) => action === 'unpack-package');
     expect(unpack.map(({ key, args }) => [key, args.dir])).toEqual([
@@ -188,26 +171,17 @@ describe('variants', () => {
 });
 
 describe('in containers', () => {
-  const image = 'dolphindb/dolphindb:v3.00.5';
-  const pack = { id: 'i1', version: '3.00.5', variant: '', fileName: image, image: true as const };
-  const contained = (change: Partial<DeployInput> = {}) => {
-    const { cluster, ...rest } = input(change);
-    const source = { source: 'download' as const, sizeBytes: 0, unpackedBytes: 0 };
-    return { ...rest, cluster: { ...cluster, contained: true }, package: { ...pack, ...source } };
-  };
+  const image = pulledImage.fileName;
+  const contained = (change: Partial<DeployInput> = {}) => inContainers(input(change));
 
   test('every host pulls the image and gets a project for each installation, which starts its services', () => {
     const plan = planDeploy(contained());
     expect(plan.stages.slice(0, 5).map(({ key, steps }) => [key, steps.length])).toEqual([
-      ...[
-        ['check', 6],
-        ['distribute', 3],
-      ],
-      ...[
-        ['licence', 3],
-        ['configure', 6],
-        ['controllers', 3],
-      ],
+      ['check', 6],
+      ['distribute', 3],
+      ['licence', 3],
+      ['configure', 6],
+      ['controllers', 3],
     ]);
     const project = plan.stages[3]?.steps.find(({ action }) => action === 'write-project')?.args;
     expect(project).toMatchObject({
@@ -231,7 +205,7 @@ describe('in containers', () => {
   });
 
   test('several installations of a host are projects of their own', () => {
-    const spec = defaultHaSpec(hostsOf(['10.0.0.80']), { ha: true });
+    const spec = defaultHaSpec(hosts(1), { ha: true });
     const steps = stepsOf(contained({ cluster: { ...input().cluster, spec } }));
     const projects = steps.filter(({ action }) => action === 'write-project');
     expect(projects.map(({ args }) => args.project)).toEqual([

@@ -1,34 +1,20 @@
 import { expect, test } from 'vitest';
+import { nodeOf, terms } from '@/lib/operations/testing/known';
 import { withDifferences } from './differences';
 import type { HostLicence, NodeLicence } from './view';
 
-const terms = (maxNodes: number) => ({
-  client: 'Bank',
-  authorization: 'commercial',
-  expiration: '2030-01-01',
-  maxMemoryPerNodeGb: 8,
-  maxCoresPerNode: 2,
-  maxNodes,
-  bindCpu: null,
-  version: '',
-  modules: -1,
-  moduleNames: [],
-});
+const upTo = (maxNodes: number) => ({ ...terms, maxNodes, bindCpu: null, modules: -1, moduleNames: [] });
 const node = (alias: string, hostId: string, maxNodes?: number): NodeLicence => ({
-  alias,
-  role: 'datanode',
-  address: hostId,
-  port: 1,
+  ...nodeOf(alias, 'datanode', '/d'),
   hostId,
-  dir: '/d',
-  ...(maxNodes && { loaded: terms(maxNodes) }),
+  ...(maxNodes && { loaded: upTo(maxNodes) }),
 });
 const host = (hostId: string, maxNodes: number): HostLicence => ({
   hostId,
   address: hostId,
   dir: '/d',
   kept: [],
-  file: { name: 'dolphindb.lic', sha256: String(maxNodes), terms: terms(maxNodes) },
+  file: { name: 'dolphindb.lic', sha256: String(maxNodes), terms: upTo(maxNodes) },
 });
 
 test('marks the odd node, the odd file, and a node that has not taken up its file', () => {

@@ -1,29 +1,14 @@
 import { describe, expect, test } from 'vitest';
+import { knownCluster, terms } from '@/lib/operations/testing/known';
 import { allNodes } from '@/lib/rollout/steps';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterContext } from '@/lib/testing/case';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import type { UpdateLicenceArgs, VerifyLicenceArgs } from './args';
 import { keptName, licenceStages } from './plan';
 import type { LicenceWay } from './predict';
 
 const addresses = ['10.0.0.80', '10.0.0.81', '10.0.0.82'];
-const spec = defaultHaSpec(addresses.map((address, at) => ({ name: `P${at + 1}`, address })));
-const context = clusterContext({
-  cluster: { id: 'c', name: 'demo', installDir: '/opt/dolphindb', spec },
-  hosts: addresses.map((address) => ({ id: address, address })),
-});
-const terms = {
-  client: 'Bank',
-  authorization: 'commercial',
-  expiration: '2030-01-01',
-  maxMemoryPerNodeGb: 1,
-  maxCoresPerNode: 1,
-  maxNodes: 9,
-  bindCpu: false,
-  version: '',
-  modules: null,
-};
+const context = clusterContext(knownCluster());
 const title = { en: 'x', zh: 'x' };
 const stageOf = (key: string): PlanStage => ({ key, title, parallelism: 1, steps: [] });
 

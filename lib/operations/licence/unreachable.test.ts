@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { nodeOf } from '@/lib/operations/testing/known';
 import type { LicenceWay } from './predict';
 import { reachable, unreachableFindings } from './unreachable';
 import type { HostLicence, NodeLicence } from './view';
@@ -12,12 +13,8 @@ const host = (hostId: string, code?: string): HostLicence => ({
   ...(code && { error: { code, text } }),
 });
 const node = (hostId: string, runs: boolean): NodeLicence => ({
-  alias: `dn-${hostId}`,
-  role: 'datanode',
-  address: hostId,
-  port: 1,
+  ...nodeOf(`dn-${hostId}`, 'datanode', '/d'),
   hostId,
-  dir: '/d',
   ...(runs && { loaded: { moduleNames: [] } as unknown as NonNullable<NodeLicence['loaded']> }),
 });
 const predicted = (...ways: LicenceWay[]) => ({

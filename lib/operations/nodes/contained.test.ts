@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { allActions } from '@/lib/operations';
+import { inContainers, knownCluster } from '@/lib/operations/testing/known';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { hosts } from '@/lib/testing/hosts';
 import { decideNodes } from '@/lib/testing/nodes';
@@ -8,18 +9,9 @@ import { suggestHostNodes, suggestNode } from '@/lib/topology/change-nodes-defau
 import { defaultHaSpec } from '@/lib/topology/defaults';
 import { withHighAvailability } from '@/lib/topology/high-availability';
 
-const image = 'dolphindb/dolphindb:v3.00.5';
 const [, second, third] = hosts(3);
 const spec = defaultHaSpec(hosts(3), { ha: false });
-const known = {
-  cluster: { id: 'c', name: 'demo', installDir: '/opt/dolphindb', contained: true, spec },
-  hosts: hosts(4).map(({ address }) => ({ id: `h-${address}`, address })),
-  package: {
-    ...{ id: 'p', version: '3.00.5', variant: '', fileName: image, image: true as const },
-    ...{ source: 'download' as const, sizeBytes: 0, unpackedBytes: 0 },
-  },
-  licence: { id: 'l', sha256: 'b'.repeat(64) },
-};
+const known = inContainers(knownCluster(spec, hosts(4)));
 const decided = (wish: Partial<NodesWish>, of = known) => {
   const { findings, plan } = decideNodes(of, wish);
   const steps = planSteps(plan);

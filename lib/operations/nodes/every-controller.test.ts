@@ -1,29 +1,21 @@
 import { expect, test, vi } from 'vitest';
-import type { NodeArgs } from '@/lib/clusters/node';
 import { place } from '@/lib/clusters/placed';
 import { askControllers } from '@/lib/installations/controllers';
-import type { ActionContext } from '@/lib/runs/action';
-import { defaultHaSpec } from '@/lib/topology/defaults';
+import { knownCluster, nodeOf } from '@/lib/operations/testing/known';
+import { localContext } from '@/lib/testing/local-host';
 import { awaitEveryController } from './every-controller';
 import { controllerFindings } from './findings';
 
 vi.mock('@/lib/installations/controllers', () => ({ askControllers: vi.fn() }));
 
-const controllers = ['controller1', 'controller2', 'controller3'].map(
-  (alias) =>
-    ({ alias, role: 'controller', address: alias, port: 8800, hostId: alias, dir: '/d' }) as NodeArgs,
-);
+const controllers = [1, 2, 3].map((n) => nodeOf(`controller${n}`, 'controller'));
 /** Who is away at each look, one after the other. */
 const away = (...looks: string[][]) =>
   vi.mocked(askControllers).mockImplementation(async (asked) => {
     const now = (looks.length > 1 ? looks.shift() : looks[0]) ?? [];
     return { controllers: asked.map(({ alias }) => ({ reachable: !now.includes(alias) })) } as never;
   });
-const ctx = {
-  step: { timeoutMs: 40 },
-  signal: new AbortController().signal,
-  log: () => {},
-} as unknown as ActionContext;
+const ctx = localContext();
 const change = (absent?: string[], timeoutMs = 40) =>
   awaitEveryController(
     { ...ctx, step: { ...ctx.step, timeoutMs } },
@@ -46,10 +38,8 @@ test('the change goes on when the controller is back, and at once when it leaves
 });
 
 test('the review names it also while the others elect a leader, but not where the whole cluster is stopped', () => {
-  const addresses = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
-  const spec = defaultHaSpec(addresses.map((address) => ({ name: address, address })));
-  const hosts = addresses.map((address) => ({ id: address, address }));
-  const cluster = place({ id: 'c', name: 'demo', installDir: '/opt/ddb', spec }, hosts);
+  const known = knownCluster();
+  const cluster = place(known.cluster, known.hosts);
   const down = (...reachable: boolean[]) => {
     const view = { controllers: reachable.map((each) => ({ reachable: each })) } as never;
     return controllerFindings(cluster, { hosts: [], add: [], remove: [] }, view, []).map(

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { storedOf } from '@/lib/clusters/layout';
 import { place } from '@/lib/clusters/placed';
+import { knownCluster } from '@/lib/operations/testing/known';
 import { documentsOfSpec } from '@/lib/revisions/documents';
 import { parsePlan, planSteps } from '@/lib/runs/plan-schema';
 import { hosts } from '@/lib/testing/hosts';
@@ -16,15 +17,7 @@ import { canGather, haFindings } from './high-availability';
 
 const [, second, third] = hosts(3);
 const spec = defaultHaSpec(hosts(2), { ha: false });
-const known = {
-  cluster: { id: 'c', name: 'demo', installDir: '/opt/dolphindb', spec },
-  hosts: hosts(3).map(({ address }) => ({ id: `h-${address}`, address })),
-  package: {
-    ...{ id: 'p', version: '3.00.2', variant: '', fileName: 'd.zip', source: 'upload' as const },
-    sha256: 'a'.repeat(64),
-  },
-  licence: { id: 'l', sha256: 'b'.repeat(64) },
-};
+const known = knownCluster(spec, hosts(3));
 const wish = withHighAvailability(spec, [second!, third!]);
 const keys = (input = {}) => parsePlan(decideNodes(known, wish, { input }).plan).stages.map(({ key }) => key);
 

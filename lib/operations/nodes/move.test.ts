@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { place } from '@/lib/clusters/placed';
+import { knownCluster } from '@/lib/operations/testing/known';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { caseOf } from '@/lib/testing/case';
 import { hosts } from '@/lib/testing/hosts';
@@ -14,15 +15,7 @@ import type { WayHome } from './way-home';
 
 const [first, ...others] = hosts(3);
 const spec = defaultHaSpec(hosts(1), { controllers: 3 });
-const known = {
-  cluster: { id: 'c', name: 'demo', installDir: '/home/dolphindb', spec },
-  hosts: hosts(3).map(({ address }) => ({ id: `h-${address}`, address })),
-  package: {
-    ...{ id: 'p', version: '3.00.2', variant: '', fileName: 'd.zip', source: 'upload' as const },
-    sha256: 'a'.repeat(64),
-  },
-  licence: { id: 'l', sha256: 'b'.repeat(64) },
-};
+const known = knownCluster(spec, hosts(3), '/home/dolphindb');
 const nothing = { hosts: [], add: [], remove: [] };
 const moving = ['controller2', 'controller3', 'node2', 'node3'];
 const wish = withMoves(spec, nothing, { aliases: moving, hosts: others });

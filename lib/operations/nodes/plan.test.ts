@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { knownCluster } from '@/lib/operations/testing/known';
 import { parsePlan, planSteps } from '@/lib/runs/plan-schema';
 import { hosts } from '@/lib/testing/hosts';
 import { decideNodes } from '@/lib/testing/nodes';
@@ -8,19 +9,7 @@ import { defaultHaSpec } from '@/lib/topology/defaults';
 import type { ClusterSpec } from '@/lib/topology/spec';
 
 const ha = defaultHaSpec(hosts(3));
-const deployed = {
-  cluster: { id: 'c1', name: 'demo', installDir: '/opt/dolphindb', spec: ha },
-  hosts: hosts(6).map(({ address }) => ({ id: `h-${address}`, address })),
-  package: {
-    id: 'p',
-    version: '3.00.2',
-    variant: '',
-    fileName: 'd.zip',
-    source: 'upload' as const,
-    sha256: 'a'.repeat(64),
-  },
-  licence: { id: 'l', sha256: 'b'.repeat(64) },
-};
+const deployed = knownCluster(ha, hosts(6));
 /** The same with another topology. */
 const like = (spec: ClusterSpec) => ({ ...deployed, cluster: { ...deployed.cluster, spec } });
 

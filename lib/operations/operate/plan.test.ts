@@ -1,14 +1,12 @@
 import { describe, expect, test } from 'vitest';
+import { knownCluster } from '@/lib/operations/testing/known';
 import type { OperateFacts, Operation } from '@/lib/rollout/operate-facts';
 import { caseOf } from '@/lib/testing/case';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { decide } from '../operation';
 import { operate } from './operation';
 
-const addresses = ['10.0.0.80', '10.0.0.81', '10.0.0.82'];
-const spec = defaultHaSpec(addresses.map((address, at) => ({ name: `P${at + 1}`, address })));
-const cluster = { id: 'c1', name: 'demo', installDir: '/opt/dolphindb', spec };
-const hosts = addresses.map((address) => ({ id: `host-${address}`, address }));
+const { cluster, hosts } = knownCluster();
+const { spec } = cluster;
 const of = (role: string) => spec.nodes.filter((node) => node.role === role).map(({ alias }) => alias);
 const everything = spec.nodes.map(({ alias }) => alias);
 

@@ -1,28 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeArgs } from '@/lib/clusters/node';
 import { parseUnitState, parseUnits } from '@/lib/installations/systemd-scan';
 import { unitFile, unitName } from '@/lib/installations/systemd-unit';
+import { knownCluster, nodeOf } from '@/lib/operations/testing/known';
 import { parsePlan } from '@/lib/runs/plan-schema';
 import { caseOf } from '@/lib/testing/case';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { decide } from '../operation';
 import { services, type UnitOperation } from './operation';
 import type { ServicesHost } from './view';
 
-const addresses = ['10.0.0.80', '10.0.0.81', '10.0.0.82'];
-const spec = defaultHaSpec(addresses.map((address, at) => ({ name: `P${at + 1}`, address })));
-const input = {
-  cluster: { id: 'c1', name: 'demo', installDir: '/opt/dolphindb', spec },
-  hosts: addresses.map((address) => ({ id: `host-${address}`, address })),
-};
-const agent: NodeArgs = {
-  alias: 'agent1',
-  role: 'agent',
-  address: '10.0.0.80',
-  port: 8801,
-  hostId: 'h',
-  dir: '/opt/dolphindb',
-};
+const input = knownCluster();
+const agent = nodeOf('agent1', 'agent');
 
 describe('the unit file', () => {
   test('stops the agent alone, never kills with KILL, waits for a safe shutdown, and names the user', () => {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ServerProcess } from '@/lib/commands/processes';
 import { unitFile } from '@/lib/installations/systemd-unit';
+import { nodeOf } from '@/lib/operations/testing/known';
 import type { FoundCluster, SeenHost } from './clusters';
 import { installationsIn } from './installations';
 import { type Known, ownerOf } from './owner';
@@ -66,14 +67,7 @@ test('a script that somebody has changed goes on starting it, and a unit of Deck
   const [stored] = storedFrom(own);
   const start = { script: true, command: member.started.args };
   expect(stored?.start).toEqual({ agent: start });
-  const node = {
-    alias: 'agent1',
-    role: 'agent',
-    address: '',
-    port: 1,
-    hostId: 'h1',
-    dir: '/srv/ddb',
-  } as const;
+  const node = nodeOf('agent1', 'agent', '/srv/ddb');
   expect(unitFile({ ...node, start: { ...start, script: true } }, 'ddb')).toContain(
     '-logFile log/agent8801.log ',
   );

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { forbids } from '@/lib/finding';
-import { defaultHaSpec } from '@/lib/topology/defaults';
+import { knownCluster } from '@/lib/operations/testing/known';
 import { configurationChecks } from './check-config';
 import { checkUpgrade } from './checks';
 import type { InstallationFacts, UpgradeFacts } from './facts';
@@ -185,8 +185,7 @@ test('a licence file that differs between hosts is pointed out', () => {
 });
 
 describe('the configuration under the new version', () => {
-  const addresses = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
-  const spec = defaultHaSpec(addresses.map((address, at) => ({ name: `P${at + 1}`, address })));
+  const { spec } = knownCluster().cluster;
   const now = new Date('2026-11-21T12:00:00Z');
   const streaming = {
     ...spec,

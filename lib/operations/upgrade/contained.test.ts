@@ -1,24 +1,13 @@
 import { expect, test } from 'vitest';
 import { allActions } from '@/lib/operations';
+import { inContainers, knownCluster } from '@/lib/operations/testing/known';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
-import { hosts } from '@/lib/testing/hosts';
 import { planRollback, planUpgrade, settings } from '@/lib/testing/upgrade-plans';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { runtimeChecks } from './check-runtime';
 import type { UpgradeMethod } from './schemas';
 
-const known = {
-  cluster: {
-    ...{ id: 'c1', name: 'demo', installDir: '/opt/dolphindb', contained: true },
-    spec: defaultHaSpec(hosts(3)),
-  },
-  hosts: hosts(3).map(({ address }) => ({ id: address, address })),
-};
-const image = {
-  ...{ id: 'p2', version: '3.00.5', variant: '', fileName: 'dolphindb/dolphindb:v3.00.5' },
-  ...{ image: true as const, source: 'download' as const, sizeBytes: 0, unpackedBytes: 0 },
-};
+const known = inContainers(knownCluster());
 
 /** The actions of a plan, each with arguments that it takes and a preview that speaks of no programs on the host. */
 function actionsOf(plan: Plan): string[] {
@@ -33,7 +22,7 @@ function actionsOf(plan: Plan): string[] {
 test.each<UpgradeMethod>(['own', 'rolling'])(
   'containers get the image everywhere before anything stops, a backup, and then their new image: %s',
   (method) => {
-    const plan = planUpgrade(known, { package: image, method });
+    const plan = planUpgrade(known, { package: known.package, method });
     const actions = actionsOf(plan);
     const first = (name: string) => actions.indexOf(name);
     expect(actions.slice(0, first('stop-nodes')).filter((name) => name === 'pull-image')).toHaveLength(3);

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { knownCluster, zipOf } from '@/lib/operations/testing/known';
 import type { RoundArgs } from '@/lib/rollout/args';
 import { planUpgrade } from '@/lib/testing/upgrade-plans';
 import { defaultHaSpec } from '@/lib/topology/defaults';
@@ -6,20 +7,8 @@ import { defaultHaSpec } from '@/lib/topology/defaults';
 const addresses = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 const spec = defaultHaSpec(addresses.map((address, at) => ({ name: `P${at + 1}`, address })));
 
-const known = {
-  cluster: { id: 'c1', name: 'demo', installDir: '/opt/dolphindb', spec },
-  hosts: addresses.map((address) => ({ id: `host-${address}`, address })),
-};
-const pack = {
-  id: 'p2',
-  version: '2.00.11.4',
-  variant: '',
-  arch: 'x86_64',
-  fileName: 'DolphinDB_Linux64_V2.00.11.4.zip',
-  sha256: 'a'.repeat(64),
-  source: 'upload',
-} as const;
-
+const known = knownCluster(spec);
+const pack = { ...zipOf('2.00.11.4'), arch: 'x86_64' };
 const stagesOf = (leader = 'controller1') =>
   planUpgrade(known, { method: 'rolling', package: pack, leader }).stages;
 const keysOf = () => stagesOf().map(({ key }) => key);

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { knownCluster, zipOf } from '@/lib/operations/testing/known';
 import type { PlanStage } from '@/lib/runs/plan';
 import { planRollback, planUpgrade, settings } from '@/lib/testing/upgrade-plans';
 import { defaultHaSpec } from '@/lib/topology/defaults';
@@ -7,18 +8,8 @@ import type { UpgradeInput } from './plan';
 
 const addresses = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 const spec = defaultHaSpec(addresses.map((address, at) => ({ name: `P${at + 1}`, address })));
-const cluster = { id: 'c1', name: 'demo', installDir: '/opt/dolphindb', spec };
-const hosts = addresses.map((address) => ({ id: `host-${address}`, address }));
-const known = { cluster, hosts };
-const pack: UpgradeInput['package'] = {
-  id: 'p2',
-  version: '2.00.12.1',
-  variant: '',
-  arch: 'x86_64',
-  fileName: 'DolphinDB_Linux64_V2.00.12.1.zip',
-  sha256: 'a'.repeat(64),
-  source: 'upload',
-};
+const known = knownCluster(spec);
+const pack = { ...zipOf('2.00.12.1'), arch: 'x86_64' };
 const plan = (change: Partial<UpgradeInput> = {}) => planUpgrade(known, { package: pack, ...change });
 
 const keysOf = (plan: { stages: { key: string }[] }) => plan.stages.map(({ key }) => key);

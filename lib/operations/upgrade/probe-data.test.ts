@@ -1,4 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
+import { nodeOf } from '@/lib/operations/testing/known';
 import { localContext } from '@/lib/testing/local-host';
 import { noteData } from './note-data';
 import { probeData } from './probe-data';
@@ -35,15 +36,7 @@ vi.mock('./record', () => ({
   },
 }));
 
-const node = {
-  alias: 'dn1',
-  hostId: 'h1',
-  address: '10.0.0.1',
-  port: 8802,
-  dir: '/opt/dolphindb',
-  role: 'datanode' as const,
-};
-const probe = { nodes: [node], database: 'dfs://deck_probe_u1' };
+const probe = { nodes: [nodeOf('dn1', 'datanode')], database: 'dfs://deck_probe_u1' };
 const after = () => probeData.apply(localContext(), { ...probe, clusterId: 'c1', upgradeId: 'u1' });
 
 beforeEach(() => {

@@ -1,0 +1,63 @@
+import type { NodeArgs } from '@/lib/clusters/node';
+import type { PlannedPackage } from '@/lib/packages/planned';
+import { hosts } from '@/lib/testing/hosts';
+import { defaultHaSpec } from '@/lib/topology/defaults';
+
+/** Gives an uploaded package. */
+export const zipOf = (version: string): PlannedPackage => ({
+  id: 'p1',
+  version,
+  variant: '',
+  fileName: `DolphinDB_Linux64_V${version}.zip`,
+  sha256: 'a'.repeat(64),
+  source: 'upload',
+});
+
+/** An image that hosts pull. */
+export const pulledImage: PlannedPackage = {
+  id: 'i1',
+  version: '3.00.5',
+  variant: '',
+  fileName: 'dolphindb/dolphindb:v3.00.5',
+  image: true,
+  source: 'download',
+  sizeBytes: 0,
+  unpackedBytes: 0,
+};
+
+/** Gives a cluster with package and licence, by default the tutorial's; `inventory` are its hosts and those that could join. */
+export const knownCluster = (
+  spec = defaultHaSpec(hosts(3)),
+  inventory = spec.hosts,
+  installDir = '/opt/dolphindb',
+) => ({
+  cluster: { id: 'c1', name: 'demo', installDir, spec },
+  hosts: inventory.map(({ address }) => ({ id: `host-${address}`, address })),
+  package: zipOf('3.00.2'),
+  licence: { id: 'l1', sha256: 'b'.repeat(64) },
+});
+
+/** Gives the same cluster in containers. */
+export const inContainers = <T extends { cluster: object }>(known: T) => ({
+  ...known,
+  cluster: { ...known.cluster, contained: true },
+  package: pulledImage,
+});
+
+/** Gives a node whose address does not matter. */
+export function nodeOf(alias: string, role: NodeArgs['role'], dir = '/opt/dolphindb'): NodeArgs {
+  return { alias, role, address: 'h', port: 1, hostId: 'h', dir };
+}
+
+/** What a node says of its licence. */
+export const terms = {
+  client: 'Bank',
+  authorization: 'commercial',
+  expiration: '2030-01-01',
+  maxMemoryPerNodeGb: 1,
+  maxCoresPerNode: 1,
+  maxNodes: 9,
+  bindCpu: false,
+  version: '',
+  modules: null,
+};
