@@ -1,20 +1,19 @@
 import type { ScheduleState } from '@/lib/operations/backup/types';
 import type { Text } from '@/lib/text';
 import { minuteOf } from './moment';
-import type { Observation, Rule, Scene } from './types';
+import type { Observed, Rule, Scene } from './types';
 
 const hourMs = 3_600_000;
 /** Beginning is tried every minute; what hinders it once may be over by the next time. */
 const REFUSALS = 3;
 
 type Schedule = Extract<ScheduleState, { on: true }>;
-type Said = Pick<Observation, 'state' | 'message' | 'seen'>;
 
 const fine: Text = { en: 'Scheduled backups are in order.', zh: '定时备份正常。' };
 
 const ended = (text: Text | undefined, code: string): Text => text ?? { en: `${code}.`, zh: `${code}。` };
 
-function failed({ at, code, text }: NonNullable<Schedule['failed']>): Said {
+function failed({ at, code, text }: NonNullable<Schedule['failed']>): Observed {
   const why = ended(text, code);
   const message = {
     en: `The last scheduled backup failed. ${why.en}`,
@@ -23,7 +22,7 @@ function failed({ at, code, text }: NonNullable<Schedule['failed']>): Said {
   return { state: 'bad', message, seen: `${code} ${minuteOf(at)}` };
 }
 
-function refused({ code, text }: NonNullable<Schedule['refused']>): Said {
+function refused({ code, text }: NonNullable<Schedule['refused']>): Observed {
   const why = ended(text, code);
   const message = {
     en: `A scheduled backup is due and cannot begin. ${why.en}`,
@@ -32,7 +31,7 @@ function refused({ code, text }: NonNullable<Schedule['refused']>): Said {
   return { state: 'bad', message, seen: code };
 }
 
-function overdue({ lastGoodAt, setAt, everyHours }: Schedule): Said {
+function overdue({ lastGoodAt, setAt, everyHours }: Schedule): Observed {
   const since = minuteOf(lastGoodAt ?? setAt);
   const message = {
     en: `No scheduled backup has succeeded since ${since}; one is wanted every ${everyHours} h.`,
@@ -42,10 +41,10 @@ function overdue({ lastGoodAt, setAt, everyHours }: Schedule): Said {
 }
 
 /** Only a good backup makes up for a missing one; that somebody has set the schedule anew merely gives it time. */
-function judged(schedule: Schedule, intervals: number, now: number): Said {
+function judged(schedule: Schedule, intervals: number, now: number): Observed {
   const limitMs = intervals * schedule.everyHours * hourMs;
   const isOver = (since: number) => now - since > limitMs;
-  const waiting: Said = { state: 'between', message: fine, seen: '' };
+  const waiting: Observed = { state: 'between', message: fine, seen: '' };
   if (schedule.active) return waiting;
   if (schedule.failed) return failed(schedule.failed);
   if (schedule.refused && schedule.refused.times >= REFUSALS) return refused(schedule.refused);
@@ -57,10 +56,7 @@ function judged(schedule: Schedule, intervals: number, now: number): Said {
 }
 
 /** The backups that the cluster's schedule takes: the last one failed, one cannot begin, or none was good for so many intervals. */
-export function observeBackups({ facts, now }: Scene, { threshold }: Rule): Observation[] {
+export function observeBackups({ facts, now }: Scene, { threshold }: Rule): Observed[] {
   const { backups } = facts;
-  const said: Said = backups.on
-    ? judged(backups, threshold ?? 0, now)
-    : { state: 'good', message: fine, seen: '' };
-  return [{ kind: 'backup-missing', subject: '', ...said }];
+  return [backups.on ? judged(backups, threshold ?? 0, now) : { state: 'good', message: fine, seen: '' }];
 }

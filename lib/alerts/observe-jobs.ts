@@ -1,5 +1,5 @@
 import { minuteOf } from './moment';
-import type { Observation, Rule, Scene } from './types';
+import type { Observed, Rule, Scene } from './types';
 
 const hourMs = 3_600_000;
 
@@ -7,11 +7,10 @@ const hourMs = 3_600_000;
 const nameOf = ({ id }: { id: string }) => id.replace(/\d+$/, '') || id;
 
 /** The background jobs that failed of late, each name once. */
-export function observeJobs({ facts, now }: Scene, { threshold }: Rule): Observation[] {
+export function observeJobs({ facts, now }: Scene, { threshold }: Rule): Observed[] {
   const recent = (facts.failedJobs ?? []).filter(({ at }) => now - at <= (threshold ?? 0) * hourMs);
   const last = new Map(recent.sort((a, b) => a.at - b.at).map((job) => [nameOf(job), job]));
   return [...last].map(([subject, { node, text, at, error }]) => ({
-    kind: 'job-failed',
     subject,
     state: 'bad',
     message: {

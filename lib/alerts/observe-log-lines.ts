@@ -1,12 +1,11 @@
-import type { Observation, Rule, Scene } from './types';
+import type { Observed, Rule, Scene } from './types';
 
 const hourMs = 3_600_000;
 
 /** Lines that were found of late in the logs of nodes. */
-export function observeLogLines({ facts, now }: Scene, { threshold }: Rule): Observation[] {
+export function observeLogLines({ facts, now }: Scene, { threshold }: Rule): Observed[] {
   const recent = (facts.logHits ?? []).filter(({ at }) => now - at <= (threshold ?? 0) * hourMs);
   return recent.map(({ alias, pattern, name, severity, line }) => ({
-    kind: 'log-line',
     subject: `${alias} ${pattern}`,
     state: 'bad',
     severity,

@@ -1,8 +1,9 @@
+import { groupBy } from '@/lib/group-by';
 import type { NodeStatus } from '@/lib/status/types';
 import type { Text } from '@/lib/text';
 import { namesOf } from '@/lib/topology/nodes';
 import { minuteOf } from './moment';
-import type { Observation, Rule, Scene } from './types';
+import type { Observed, Rule, Scene } from './types';
 
 const GIB = 1024 ** 3;
 /** How much better than the limit, in points of a hundred, a share must be to call it over. */
@@ -20,11 +21,11 @@ function downMessage({ alias, host, port, health, evidence }: NodeStatus): Text 
 }
 
 /** Nodes without process or without answer; nothing is said of nodes on lost hosts, of starting ones and of those a run works on. */
-export function observeDown(scene: Scene): Observation[] {
-  return nodesOf(scene).flatMap((node): Observation[] => {
+export function observeDown(scene: Scene): Observed[] {
+  return nodesOf(scene).flatMap((node): Observed[] => {
     const { alias, health } = node;
     if (scene.busy.has(alias)) return [];
-    const found = { kind: 'node-down' as const, subject: alias, message: downMessage(node), seen: health };
+    const found = { subject: alias, message: downMessage(node), seen: health };
     if (scene.stopped.has(alias) || health === 'running' || health === 'paused')
       return [{ ...found, state: 'good' }];
     return health === 'stopped' || health === 'unresponsive' ? [{ ...found, state: 'bad' }] : [];
@@ -32,28 +33,23 @@ export function observeDown(scene: Scene): Observation[] {
 }
 
 /** Hosts of which no node can be reached. */
-export function observeHosts(scene: Scene): Observation[] {
-  const byHost = new Map<string, NodeStatus[]>();
-  for (const node of nodesOf(scene)) byHost.set(node.host, [...(byHost.get(node.host) ?? []), node]);
-  return [...byHost].flatMap(([address, nodes]): Observation[] => {
+export function* observeHosts(scene: Scene): Iterable<Observed> {
+  for (const [address, nodes] of groupBy(nodesOf(scene), ({ host }) => host)) {
     const known = nodes.filter(({ health }) => health !== 'unknown');
-    if (known.length === 0) return [];
+    if (known.length === 0) continue;
     const lost = known.every(({ health }) => health === 'unreachable');
     const aliases = namesOf(nodes);
     const message = {
       en: `Host ${address} does not answer; its nodes: ${aliases}.`,
       zh: `主机 ${address} 无响应，其上节点：${aliases}。`,
     };
-    return [
-      {
-        kind: 'host-unreachable',
-        subject: address,
-        state: lost ? 'bad' : 'good',
-        message,
-        seen: nodes.map(({ alias, health }) => `${alias} ${health}`).join(', '),
-      },
-    ];
-  });
+    yield {
+      subject: address,
+      state: lost ? 'bad' : 'good',
+      message,
+      seen: nodes.map(({ alias, health }) => `${alias} ${health}`).join(', '),
+    };
+  }
 }
 
 const number = (figure: number | string | null | undefined): number | undefined =>
@@ -73,12 +69,12 @@ function memoryLimit(
 const gb = (bytes: number) => `${(bytes / GIB).toFixed(1)} GB`;
 
 /** Memory used by each running node, as a share of what it may use. */
-export function observeMemory(scene: Scene, { threshold }: Rule): Observation[] {
+export function* observeMemory(scene: Scene, { threshold }: Rule): Iterable<Observed> {
   const limit = threshold ?? 100;
-  return nodesOf(scene).flatMap((node): Observation[] => {
+  for (const node of nodesOf(scene)) {
     const used = number(node.figures.memoryUsed);
     const most = memoryLimit(node, scene);
-    if (node.health !== 'running' || used === undefined || !most) return [];
+    if (node.health !== 'running' || used === undefined || !most) continue;
     const share = (used / most.bytes) * 100;
     const state = share >= limit ? 'bad' : share < limit - BAND ? 'good' : 'between';
     const percent = share.toFixed(0);
@@ -87,8 +83,8 @@ export function observeMemory(scene: Scene, { threshold }: Rule): Observation[] 
       zh: `${node.alias} 已使用 ${percent}% 的内存。`,
     };
     const seen = `memoryUsed ${gb(used)}, ${most.name} ${gb(most.bytes)}`;
-    return [{ kind: 'memory-high', subject: node.alias, state, message, seen }];
-  });
+    yield { subject: node.alias, state, message, seen };
+  }
 }
 
 /** A node without volumes reports 0 of 0 bytes, which is no share at all. */
@@ -102,12 +98,12 @@ function freeShare({ figures }: NodeStatus): number | undefined {
 }
 
 /** Free share of each running node's disks. */
-export function observeDisk(scene: Scene, { threshold }: Rule): Observation[] {
+export function* observeDisk(scene: Scene, { threshold }: Rule): Iterable<Observed> {
   const limit = threshold ?? 0;
   const band = Math.min(BAND, limit / 5);
-  return nodesOf(scene).flatMap((node): Observation[] => {
+  for (const node of nodesOf(scene)) {
     const share = freeShare(node);
-    if (node.health !== 'running' || share === undefined) return [];
+    if (node.health !== 'running' || share === undefined) continue;
     const state = share <= limit ? 'bad' : share > limit + band ? 'good' : 'between';
     const message = {
       en: `The disks of ${node.alias} have ${share.toFixed(1)} % free.`,
@@ -118,28 +114,24 @@ export function observeDisk(scene: Scene, { threshold }: Rule): Observation[] {
       number(free) !== undefined && number(capacity) !== undefined
         ? `, ${gb(Number(free))} of ${gb(Number(capacity))}`
         : '';
-    return [
-      {
-        kind: 'disk-low',
-        subject: node.alias,
-        state,
-        message,
-        seen: `${share.toFixed(1)} %${bytes} (${node.host})`,
-      },
-    ];
-  });
+    yield {
+      subject: node.alias,
+      state,
+      message,
+      seen: `${share.toFixed(1)} %${bytes} (${node.host})`,
+    };
+  }
 }
 
 /** Nodes that have been running with old configuration for too long. */
-export function observeRestarts(scene: Scene, { threshold }: Rule): Observation[] {
+export function observeRestarts(scene: Scene, { threshold }: Rule): Observed[] {
   const marks = scene.facts.restartMarks;
   if (!marks) return [];
   const longMs = (threshold ?? 0) * 3_600_000;
-  return nodesOf(scene).map(({ alias }): Observation => {
+  return nodesOf(scene).map(({ alias }): Observed => {
     const mark = marks.find((one) => one.alias === alias);
     const hours = mark ? (scene.now - mark.since) / 3_600_000 : 0;
     return {
-      kind: 'restart-pending',
       subject: alias,
       state: mark && scene.now - mark.since >= longMs ? 'bad' : 'good',
       message: {

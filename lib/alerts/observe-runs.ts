@@ -1,11 +1,11 @@
 import { minuteOf } from './moment';
-import type { Observation, Rule, Scene } from './types';
+import type { Observed, Scene } from './types';
 
 /** So long the end of a run is news. */
 const NEWS_MS = 10 * 60_000;
 
 /** The newest run of the cluster has failed or was cut off, and nobody has gone on. */
-export function observeFailedRun({ facts: { lastRun } }: Scene, { kind }: Rule): Observation[] {
+export function observeFailedRun({ facts: { lastRun } }: Scene): Observed[] {
   if (!lastRun) return [];
   const { title, status, at, why } = lastRun;
   const cutOff = status === 'interrupted';
@@ -14,14 +14,14 @@ export function observeFailedRun({ facts: { lastRun } }: Scene, { kind }: Rule):
     en: `${title.en}: ${cutOff ? 'cut off' : 'failed'}. ${why?.en ?? ''}`.trim(),
     zh: `${title.zh}：${cutOff ? '已中断' : '失败'}。${why?.zh ?? ''}`,
   };
-  return [{ kind, subject: '', state: bad ? 'bad' : 'good', message, seen: minuteOf(at) }];
+  return [{ state: bad ? 'bad' : 'good', message, seen: minuteOf(at) }];
 }
 
 /** A run has come to its end just now. */
-export function observeEndedRun({ facts: { lastRun }, now }: Scene, { kind }: Rule): Observation[] {
+export function observeEndedRun({ facts: { lastRun }, now }: Scene): Observed[] {
   if (!lastRun) return [];
   const { title, status, at } = lastRun;
   const isNews = status === 'succeeded' && now - at <= NEWS_MS;
   const message = { en: `${title.en}: done.`, zh: `${title.zh}：已完成。` };
-  return [{ kind, subject: '', state: isNews ? 'bad' : 'good', message, seen: minuteOf(at) }];
+  return [{ state: isNews ? 'bad' : 'good', message, seen: minuteOf(at) }];
 }

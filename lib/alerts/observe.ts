@@ -13,9 +13,9 @@ import { observeJobs } from './observe-jobs';
 import { observeLogLines } from './observe-log-lines';
 import { observeDisk, observeDown, observeHosts, observeMemory, observeRestarts } from './observe-nodes';
 import { observeEndedRun, observeFailedRun } from './observe-runs';
-import type { AlertKind, Observation, Rule, Scene } from './types';
+import type { AlertKind, Observation, Observed, Rule, Scene } from './types';
 
-const observers: Record<AlertKind, (scene: Scene, rule: Rule) => Observation[]> = {
+const observers: Record<AlertKind, (scene: Scene, rule: Rule) => Iterable<Observed>> = {
   'node-down': observeDown,
   'host-unreachable': observeHosts,
   'no-leader': observeLeader,
@@ -38,7 +38,11 @@ const observers: Record<AlertKind, (scene: Scene, rule: Rule) => Observation[]> 
 
 /** Gives what one look at a cluster says under each enabled rule; what cannot be known is left out. */
 export function observe(scene: Scene, rules: Rule[]): Observation[] {
-  return rules.filter(({ enabled }) => enabled).flatMap((rule) => observers[rule.kind](scene, rule));
+  return rules
+    .filter(({ enabled }) => enabled)
+    .flatMap((rule) =>
+      [...observers[rule.kind](scene, rule)].map((seen) => ({ kind: rule.kind, subject: '', ...seen })),
+    );
 }
 
 /** Kinds whose subject is a node or a host, and so can leave the cluster. */

@@ -121,6 +121,9 @@ export interface Observation {
   seen: string;
 }
 
+/** An observation before its rule is known; without a subject it is about the cluster itself. */
+export type Observed = Omit<Observation, 'kind' | 'subject'> & { subject?: string };
+
 export type AlertEvent =
   | { type: 'raise'; kind: AlertKind; subject: string; severity: Severity; message: Text; seen: string }
   | { type: 'clear'; kind: AlertKind; subject: string };

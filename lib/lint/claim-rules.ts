@@ -1,6 +1,8 @@
 import { parameter } from '@/lib/config/catalogue';
 import type { Finding } from '@/lib/finding';
+import { groupBy } from '@/lib/group-by';
 import {
+  type Claims,
   dataFinding,
   directoriesOf,
   directoryFindings,
@@ -10,7 +12,7 @@ import {
   serverOf,
   withoutClashes,
 } from '@/lib/topology/claims';
-import { groupBy, make, type Place, some } from './make';
+import { make, placeIn, some } from './make';
 import { type Model, numberOf } from './model';
 import { dataPaths } from './path-rules';
 
@@ -28,13 +30,6 @@ export function claimRules(model: Model): Finding[] {
     }),
   ];
 }
-
-type Claims = NonNullable<Model['input']['claims']>;
-
-const placeIn = ({ file, line }: Place): Place => ({
-  ...(file !== undefined && { file }),
-  ...(line !== undefined && { line }),
-});
 
 /** The ports that nodes listen on, and where each is written. */
 function listeningOf(model: Model) {
@@ -93,12 +88,9 @@ function neighbours({ processes }: Model, claims: Claims): Finding[] {
   );
   return [...groupBy(ports, ({ owner }) => owner.name)].map(([name, theirs]) => {
     const list = some([...new Set(theirs.map(({ port }) => port))].sort((a, b) => a - b).map(String));
-    return make(
-      'V-TOP-22',
-      'info',
-      undefined,
-      `${name} has the ports ${list.en} on these hosts; this cluster was given others`,
-      `这些主机上的端口 ${list.zh} 属于 ${name}，因此本集群使用其他端口`,
-    );
+    return make('V-TOP-22', 'info', undefined, {
+      en: `${name} has the ports ${list.en} on these hosts; this cluster was given others`,
+      zh: `这些主机上的端口 ${list.zh} 属于 ${name}，因此本集群使用其他端口`,
+    });
   });
 }

@@ -3,8 +3,10 @@ import { expandForNode } from '@/lib/config/expand';
 import { show } from '@/lib/config/show';
 import { outermost, writtenBy } from '@/lib/config/written';
 import type { Finding, Severity } from '@/lib/finding';
+import { groupBy } from '@/lib/group-by';
+import type { Text } from '@/lib/text';
 import { type Project, projectsIn, type Service } from './compose-project';
-import { groupBy, make, some } from './make';
+import { make, some } from './make';
 import type { Model } from './model';
 
 /** Nodes may need longer than a few seconds to write their caches to disk. */
@@ -13,25 +15,29 @@ const ENOUGH_SECONDS = 60;
 const PROGRAMS = '/data/ddb/server';
 
 /** Checks the projects of Docker Compose beside the configuration: V-CMP-01 to 08. */
-export function composeRules(model: Model): Finding[] {
-  return projectsIn(model.input.files ?? {}).flatMap(({ file, project }) => {
-    if (!project) return [make('V-CMP-01', 'error', { file }, 'This is not valid YAML', '不是有效的 YAML')];
-    const each = project.services.flatMap((service) => serviceFindings(project, service));
-    return [...each, ...sharedFolders(project), ...lostPlaces(model, project)];
-  });
+export function* composeRules(model: Model): Iterable<Finding> {
+  for (const { file, project } of projectsIn(model.input.files ?? {})) {
+    if (!project) {
+      yield make('V-CMP-01', 'error', { file }, { en: 'This is not valid YAML', zh: '不是有效的 YAML' });
+      continue;
+    }
+    for (const service of project.services) yield* serviceFindings(project, service);
+    yield* sharedFolders(project);
+    yield* lostPlaces(model, project);
+  }
 }
 
-type Said = [rule: string, severity: Severity, en: string, zh: string];
+type Say = (rule: string, severity: Severity, text: Text) => Finding;
 
 function serviceFindings(project: Project, service: Service): Finding[] {
-  const { name, line } = service;
-  const said = [...commandFaults(project, service), ...stopFaults(service), ...mountFaults(service)];
-  return said.map(([rule, severity, en, zh]) =>
-    make(rule, severity, { file: project.file, line }, `${show(name)}: ${en}`, `${show(name)}：${zh}`),
-  );
+  const name = show(service.name);
+  const place = { file: project.file, line: service.line };
+  const say: Say = (rule, severity, { en, zh }) =>
+    make(rule, severity, place, { en: `${name}: ${en}`, zh: `${name}：${zh}` });
+  return [...commandFaults(project, service, say), ...stopFaults(service, say), ...mountFaults(service, say)];
 }
 
-function commandFaults({ known }: Project, { raw, ports = [] }: Service): Said[] {
+function* commandFaults({ known }: Project, { raw, ports = [] }: Service, say: Say): Iterable<Finding> {
   const names = [...raw.matchAll(/(?<!\$)(?:\$\$)*\$\{?([A-Za-z_]\w*)/g)].map(([, word = '']) => word);
   const foreign = names.find((word) => !known.has(word));
   const moved = ports.find((port) => {
@@ -41,68 +47,62 @@ function commandFaults({ known }: Project, { raw, ports = [] }: Service): Said[]
       .reverse();
     return outside !== undefined && inside !== outside;
   });
-  const said: Said[] = [];
   if (foreign) {
-    const en = `Compose fills in $${foreign} with the value that the host has; write $$${foreign} for the container's`;
-    const zh = `$${foreign} 会被 Compose 替换为宿主机上的值；如需容器内的值，请写作 $$${foreign}`;
-    said.push(['V-CMP-02', 'warning', en, zh]);
+    yield say('V-CMP-02', 'warning', {
+      en: `Compose fills in $${foreign} with the value that the host has; write $$${foreign} for the container's`,
+      zh: `$${foreign} 会被 Compose 替换为宿主机上的值；如需容器内的值，请写作 $$${foreign}`,
+    });
   }
   if (moved) {
-    const en = `port ${show(moved)} has another number outside than inside, so nobody reaches the node under its own`;
-    const zh = `端口 ${show(moved)} 内外不一致，无法通过节点自身的端口访问`;
-    said.push(['V-CMP-03', 'error', en, zh]);
+    yield say('V-CMP-03', 'error', {
+      en: `port ${show(moved)} has another number outside than inside, so nobody reaches the node under its own`,
+      zh: `端口 ${show(moved)} 内外不一致，无法通过节点自身的端口访问`,
+    });
   }
-  return said;
 }
 
-function stopFaults({ role, words, grace }: Service): Said[] {
-  const said: Said[] = [];
+function* stopFaults({ role, words, grace }: Service, say: Say): Iterable<Finding> {
   if (grace < ENOUGH_SECONDS) {
-    const en = `killed ${grace} seconds after the order to stop, perhaps before its caches are on disk; set stop_grace_period to 5m`;
-    const zh = `停止 ${grace} 秒后即被强制终止，缓存可能尚未落盘；请将 stop_grace_period 设为 5m`;
-    said.push(['V-CMP-04', 'warning', en, zh]);
+    yield say('V-CMP-04', 'warning', {
+      en: `killed ${grace} seconds after the order to stop, perhaps before its caches are on disk; set stop_grace_period to 5m`,
+      zh: `停止 ${grace} 秒后即被强制终止，缓存可能尚未落盘；请将 stop_grace_period 设为 5m`,
+    });
   }
   if (role === 'agent' && !/\btrap\b/.test(words)) {
-    const en =
-      'data nodes are killed when this container stops, as nothing hands the order on to them; stop them in the cluster first';
-    const zh = '停止该容器时，数据节点收不到停止信号而被强制终止；请先在集群中停止数据节点';
-    said.push(['V-CMP-05', 'warning', en, zh]);
+    yield say('V-CMP-05', 'warning', {
+      en: 'data nodes are killed when this container stops, as nothing hands the order on to them; stop them in the cluster first',
+      zh: '停止该容器时，数据节点收不到停止信号而被强制终止；请先在集群中停止数据节点',
+    });
   }
-  return said;
 }
 
-function mountFaults({ mounts }: Service): Said[] {
+function* mountFaults({ mounts }: Service, say: Say): Iterable<Finding> {
   const single = mounts.find(({ target }) => /\/cluster[^/]*\.(cfg|nodes)$/.test(target));
-  if (!single) return [];
+  if (!single) return;
   const name = show(path.posix.basename(single.target));
-  const en = `${name} is mounted as a single file, which the controller cannot replace as a whole; mount its folder`;
-  const zh = `${name} 以单个文件挂载，控制节点无法整体替换；请挂载其所在目录`;
-  return [['V-CMP-06', 'warning', en, zh]];
+  yield say('V-CMP-06', 'warning', {
+    en: `${name} is mounted as a single file, which the controller cannot replace as a whole; mount its folder`,
+    zh: `${name} 以单个文件挂载，控制节点无法整体替换；请挂载其所在目录`,
+  });
 }
 
 /** Folders with data that several controllers, or several agents, have in common. */
-function sharedFolders({ file, services }: Project): Finding[] {
+function* sharedFolders({ file, services }: Project): Iterable<Finding> {
   const uses = services.flatMap((service) =>
     service.mounts
       .filter(({ target }) => /\/(data|log)$/.test(target))
       .map(({ source }) => ({ ...service, source })),
   );
-  return [...groupBy(uses, ({ role, source }) => `${role}\n${source}`).values()].flatMap(
-    ([first, ...rest]) => {
-      if (!first || rest.length === 0) return [];
-      const { en, zh } = some([first, ...rest].map(({ name }) => name));
-      const folder = show(first.source);
-      return [
-        make(
-          'V-CMP-07',
-          'warning',
-          { file, line: first.line },
-          `${en} keep their files in one folder, ${folder}: none of them can be moved or restored alone`,
-          `${zh} 共用目录 ${folder}，无法单独迁移或恢复`,
-        ),
-      ];
-    },
-  );
+  for (const [first, ...rest] of groupBy(uses, ({ role, source }) => `${role}\n${source}`).values()) {
+    if (rest.length === 0) continue;
+    const { en, zh } = some([first, ...rest].map(({ name }) => name));
+    const folder = show(first.source);
+    const place = { file, line: first.line };
+    yield make('V-CMP-07', 'warning', place, {
+      en: `${en} keep their files in one folder, ${folder}: none of them can be moved or restored alone`,
+      zh: `${zh} 共用目录 ${folder}，无法单独迁移或恢复`,
+    });
+  }
 }
 
 /** Places that nodes of this project write to and that no volume holds. */
@@ -128,13 +128,11 @@ function lostPlaces({ controllers, agents, workers, settings }: Model, project: 
   const lost = [home, ...all.flatMap((setting) => writtenBy(setting, home))].filter(
     (place) => !mounted.some((target) => place === target || place.startsWith(`${target}/`)),
   );
+  const at = { file, line: first.line };
   return outermost(lost).map((place) =>
-    make(
-      'V-CMP-08',
-      'error',
-      { file, line: first.line },
-      `Nodes write to ${show(place)}, which is on no volume: it is lost when their container is made anew`,
-      `节点会写入 ${show(place)}，但该路径不在任何卷上：重建容器后数据将丢失`,
-    ),
+    make('V-CMP-08', 'error', at, {
+      en: `Nodes write to ${show(place)}, which is on no volume: it is lost when their container is made anew`,
+      zh: `节点会写入 ${show(place)}，但该路径不在任何卷上：重建容器后数据将丢失`,
+    }),
   );
 }

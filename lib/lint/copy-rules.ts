@@ -2,8 +2,8 @@ import { entriesOf } from '@/lib/config/cfg';
 import { siteOf } from '@/lib/config/site';
 import { besideIn, type ConfigFile, filesOfKind } from '@/lib/config/tree';
 import type { Finding } from '@/lib/finding';
-import { make, shown } from './make';
-import type { Model, Process } from './model';
+import { aboutNode, inFile, make, shown } from './make';
+import { flagOf, type Model, type Process } from './model';
 
 /** Checks that the files of a cluster go together: V-FIL-06, 11, 13, 14. */
 export function copyRules(model: Model): Finding[] {
@@ -16,11 +16,11 @@ export function copyRules(model: Model): Finding[] {
   ];
 }
 
-function differing(copies: readonly ConfigFile[], reference: ConfigFile | undefined): Finding[] {
-  if (!reference) return [];
+function* differing(copies: readonly ConfigFile[], reference: ConfigFile | undefined): Iterable<Finding> {
+  if (!reference) return;
   const content = meaning(reference);
-  return copies.flatMap((copy) => {
-    if (copy.text === reference.text) return [];
+  for (const copy of copies) {
+    if (copy.text === reference.text) continue;
     const same = meaning(copy) === content;
     const en = same
       ? `has the same content as ${reference.path} but not the same bytes`
@@ -29,16 +29,11 @@ function differing(copies: readonly ConfigFile[], reference: ConfigFile | undefi
       ? `与 ${reference.path} 内容相同但字节不同`
       : `与 ${reference.path} 内容不一致，所有控制节点上必须相同`;
     const line = firstDifference(copy.text, reference.text);
-    return [
-      make(
-        'V-FIL-06',
-        same ? 'warning' : 'error',
-        { file: copy.path, line },
-        `${copy.path} ${en}`,
-        `${copy.path} ${zh}`,
-      ),
-    ];
-  });
+    yield make('V-FIL-06', same ? 'warning' : 'error', inFile(copy, line), {
+      en: `${copy.path} ${en}`,
+      zh: `${copy.path} ${zh}`,
+    });
+  }
 }
 
 /** Content without order, comments and blanks. */
@@ -62,55 +57,42 @@ function firstDifference(a: string, b: string): number {
   return line;
 }
 
-function ownedByRaft({ ha, nodesFile, input }: Model): Finding[] {
-  if (!ha || !nodesFile || !input.files) return [];
-  return [
-    make(
-      'V-FIL-11',
-      'info',
-      { file: nodesFile.path },
-      'HA cluster: cluster.nodes and cluster.cfg are read at the first start only; later changes go through the leader, not the files',
-      '高可用集群：cluster.nodes 与 cluster.cfg 仅在首次启动时读取，之后须通过 leader 控制节点修改，直接改文件无效',
-    ),
-  ];
+function* ownedByRaft({ ha, nodesFile, input }: Model): Iterable<Finding> {
+  if (!ha || !nodesFile || !input.files) return;
+  yield make('V-FIL-11', 'info', inFile(nodesFile), {
+    en: 'HA cluster: cluster.nodes and cluster.cfg are read at the first start only; later changes go through the leader, not the files',
+    zh: '高可用集群：cluster.nodes 与 cluster.cfg 仅在首次启动时读取，之后须通过 leader 控制节点修改，直接改文件无效',
+  });
 }
 
-function missingFiles({ tree, rows, controllers, agents }: Model): Finding[] {
-  if (controllers.length === 0 && agents.length === 0) return [];
+function* missingFiles({ tree, rows, controllers, agents }: Model): Iterable<Finding> {
+  if (controllers.length === 0 && agents.length === 0) return;
   const beside = besideIn(tree);
-  const own = rows
+  yield* rows
     .filter(({ role, own: file }) => (role === 'controller' || role === 'agent') && !file)
     .map(withoutFile);
-  const shared = filesOfKind(tree, 'controller').flatMap((file) =>
-    (['nodes', 'cluster'] as const).flatMap((kind) => {
-      if (beside(file, kind)) return [];
+  for (const file of filesOfKind(tree, 'controller'))
+    for (const kind of ['nodes', 'cluster'] as const) {
+      if (beside(file, kind)) continue;
       const name = kind === 'nodes' ? 'cluster.nodes' : 'cluster.cfg';
-      return [
-        make(
-          'V-FIL-13',
-          'info',
-          { file: file.path },
-          `No ${name} beside ${file.path}: its controller cannot start without it`,
-          `${file.path} 旁边没有 ${name}，该控制节点缺少它无法启动`,
-        ),
-      ];
-    }),
-  );
-  return [...own, ...shared];
+      yield make('V-FIL-13', 'info', inFile(file), {
+        en: `No ${name} beside ${file.path}: its controller cannot start without it`,
+        zh: `${file.path} 旁边没有 ${name}，该控制节点缺少它无法启动`,
+      });
+    }
 }
 
 function withoutFile(node: Process): Finding {
   const name = node.role === 'controller' ? 'controller.cfg' : 'agent.cfg';
   const site = siteOf(node);
-  return make(
-    'V-FIL-13',
-    'info',
-    node,
-    `No ${name} with localSite ${site} was found`,
-    `未找到 localSite 为 ${site} 的 ${name}`,
-    { host: node.host, alias: node.alias },
-  );
+  return make('V-FIL-13', 'info', node, {
+    en: `No ${name} with localSite ${site} was found`,
+    zh: `未找到 localSite 为 ${site} 的 ${name}`,
+    ...aboutNode(node),
+  });
 }
+
+const isOn = (value: string) => flagOf({ value }) === true;
 
 /** Values the deployment tutorial advises, by file and key (dolphindb-operations.md 22). */
 const ADVISED: {
@@ -119,38 +101,23 @@ const ADVISED: {
   good: (value: string) => boolean;
   advice: string;
 }[] = [
-  {
-    kind: 'controller',
-    key: 'dataSync',
-    good: (value) => value === '1' || value.toLowerCase() === 'true',
-    advice: '1',
-  },
+  { kind: 'controller', key: 'dataSync', good: isOn, advice: '1' },
   { kind: 'cluster', key: 'newValuePartitionPolicy', good: (value) => value === 'add', advice: 'add' },
-  {
-    kind: 'cluster',
-    key: 'enableChunkGranularityConfig',
-    good: (value) => value === '1' || value.toLowerCase() === 'true',
-    advice: 'true',
-  },
+  { kind: 'cluster', key: 'enableChunkGranularityConfig', good: isOn, advice: 'true' },
   { kind: 'cluster', key: 'maxConnections', good: (value) => Number(value) >= 512, advice: '512' },
 ];
 
-function recommendations({ controllers, clusterFile }: Model): Finding[] {
+function* recommendations({ controllers, clusterFile }: Model): Iterable<Finding> {
   const files = [...controllers.map(({ file }) => file), ...(clusterFile ? [clusterFile] : [])];
-  return files.flatMap((file) => {
+  for (const file of files) {
     const entries = file.cfg ? entriesOf(file.cfg) : [];
-    return ADVISED.flatMap(({ kind, key, good, advice }) => {
+    for (const { kind, key, good, advice } of ADVISED) {
       const entry = file.kind === kind ? entries.findLast((item) => item.key === key) : undefined;
-      if (!entry || entry.value === '' || good(entry.value)) return [];
-      return [
-        make(
-          'V-FIL-14',
-          'info',
-          { file: file.path, line: entry.line },
-          `${key} is ${shown(key, entry.value)}; the deployment guide advises ${advice}`,
-          `${key} 为 ${shown(key, entry.value)}，部署教程建议为 ${advice}`,
-        ),
-      ];
-    });
-  });
+      if (!entry || entry.value === '' || good(entry.value)) continue;
+      yield make('V-FIL-14', 'info', inFile(file, entry.line), {
+        en: `${key} is ${shown(key, entry.value)}; the deployment guide advises ${advice}`,
+        zh: `${key} 为 ${shown(key, entry.value)}，部署教程建议为 ${advice}`,
+      });
+    }
+  }
 }

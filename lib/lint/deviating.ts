@@ -11,13 +11,8 @@ export interface Deviation {
 }
 
 /** Gives the directories whose cluster.nodes or cluster.cfg is not the cluster's: a fault in one copy shall be seen although the others are right. */
-export function deviatingCopies({
-  tree,
-  nodesCopies,
-  clusterCopies,
-  nodesFile,
-  clusterFile,
-}: Model): Deviation[] {
+export function deviatingCopies(model: Model): Deviation[] {
+  const { tree, nodesCopies, clusterCopies, nodesFile, clusterFile } = model;
   const pathsOf = new Map<string, Set<string>>();
   for (const { dir, path } of tree) pathsOf.set(dir, (pathsOf.get(dir) ?? new Set()).add(path));
   const nodesIn = new Map(nodesCopies.map((file) => [file.dir, file]));
@@ -32,7 +27,7 @@ export function deviatingCopies({
     told.add(key);
     const here = pathsOf.get(dir);
     deviations.push({
-      copies: { ...(nodes && { nodesFile: nodes }), ...(cluster && { clusterFile: cluster }) },
+      copies: { nodesFile: nodes, clusterFile: cluster },
       concerns: (file) => file !== undefined && here?.has(file) === true,
     });
   }

@@ -1,5 +1,6 @@
 import { readTree } from '@/lib/config/tree';
 import type { Finding } from '@/lib/finding';
+import { groupBy } from '@/lib/group-by';
 import { clusterFiles, filesOf, uncheckedInstallations } from '@/lib/topology/render';
 import type { ClusterSpec } from '@/lib/topology/spec';
 import { agentRules } from './agent-rules';
@@ -24,7 +25,7 @@ import { streamingRules } from './streaming-rules';
 import { textRules } from './text-rules';
 import { topologyRules } from './topology-rules';
 
-type Rules = (model: Model) => Finding[];
+type Rules = (model: Model) => Iterable<Finding>;
 
 /** Rules that look at every file and copy by itself. */
 const FILE_RULES: Rules[] = [textRules, keyRules, copyRules, rowRules, composeRules];
@@ -55,16 +56,18 @@ const MOST_ALIKE = 50;
 export function lintCluster(input: LintInput): Finding[] {
   const tree = readTree(input.files ?? (input.spec ? specFiles(input.spec) : {}));
   const model = modelOf(input, tree);
-  const findings = [...FILE_RULES, ...CLUSTER_RULES].flatMap((rules) => rules(model));
+  const findings = [...FILE_RULES, ...CLUSTER_RULES].flatMap((rules) => [...rules(model)]);
   for (const { copies, concerns } of deviatingCopies(model)) {
     const other = modelOf(input, tree, copies);
-    findings.push(...CLUSTER_RULES.flatMap((rules) => rules(other)).filter(({ file }) => concerns(file)));
+    findings.push(
+      ...CLUSTER_RULES.flatMap((rules) => [...rules(other)]).filter(({ file }) => concerns(file)),
+    );
   }
   if (input.previous) {
     const before = modelOf({ now: input.now, files: input.previous }, readTree(input.previous));
     findings.push(...changeRules(before, model));
   }
-  return limited(distinct(findings.sort(order)));
+  return [...limited(distinct(findings.sort(order)))];
 }
 
 function distinct(sorted: readonly Finding[]): Finding[] {
@@ -102,26 +105,19 @@ function compare(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-function limited(findings: readonly Finding[]): Finding[] {
-  const counts = new Map<string, number>();
+function* limited(findings: readonly Finding[]): Iterable<Finding> {
   const key = ({ rule, file }: Finding) => `${rule}\n${file}`;
-  for (const finding of findings) counts.set(key(finding), (counts.get(key(finding)) ?? 0) + 1);
-  const shown = new Map<string, number>();
-  return findings.flatMap((finding) => {
-    const number = (shown.get(key(finding)) ?? 0) + 1;
-    shown.set(key(finding), number);
-    const rest = (counts.get(key(finding)) ?? 0) - MOST_ALIKE;
-    if (rest <= 0 || number <= MOST_ALIKE) return [finding];
-    if (number > MOST_ALIKE + 1) return [];
-    const { rule, severity, file } = finding;
-    return [
-      make(
-        rule,
-        severity,
-        { ...(file !== undefined && { file }) },
-        `${rest} more findings of this rule in this file`,
-        `此文件中该规则另有 ${rest} 项`,
-      ),
-    ];
-  });
+  const groups = groupBy(findings, key);
+  const shown = new Set([...groups.values()].flatMap((alike) => alike.slice(0, MOST_ALIKE)));
+  for (const finding of findings) {
+    if (shown.has(finding)) yield finding;
+    const alike = groups.get(key(finding));
+    if (alike?.[MOST_ALIKE] !== finding) continue;
+    const rest = alike.length - MOST_ALIKE;
+    const text = {
+      en: `${rest} more findings of this rule in this file`,
+      zh: `此文件中该规则另有 ${rest} 项`,
+    };
+    yield make(finding.rule, finding.severity, { file: finding.file }, text);
+  }
 }

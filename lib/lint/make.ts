@@ -1,6 +1,7 @@
 import { isSecret } from '@/lib/config/secret-values';
 import { show } from '@/lib/config/show';
 import type { Finding, Severity } from '@/lib/finding';
+import type { Text } from '@/lib/text';
 
 /** Where a finding points. */
 export interface Place {
@@ -8,25 +9,23 @@ export interface Place {
   line?: number;
 }
 
-type More = Partial<Pick<Finding, 'host' | 'alias' | 'seen' | 'remedy' | 'fix'>>;
+/** The message in both languages, and what else is known. */
+type Said = Text & Partial<Pick<Finding, 'host' | 'alias' | 'seen' | 'remedy' | 'fix'>>;
+
+/** Gives file and line of something, as far as it has them. */
+export const placeIn = ({ file, line }: Place = {}): Place => ({
+  ...(file !== undefined && { file }),
+  ...(line !== undefined && { line }),
+});
 
 /** Gives a finding with its message in both languages. */
 export function make(
   rule: string,
   severity: Severity,
   place: Place | undefined,
-  en: string,
-  zh: string,
-  more: More = {},
+  { en, zh, ...more }: Said,
 ): Finding {
-  return {
-    rule,
-    severity,
-    ...(place?.file !== undefined && { file: place.file }),
-    ...(place?.line !== undefined && { line: place.line }),
-    message: { en, zh },
-    ...more,
-  };
+  return { rule, severity, ...placeIn(place), message: { en, zh }, ...more };
 }
 
 /** Gives a parameter's value for a message, hidden when the parameter holds a secret. */
@@ -35,7 +34,7 @@ export function shown(name: string, value: string): string {
 }
 
 /** Gives up to five names and how many more there are. */
-export function some(names: readonly string[]): { en: string; zh: string } {
+export function some(names: readonly string[]): Text {
   const head = names.slice(0, 5).map(show);
   const rest = names.length - head.length;
   return {
@@ -44,13 +43,11 @@ export function some(names: readonly string[]): { en: string; zh: string } {
   };
 }
 
-/** Gives the groups of items with the same key, in order of first appearance. */
-export function groupBy<T>(items: Iterable<T>, key: (item: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const group = groups.get(key(item));
-    if (group) group.push(item);
-    else groups.set(key(item), [item]);
-  }
-  return groups;
-}
+/** Gives the place of a file, or of one of its lines; a file that the cluster lacks has an empty name. */
+export const inFile = (file: { path: string } | undefined, line?: number): Place => ({
+  file: file?.path ?? '',
+  line,
+});
+
+/** Gives the part of a finding that says which node it is about. */
+export const aboutNode = ({ alias, host }: { alias: string; host: string }) => ({ alias, host });

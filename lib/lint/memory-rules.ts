@@ -1,89 +1,62 @@
 import type { Finding, Severity } from '@/lib/finding';
+import { groupBy } from '@/lib/group-by';
 import { isWorker } from '@/lib/topology/nodes';
-import { collect, type NodeNote } from './collect';
-import { groupBy, make } from './make';
+import { collect } from './collect';
+import { inFile, make } from './make';
 import { flagOf, type Model, numberOf, type Process } from './model';
 import { below } from './version';
 
 /** Checks memory settings against each other: V-RES-02 (no limit at all), 03, 04, 07, 14 and 18. */
 export function memoryRules(model: Model): Finding[] {
-  const notes = model.processes.flatMap((node) => [...unlimited(model, node), ...shares(model, node)]);
-  return [...collect(notes), ...collect(model.workers.flatMap((node) => needsSync(model, node)))];
-}
-
-type Say = (
-  rule: string,
-  severity: Severity,
-  place: { file?: string; line?: number },
-  en: string,
-  zh: string,
-) => NodeNote;
-const sayOf =
-  (node: Process): Say =>
-  (rule, severity, place, en, zh) => ({ node, rule, severity, place, en, zh });
-
-function unlimited(model: Model, node: Process): NodeNote[] {
-  const given = model.given(node, 'maxMemSize');
-  // Controllers and agents often have no entry; only a written 0 is told of them.
-  if (!given && (!isWorker(node) || !model.clusterFile)) return [];
-  if (given && numberOf(given) !== 0) return [];
-  const place = given ?? { file: model.clusterFile?.path ?? '' };
   return [
-    sayOf(node)(
-      'V-RES-02',
-      'warning',
-      place,
-      'maxMemSize is 0 or not set: no limit, the node may take all memory of its host',
-      'maxMemSize 为 0 或未设置：没有上限，节点可能占满主机内存',
-    ),
+    ...collect(model.processes, (node) => [...unlimited(model, node), ...shares(model, node)]),
+    ...collect(model.workers, (node) => needsSync(model, node)),
   ];
 }
 
-function shares(model: Model, node: Process): NodeNote[] {
-  const limit = numberOf(model.given(node, 'maxMemSize'));
-  if (limit === undefined || limit <= 0) return [];
-  const say = sayOf(node);
+function* unlimited(model: Model, node: Process): Iterable<Finding> {
+  const given = model.given(node, 'maxMemSize');
+  // Controllers and agents often have no entry; only a written 0 is told of them.
+  if (!given && (!isWorker(node) || !model.clusterFile)) return;
+  if (given && numberOf(given) !== 0) return;
+  const place = given ?? inFile(model.clusterFile);
+  yield make('V-RES-02', 'warning', place, {
+    en: 'maxMemSize is 0 or not set: no limit, the node may take all memory of its host',
+    zh: 'maxMemSize 为 0 或未设置：没有上限，节点可能占满主机内存',
+  });
+}
+
+function* shares(model: Model, node: Process): Iterable<Finding> {
+  const limit = numberOf(model.given(node, 'maxMemSize')) ?? 0;
+  if (limit <= 0) return;
   const { version } = model.input;
-  const notes: NodeNote[] = [];
   const part = (name: string) => ({ given: model.given(node, name), gb: numberOf(model.given(node, name)) });
-  const check = (rule: string, severity: Severity, name: string, share: number, strict: boolean) => {
+  function* check(rule: string, severity: Severity, name: string, share: number, strict: boolean) {
     const { given, gb } = part(name);
     if (!given || gb === undefined || (strict ? gb < limit * share : gb <= limit * share)) return;
     const percent = share * 100;
-    notes.push(
-      say(
-        rule,
-        severity,
-        given,
-        `${name}=${gb} is ${strict ? 'not below' : 'above'} ${percent}% of maxMemSize=${limit}`,
-        `${name}=${gb} 超过 maxMemSize=${limit} 的 ${percent}%`,
-      ),
-    );
-  };
+    yield make(rule, severity, given, {
+      en: `${name}=${gb} is ${strict ? 'not below' : 'above'} ${percent}% of maxMemSize=${limit}`,
+      zh: `${name}=${gb} 超过 maxMemSize=${limit} 的 ${percent}%`,
+    });
+  }
   const cacheSeverity = version !== undefined && !below(version, '3.00.5') ? 'error' : 'warning';
   if (node.role === 'datanode')
-    for (const name of ['OLAPCacheEngineSize', 'TSDBCacheEngineSize'])
-      check('V-RES-03', cacheSeverity, name, 0.5, false);
-  if (node.role === 'computenode') check('V-RES-14', 'error', 'computeNodeMemCacheSize', 0.5, false);
+    for (const name of CACHES) yield* check('V-RES-03', cacheSeverity, name, 0.5, false);
+  if (node.role === 'computenode') yield* check('V-RES-14', 'error', 'computeNodeMemCacheSize', 0.5, false);
   if (isWorker(node)) {
-    check('V-RES-18', 'error', 'memLimitOfQueryResult', 0.8, true);
-    check('V-RES-18', 'error', 'memLimitOfTaskGroupResult', 0.5, true);
+    yield* check('V-RES-18', 'error', 'memLimitOfQueryResult', 0.8, true);
+    yield* check('V-RES-18', 'error', 'memLimitOfTaskGroupResult', 0.5, true);
   }
   const [reserved, emergency] = [part('reservedMemSize'), part('emergencyMemSize')];
   const place = emergency.given ?? reserved.given;
   const sum = (reserved.gb ?? Math.min(limit * 0.05, 1)) + (emergency.gb ?? Math.min(limit * 0.05, 5));
   if (place && sum > limit / 2) {
-    notes.push(
-      say(
-        'V-RES-07',
-        'error',
-        place,
-        `reservedMemSize and emergencyMemSize together (${round(sum)}) are above half of maxMemSize=${limit}`,
-        `reservedMemSize 与 emergencyMemSize 之和（${round(sum)}）超过 maxMemSize=${limit} 的一半`,
-      ),
-    );
+    yield make('V-RES-07', 'error', place, {
+      en: `reservedMemSize and emergencyMemSize together (${round(sum)}) are above half of maxMemSize=${limit}`,
+      zh: `reservedMemSize 与 emergencyMemSize 之和（${round(sum)}）超过 maxMemSize=${limit} 的一半`,
+    });
   }
-  return notes;
 }
 
 const round = (gb: number) => Math.round(gb * 100) / 100;
@@ -91,75 +64,57 @@ const round = (gb: number) => Math.round(gb * 100) / 100;
 const CACHES = ['OLAPCacheEngineSize', 'TSDBCacheEngineSize'];
 
 /** Data nodes of 3.00.5 end at every start with dataSync=1 and no cache engine, although one has a default. */
-function needsCache(model: Model, node: Process): NodeNote[] {
-  if (CACHES.some((name) => (numberOf(model.given(node, name)) ?? 0) > 0)) return [];
+function* needsCache(model: Model, node: Process): Iterable<Finding> {
+  if (CACHES.some((name) => (numberOf(model.given(node, name)) ?? 0) > 0)) return;
   const [own] = model.controllers;
   const place = model.given(node, 'dataSync') ?? {
     file: own?.file.path,
     line: own?.entries.get('dataSync')?.line,
   };
-  return [
-    sayOf(node)(
-      'V-RES-04',
-      'warning',
-      place,
-      'dataSync=1 needs a cache engine: set OLAPCacheEngineSize and TSDBCacheEngineSize to at least 1; data nodes of 3.00.5 do not start without',
-      'dataSync=1 时须开启缓存引擎：请将 OLAPCacheEngineSize 和 TSDBCacheEngineSize 设为不小于 1，否则 3.00.5 的数据节点无法启动',
-    ),
-  ];
+  yield make('V-RES-04', 'warning', place, {
+    en: 'dataSync=1 needs a cache engine: set OLAPCacheEngineSize and TSDBCacheEngineSize to at least 1; data nodes of 3.00.5 do not start without',
+    zh: 'dataSync=1 时须开启缓存引擎：请将 OLAPCacheEngineSize 和 TSDBCacheEngineSize 设为不小于 1，否则 3.00.5 的数据节点无法启动',
+  });
 }
 
-function needsSync(model: Model, node: Process): NodeNote[] {
-  if (node.role !== 'datanode' || model.controllers.length === 0) return [];
+function* needsSync(model: Model, node: Process): Iterable<Finding> {
+  if (node.role !== 'datanode' || model.controllers.length === 0) return;
   const atController = model.controllers.every((own) => flagOf(own.entries.get('dataSync')) === true);
-  if (atController || flagOf(model.given(node, 'dataSync')) === true) return needsCache(model, node);
-  return CACHES.flatMap((name) => {
+  if (atController || flagOf(model.given(node, 'dataSync')) === true) return yield* needsCache(model, node);
+  for (const name of CACHES) {
     const given = model.given(node, name);
-    if (!given || !(numberOf(given) ?? 0)) return [];
-    return [
-      sayOf(node)(
-        'V-RES-04',
-        'error',
-        given,
-        `${name} is above 0, which needs dataSync=1 in controller.cfg`,
-        `${name} 大于 0 时，controller.cfg 中必须设置 dataSync=1`,
-      ),
-    ];
-  });
+    if (!given || !(numberOf(given) ?? 0)) continue;
+    yield make('V-RES-04', 'error', given, {
+      en: `${name} is above 0, which needs dataSync=1 in controller.cfg`,
+      zh: `${name} 大于 0 时，controller.cfg 中必须设置 dataSync=1`,
+    });
+  }
 }
 
 /** Checks memory and threads against the hosts' facts: V-RES-02 and 05, 12, 10, 17. */
-export function hostResourceRules(model: Model): Finding[] {
+export function* hostResourceRules(model: Model): Iterable<Finding> {
   const byHost = groupBy(model.processes, ({ host }) => host);
-  return [...byHost].flatMap(([address, nodes]) => {
+  for (const [address, nodes] of byHost) {
     const facts = model.facts.get(address);
-    if (!facts) return [];
-    const findings = facts.memoryGb === undefined ? [] : memoryOf(model, address, nodes, facts.memoryGb);
+    if (!facts) continue;
+    if (facts.memoryGb !== undefined) yield* memoryOf(model, address, nodes, facts.memoryGb);
     if (facts.openFiles !== undefined && facts.openFiles < 102_400) {
-      findings.push(
-        make(
-          'V-RES-12',
-          'warning',
-          undefined,
-          `${address} allows ${facts.openFiles} open files; DolphinDB needs 102400`,
-          `${address} 的最大打开文件数为 ${facts.openFiles}，应不低于 102400`,
-          { host: address },
-        ),
-      );
+      yield make('V-RES-12', 'warning', undefined, {
+        en: `${address} allows ${facts.openFiles} open files; DolphinDB needs 102400`,
+        zh: `${address} 的最大打开文件数为 ${facts.openFiles}，应不低于 102400`,
+        host: address,
+      });
     }
-    return [
-      ...findings,
-      ...collect(nodes.flatMap((node) => [...disks(model, node), ...windows(model, node)])),
-    ];
-  });
+    yield* collect(nodes, (node) => [...disks(model, node), ...windows(model, node)]);
+  }
 }
 
-function memoryOf(model: Model, host: string, nodes: readonly Process[], ram: number): Finding[] {
+function* memoryOf(model: Model, host: string, nodes: readonly Process[], ram: number): Iterable<Finding> {
   const sumOf = (some: readonly Process[]) =>
     some.reduce((total, node) => total + (numberOf(model.given(node, 'maxMemSize')) ?? 0), 0);
   const sum = sumOf(nodes);
   const place = nodes.map((node) => model.given(node, 'maxMemSize')).find((given) => given !== undefined);
-  if (sum <= ram * 0.85) return [];
+  if (sum <= ram * 0.85) return;
   const severity = sum > ram ? 'error' : 'warning';
   const share = Math.round((sum / ram) * 100);
   const workers = nodes.filter(isWorker);
@@ -175,19 +130,15 @@ function memoryOf(model: Model, host: string, nodes: readonly Process[], ram: nu
           en: 'Put fewer nodes on this host, or lower maxMemSize of its controllers',
           zh: '减少该主机上的节点，或调低其控制节点的 maxMemSize',
         };
-  return [
-    make(
-      'V-RES-02',
-      severity,
-      place,
-      `maxMemSize of the ${nodes.length} nodes on ${host} adds up to ${round(sum)} GB, ${share}% of its ${round(ram)} GB`,
-      `${host} 上 ${nodes.length} 个节点的 maxMemSize 合计 ${round(sum)} GB，占内存 ${round(ram)} GB 的 ${share}%`,
-      { host, remedy },
-    ),
-  ];
+  yield make('V-RES-02', severity, place, {
+    en: `maxMemSize of the ${nodes.length} nodes on ${host} adds up to ${round(sum)} GB, ${share}% of its ${round(ram)} GB`,
+    zh: `${host} 上 ${nodes.length} 个节点的 maxMemSize 合计 ${round(sum)} GB，占内存 ${round(ram)} GB 的 ${share}%`,
+    host,
+    remedy,
+  });
 }
 
-function disks(model: Model, node: Process): NodeNote[] {
+function* disks(model: Model, node: Process): Iterable<Finding> {
   const given = model.given(node, 'diskIOConcurrencyLevel');
   const level = numberOf(given);
   const volumes = model.given(node, 'volumes')?.value.split(',', 64) ?? [];
@@ -198,19 +149,13 @@ function disks(model: Model, node: Process): NodeNote[] {
     mounts.length === 0 ||
     mounts.some((mount) => mount?.rotational === undefined)
   )
-    return [];
+    return;
   const slow = new Set(mounts.filter((mount) => mount?.rotational).map((mount) => mount?.path)).size;
-  if (level === slow) return [];
-  return [
-    {
-      node,
-      rule: 'V-RES-10',
-      severity: 'warning',
-      place: given,
-      en: `diskIOConcurrencyLevel=${level}, but the volumes are on ${slow === 0 ? 'SSD: 0 is right' : `${slow} hard disks: ${slow} is right`}`,
-      zh: `diskIOConcurrencyLevel=${level}，而数据卷位于${slow === 0 ? ' SSD，应为 0' : ` ${slow} 块机械硬盘，应为 ${slow}`}`,
-    },
-  ];
+  if (level === slow) return;
+  yield make('V-RES-10', 'warning', given, {
+    en: `diskIOConcurrencyLevel=${level}, but the volumes are on ${slow === 0 ? 'SSD: 0 is right' : `${slow} hard disks: ${slow} is right`}`,
+    zh: `diskIOConcurrencyLevel=${level}，而数据卷位于${slow === 0 ? ' SSD，应为 0' : ` ${slow} 块机械硬盘，应为 ${slow}`}`,
+  });
 }
 
 /** Gives the mount that holds a path on a host, where the facts tell. */
@@ -222,17 +167,11 @@ export function mountOf(model: Model, host: string, path: string) {
   return under.sort((a, b) => b.path.length - a.path.length)[0];
 }
 
-function windows(model: Model, node: Process): NodeNote[] {
+function* windows(model: Model, node: Process): Iterable<Finding> {
   const given = model.given(node, 'maxConnections');
-  if (model.facts.get(node.host)?.os !== 'windows' || !given || (numberOf(given) ?? 0) <= 64) return [];
-  return [
-    {
-      node,
-      rule: 'V-RES-17',
-      severity: 'warning',
-      place: given,
-      en: `maxConnections=${given.value}, but Windows allows 64`,
-      zh: `maxConnections=${given.value}，而 Windows 上最多为 64`,
-    },
-  ];
+  if (model.facts.get(node.host)?.os !== 'windows' || !given || (numberOf(given) ?? 0) <= 64) return;
+  yield make('V-RES-17', 'warning', given, {
+    en: `maxConnections=${given.value}, but Windows allows 64`,
+    zh: `maxConnections=${given.value}，而 Windows 上最多为 64`,
+  });
 }

@@ -3,6 +3,7 @@ import { type CfgEntry, entriesOf } from '@/lib/config/cfg';
 import { type Effective, expandForNode, hasWildcard, type Setting } from '@/lib/config/expand';
 import { parseOwnSite, type Site } from '@/lib/config/site';
 import { type ConfigFile, controllerCopies, filesOfKind, referenceCopy } from '@/lib/config/tree';
+import { groupBy } from '@/lib/group-by';
 import { isWorker } from '@/lib/topology/nodes';
 import { isHa } from '@/lib/topology/parse';
 import { Role } from '@/lib/topology/spec';
@@ -85,8 +86,8 @@ export function modelOf(input: LintInput, tree: ConfigFile[], chosen: Copies = {
     tree,
     nodesCopies,
     clusterCopies,
-    ...(nodesFile && { nodesFile }),
-    ...(clusterFile && { clusterFile }),
+    nodesFile,
+    clusterFile,
     controllers,
     agents,
     rows,
@@ -100,10 +101,7 @@ export function modelOf(input: LintInput, tree: ConfigFile[], chosen: Copies = {
 }
 
 function ownCfg(role: OwnCfg['role'], file: ConfigFile): OwnCfg {
-  const list = file.cfg ? entriesOf(file.cfg).slice(0, LIMITS.entries) : [];
-  const entries = new Map(
-    list.map((entry) => [entry.key, { ...entry, value: entry.value.slice(0, LIMITS.value) }]),
-  );
+  const entries = new Map(settingsOf(file).map((entry) => [entry.key, entry]));
   const site = parseOwnSite(entries.get('localSite')?.value ?? '');
   return { role, file, entries, ...(site && site.type === undefined && { site }) };
 }
@@ -115,18 +113,7 @@ export function rowsOf(file: ConfigFile | undefined): Process[] {
     if (!row.site || !role.success) return [];
     const { alias, host, port } = row.site;
     const { computeGroup, zone, line } = row;
-    const place = { ...(file && { file: file.path }), line };
-    return [
-      {
-        alias,
-        host,
-        port,
-        role: role.data,
-        ...(computeGroup && { computeGroup }),
-        ...(zone && { zone }),
-        ...place,
-      },
-    ];
+    return [{ alias, host, port, role: role.data, computeGroup, zone, file: file?.path, line }];
   });
 }
 
@@ -154,18 +141,12 @@ export function sited(list: readonly OwnCfg[]): Sited[] {
 
 /** Gives file and line of an entry of a controller.cfg or agent.cfg; the file alone when it lacks the entry. */
 export function placeOf(own: OwnCfg, key: string): Place {
-  const line = own.entries.get(key)?.line;
-  return { file: own.file.path, ...(line !== undefined && { line }) };
+  return { file: own.file.path, line: own.entries.get(key)?.line };
 }
 
-function settingsOf(file: ConfigFile): Model['settings'] {
+function settingsOf(file: ConfigFile): CfgEntry[] {
   const list = file.cfg ? entriesOf(file.cfg).slice(0, LIMITS.entries) : [];
-  return list.map(({ qualifier, name, value, line }) => ({
-    ...(qualifier !== undefined && { qualifier }),
-    name,
-    value: value.slice(0, LIMITS.value),
-    line,
-  }));
+  return list.map((entry) => ({ ...entry, value: entry.value.slice(0, LIMITS.value) }));
 }
 
 function givenBy(settings: Model['settings'], file: string | undefined): Model['given'] {
@@ -178,30 +159,18 @@ function givenBy(settings: Model['settings'], file: string | undefined): Model['
   const wild = known
     .filter(({ qualifier }) => qualifier !== undefined && hasWildcard(qualifier))
     .slice(0, LIMITS.wildcards);
-  const exact = new Map<string, Setting[]>();
-  for (const setting of known) {
-    if (setting.qualifier === undefined || hasWildcard(setting.qualifier)) continue;
-    const list = exact.get(setting.qualifier) ?? [];
-    list.push(setting);
-    exact.set(setting.qualifier, list);
-  }
+  const byQualifier = groupBy(known, ({ qualifier }) => qualifier);
+  const exact = (alias: string) => (hasWildcard(alias) ? [] : (byQualifier.get(alias) ?? []));
   const memo = new Map<string, Map<string, Effective>>();
   return (process, name) => {
     if (!isWorker(process)) return givenInOwn(process, name);
     let effective = memo.get(process.alias);
     if (!effective) {
-      effective = expandForNode([...shared, ...wild, ...(exact.get(process.alias) ?? [])], process.alias);
+      effective = expandForNode([...shared, ...wild, ...exact(process.alias)], process.alias);
       memo.set(process.alias, effective);
     }
     const found = effective.get(name);
-    if (!found) return undefined;
-    const { value, match, setting } = found;
-    return {
-      value,
-      match,
-      ...(file !== undefined && { file }),
-      ...(setting.line !== undefined && { line: setting.line }),
-    };
+    return found && { value: found.value, match: found.match, file, line: found.setting.line };
   };
 }
 

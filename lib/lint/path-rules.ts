@@ -3,7 +3,7 @@ import { hasWildcard, matchesAlias } from '@/lib/config/expand';
 import { show } from '@/lib/config/show';
 import type { Finding } from '@/lib/finding';
 import type { Role } from '@/lib/topology/spec';
-import { make, type Place } from './make';
+import { aboutNode, inFile, make, type Place } from './make';
 import { LIMITS, type Model, placeOf } from './model';
 
 const MACRO = '<ALIAS>';
@@ -12,13 +12,11 @@ const CACHE_DIRS = new Set(['computeNodeCacheDir', 'computeNodeCacheMeta']);
 const DATA_DIRS = new Set(['volumes', 'dfsMetaDir', 'TDEKeyDir']);
 
 /** Checks each path setting by itself and the qualifiers of cluster.cfg: V-PTH-01 to 03 and 05 to 08. */
-export function pathRules(model: Model): Finding[] {
-  return [
-    ...model.settings.flatMap((setting) => settingFindings(model, setting)),
-    ...qualifiers(model),
-    ...controllerDirs(model),
-    ...installDirs(model),
-  ];
+export function* pathRules(model: Model): Iterable<Finding> {
+  for (const setting of model.settings) yield* settingFindings(model, setting);
+  yield* qualifiers(model);
+  yield* controllerDirs(model);
+  yield* installDirs(model);
 }
 
 /** Tells whether a parameter names directories that hold a node's data. */
@@ -52,36 +50,28 @@ function isAbsolute(path: string): boolean {
   return path.startsWith('/') || /^[A-Za-z]:[\\/]/.test(path) || /^[a-z0-9]+:\/\//i.test(path);
 }
 
-function settingFindings(
+function* settingFindings(
   model: Model,
   { qualifier, name, value, line }: Model['settings'][number],
-): Finding[] {
-  const place: Place = { file: model.clusterFile?.path ?? '', line };
-  const findings: Finding[] = [];
+): Iterable<Finding> {
+  const place: Place = inFile(model.clusterFile, line);
   const exact = qualifier !== undefined && !hasWildcard(qualifier);
   if (exact && value.includes(MACRO)) {
-    findings.push(
-      make(
-        'V-PTH-01',
-        'error',
-        place,
-        `<ALIAS> does not work under the explicit alias ${show(qualifier)}: the node does not start`,
-        `在明确指定别名 ${show(qualifier)} 时不能使用 <ALIAS>，节点将无法启动`,
-        {
-          remedy: {
-            en: `Write ${show(value.replaceAll(MACRO, qualifier))}`,
-            zh: `改为 ${show(value.replaceAll(MACRO, qualifier))}`,
-          },
-          alias: qualifier,
-        },
-      ),
-    );
+    yield make('V-PTH-01', 'error', place, {
+      en: `<ALIAS> does not work under the explicit alias ${show(qualifier)}: the node does not start`,
+      zh: `在明确指定别名 ${show(qualifier)} 时不能使用 <ALIAS>，节点将无法启动`,
+      remedy: {
+        en: `Write ${show(value.replaceAll(MACRO, qualifier))}`,
+        zh: `改为 ${show(value.replaceAll(MACRO, qualifier))}`,
+      },
+      alias: qualifier,
+    });
   }
   const known = parameter(name);
-  if (!known || value === '') return findings;
-  if (CACHE_DIRS.has(known.name)) findings.push(...cacheDir(place, name, value, exact));
-  if (!isDataDir(known.name)) return findings;
-  return [...findings, ...pathFindings(place, known.name, value)];
+  if (!known || value === '') return;
+  if (CACHE_DIRS.has(known.name)) yield* cacheDir(place, name, value, exact);
+  if (!isDataDir(known.name)) return;
+  yield* pathFindings(place, known.name, value);
 }
 
 function cacheDir(place: Place, name: string, value: string, exact: boolean): Finding[] {
@@ -92,52 +82,40 @@ function cacheDir(place: Place, name: string, value: string, exact: boolean): Fi
         `${name} for several nodes must contain <ALIAS>, otherwise they share one cache`,
         `为多个节点设置 ${name} 时必须包含 <ALIAS>，否则会共用同一缓存目录`,
       ];
-  return [make('V-PTH-06', 'error', place, en, zh)];
+  return [make('V-PTH-06', 'error', place, { en, zh })];
 }
 
-function pathFindings(place: Place, name: string, value: string): Finding[] {
+function* pathFindings(place: Place, name: string, value: string): Iterable<Finding> {
   const paths = pathsIn(value);
-  const findings: Finding[] = [];
   const relative = paths.find((path) => !isAbsolute(path));
   if (relative !== undefined) {
     const must = name === 'volumes';
-    findings.push(
-      make(
-        'V-PTH-02',
-        must ? 'error' : 'warning',
-        place,
-        `${name} ${must ? 'must' : 'should'} be an absolute path, not ${show(relative)}`,
-        `${name} ${must ? '必须' : '应'}使用绝对路径，当前为 ${show(relative)}`,
-      ),
-    );
+    yield make('V-PTH-02', must ? 'error' : 'warning', place, {
+      en: `${name} ${must ? 'must' : 'should'} be an absolute path, not ${show(relative)}`,
+      zh: `${name} ${must ? '必须' : '应'}使用绝对路径，当前为 ${show(relative)}`,
+    });
   }
   const odd = paths.find((path) => /[\s\u0080-\uFFFF]/.test(path));
   if (odd !== undefined) {
-    findings.push(
-      make(
-        'V-PTH-07',
-        'warning',
-        place,
-        `${name}: ${show(odd)} has blanks or non-ASCII characters; paths are handed to the node on its command line and break there`,
-        `${name}：${show(odd)} 含有空格或非 ASCII 字符，路径会作为命令行参数传给节点而出错`,
-      ),
-    );
+    yield make('V-PTH-07', 'warning', place, {
+      en: `${name}: ${show(odd)} has blanks or non-ASCII characters; paths are handed to the node on its command line and break there`,
+      zh: `${name}：${show(odd)} 含有空格或非 ASCII 字符，路径会作为命令行参数传给节点而出错`,
+    });
   }
-  return findings;
 }
 
-function qualifiers({ settings, workers, processes, nodesFile, clusterFile }: Model): Finding[] {
-  if (!nodesFile || workers.length === 0) return [];
+function* qualifiers({ settings, workers, processes, nodesFile, clusterFile }: Model): Iterable<Finding> {
+  if (!nodesFile || workers.length === 0) return;
   const aliases = new Set(workers.map(({ alias }) => alias));
   const others = new Map(processes.map((node) => [node.alias, node.role]));
   const judged = new Set<string>();
   let patterns = 0;
-  return settings.flatMap(({ qualifier, line }) => {
-    if (qualifier === undefined || aliases.has(qualifier) || judged.has(qualifier)) return [];
+  for (const { qualifier, line } of settings) {
+    if (qualifier === undefined || aliases.has(qualifier) || judged.has(qualifier)) continue;
     judged.add(qualifier);
     if (hasWildcard(qualifier)) {
       if (++patterns > LIMITS.wildcards || workers.some(({ alias }) => matchesAlias(qualifier, alias)))
-        return [];
+        continue;
     }
     const role = others.get(qualifier);
     const en = role
@@ -146,36 +124,30 @@ function qualifiers({ settings, workers, processes, nodesFile, clusterFile }: Mo
     const zh = role
       ? `${show(qualifier)} 是 ${role}，cluster.cfg 仅用于数据节点和计算节点`
       : `没有数据节点或计算节点与 ${show(qualifier)} 匹配`;
-    return [make('V-PTH-05', 'warning', { file: clusterFile?.path ?? '', line }, en, zh)];
-  });
+    yield make('V-PTH-05', 'warning', inFile(clusterFile, line), { en, zh });
+  }
 }
 
-function controllerDirs({ controllers }: Model): Finding[] {
+function* controllerDirs({ controllers }: Model): Iterable<Finding> {
   const first = new Map<string, string>();
-  return controllers.flatMap((own) => {
+  for (const own of controllers) {
     const entry = own.entries.get('dfsMetaDir');
-    if (!entry || entry.value === '') return [];
+    if (!entry || entry.value === '') continue;
     const place = placeOf(own, 'dfsMetaDir');
-    const findings = pathFindings(place, 'dfsMetaDir', entry.value);
+    yield* pathFindings(place, 'dfsMetaDir', entry.value);
     // `<ALIAS>` is documented for cluster.cfg; where it works it keeps controllers apart.
-    if (!own.site || entry.value.includes(MACRO)) return findings;
+    if (!own.site || entry.value.includes(MACRO)) continue;
     const key = `${own.site.host.toLowerCase()}\n${normalPath(entry.value)}`;
     const other = first.get(key);
     if (other === undefined) first.set(key, own.site.alias);
     else if (other !== own.site.alias && isAbsolute(entry.value)) {
-      findings.push(
-        make(
-          'V-PTH-08',
-          'error',
-          place,
-          `${show(other)} and ${show(own.site.alias)} on ${own.site.host} have the same dfsMetaDir ${show(entry.value)}`,
-          `${own.site.host} 上的 ${show(other)} 与 ${show(own.site.alias)} 使用相同的 dfsMetaDir ${show(entry.value)}`,
-          { alias: own.site.alias, host: own.site.host },
-        ),
-      );
+      yield make('V-PTH-08', 'error', place, {
+        en: `${show(other)} and ${show(own.site.alias)} on ${own.site.host} have the same dfsMetaDir ${show(entry.value)}`,
+        zh: `${own.site.host} 上的 ${show(other)} 与 ${show(own.site.alias)} 使用相同的 dfsMetaDir ${show(entry.value)}`,
+        ...aboutNode(own.site),
+      });
     }
-    return findings;
-  });
+  }
 }
 
 /** Gives a path without repeated or trailing slashes. */
@@ -187,17 +159,12 @@ export function normalPath(path: string): string {
   return (path.trim().startsWith('/') ? '/' : '') + parts.join('/');
 }
 
-function installDirs({ input }: Model): Finding[] {
-  return (input.installDirs ?? []).flatMap((dir) => {
-    if (!/[^\x21-\x7e]/.test(dir)) return [];
-    return [
-      make(
-        'V-PTH-07',
-        'error',
-        undefined,
-        `The install directory ${show(dir)} has blanks or non-ASCII characters: data nodes do not start`,
-        `安装目录 ${show(dir)} 含有空格或非 ASCII 字符，数据节点将无法启动`,
-      ),
-    ];
-  });
+function* installDirs({ input }: Model): Iterable<Finding> {
+  for (const dir of input.installDirs ?? []) {
+    if (!/[^\x21-\x7e]/.test(dir)) continue;
+    yield make('V-PTH-07', 'error', undefined, {
+      en: `The install directory ${show(dir)} has blanks or non-ASCII characters: data nodes do not start`,
+      zh: `安装目录 ${show(dir)} 含有空格或非 ASCII 字符，数据节点将无法启动`,
+    });
+  }
 }

@@ -14,12 +14,10 @@ const DEFAULTS: Record<string, string> = {
 };
 
 /** Checks replicas against the data nodes, and the controllers against each other: V-REP-01 to 08. */
-export function replicationRules(model: Model): Finding[] {
-  return [
-    ...distinct(model.controllers).flatMap((own) => ofController(model, own)),
-    ...model.controllers.slice(0, 1).flatMap((own) => ofZones(model, own)),
-    ...equalOnAll(model.controllers),
-  ];
+export function* replicationRules(model: Model): Iterable<Finding> {
+  for (const own of distinct(model.controllers)) yield* ofController(model, own);
+  for (const own of model.controllers.slice(0, 1)) yield* ofZones(model, own);
+  yield* equalOnAll(model.controllers);
 }
 
 const text = (own: OwnCfg, key: string) => own.entries.get(key)?.value ?? DEFAULTS[key] ?? '';
@@ -34,130 +32,89 @@ function distinct(controllers: readonly OwnCfg[]): OwnCfg[] {
   return [...byValues.values()].toReversed();
 }
 
-function ofController(model: Model, own: OwnCfg): Finding[] {
-  const findings = recoveryWait(own);
+function* ofController(model: Model, own: OwnCfg): Iterable<Finding> {
+  yield* recoveryWait(own);
   const factor = figure(own, 'dfsReplicationFactor');
   const level = figure(own, 'dfsReplicaReliabilityLevel');
-  if (factor === undefined || factor < 1) return findings;
+  if (factor === undefined || factor < 1) return;
   const place = placeOf(own, 'dfsReplicationFactor');
   const unset = own.entries.has('dfsReplicationFactor')
     ? { en: '', zh: '' }
     : { en: ' (default)', zh: '（默认值）' };
   if (factor === 1 && model.ha) {
-    findings.push(
-      make(
-        'V-REP-02',
-        'error',
-        place,
-        'An HA cluster needs dfsReplicationFactor of at least 2, not 1',
-        '高可用集群的 dfsReplicationFactor 至少为 2，当前为 1',
-      ),
-    );
+    yield make('V-REP-02', 'error', place, {
+      en: 'An HA cluster needs dfsReplicationFactor of at least 2, not 1',
+      zh: '高可用集群的 dfsReplicationFactor 至少为 2，当前为 1',
+    });
   } else if (factor === 1) {
-    findings.push(
-      make(
-        'V-REP-04',
-        'info',
-        place,
-        'dfsReplicationFactor=1: every chunk has one copy, a lost disk is lost data',
-        'dfsReplicationFactor=1：数据只有一份，磁盘损坏即丢失数据',
-      ),
-    );
+    yield make('V-REP-04', 'info', place, {
+      en: 'dfsReplicationFactor=1: every chunk has one copy, a lost disk is lost data',
+      zh: 'dfsReplicationFactor=1：数据只有一份，磁盘损坏即丢失数据',
+    });
   }
   const data = model.workers.filter(({ role }) => role === 'datanode');
-  if (!model.nodesFile || data.length === 0) return findings;
+  if (!model.nodesFile || data.length === 0) return;
   const hosts = new Set(data.map(({ host }) => host.toLowerCase())).size;
   if (factor > data.length) {
-    findings.push(
-      make(
-        'V-REP-01',
-        'error',
-        place,
-        `dfsReplicationFactor is ${factor}${unset.en} but there are ${data.length} data nodes: nothing can be written`,
-        `dfsReplicationFactor 为 ${factor}${unset.zh}，但只有 ${data.length} 个数据节点，无法写入数据`,
-      ),
-    );
+    yield make('V-REP-01', 'error', place, {
+      en: `dfsReplicationFactor is ${factor}${unset.en} but there are ${data.length} data nodes: nothing can be written`,
+      zh: `dfsReplicationFactor 为 ${factor}${unset.zh}，但只有 ${data.length} 个数据节点，无法写入数据`,
+    });
   } else if (factor > 1 && factor === data.length) {
-    findings.push(
-      make(
-        'V-REP-06',
-        'warning',
-        place,
-        `dfsReplicationFactor is ${factor}${unset.en} with ${data.length} data nodes: when one is down nothing can be written`,
-        `dfsReplicationFactor 为 ${factor}${unset.zh}，数据节点共 ${data.length} 个，任一宕机即无法写入`,
-      ),
-    );
+    yield make('V-REP-06', 'warning', place, {
+      en: `dfsReplicationFactor is ${factor}${unset.en} with ${data.length} data nodes: when one is down nothing can be written`,
+      zh: `dfsReplicationFactor 为 ${factor}${unset.zh}，数据节点共 ${data.length} 个，任一宕机即无法写入`,
+    });
   }
   const levelPlace = placeOf(own, 'dfsReplicaReliabilityLevel');
   if (level === 1 && factor > hosts && factor <= data.length) {
-    findings.push(
-      make(
-        'V-REP-03',
-        'error',
-        levelPlace,
-        `dfsReplicaReliabilityLevel=1 puts ${factor} copies on different hosts, but data nodes are on ${hosts} only`,
-        `dfsReplicaReliabilityLevel=1 要求 ${factor} 个副本位于不同主机，但数据节点只分布在 ${hosts} 台主机上`,
-      ),
-    );
+    yield make('V-REP-03', 'error', levelPlace, {
+      en: `dfsReplicaReliabilityLevel=1 puts ${factor} copies on different hosts, but data nodes are on ${hosts} only`,
+      zh: `dfsReplicaReliabilityLevel=1 要求 ${factor} 个副本位于不同主机，但数据节点只分布在 ${hosts} 台主机上`,
+    });
   }
   if (level === 0 && factor > 1 && hosts > 1) {
-    findings.push(
-      make(
-        'V-REP-05',
-        'warning',
-        levelPlace,
-        `dfsReplicaReliabilityLevel is 0: copies of a chunk may lie on one host although there are ${hosts}`,
-        `dfsReplicaReliabilityLevel 为 0：虽有 ${hosts} 台主机，副本仍可能位于同一主机`,
-        { remedy: { en: 'Set dfsReplicaReliabilityLevel=1', zh: '设置 dfsReplicaReliabilityLevel=1' } },
-      ),
-    );
+    yield make('V-REP-05', 'warning', levelPlace, {
+      en: `dfsReplicaReliabilityLevel is 0: copies of a chunk may lie on one host although there are ${hosts}`,
+      zh: `dfsReplicaReliabilityLevel 为 0：虽有 ${hosts} 台主机，副本仍可能位于同一主机`,
+      remedy: { en: 'Set dfsReplicaReliabilityLevel=1', zh: '设置 dfsReplicaReliabilityLevel=1' },
+    });
   }
-  return findings;
 }
 
 const OF_ZONE = /^(.+)\.dfsReplicationFactor$/;
 
 /** `<zone>.dfsReplicationFactor` counts the copies in one zone, on that zone's data nodes. */
-function ofZones(model: Model, own: OwnCfg): Finding[] {
-  return [...own.entries.keys()].flatMap((key) => {
+function* ofZones(model: Model, own: OwnCfg): Iterable<Finding> {
+  for (const key of own.entries.keys()) {
     const zone = OF_ZONE.exec(key)?.[1];
     const factor = figure(own, key);
-    if (zone === undefined || factor === undefined || !model.nodesFile) return [];
+    if (zone === undefined || factor === undefined || !model.nodesFile) continue;
     const data = model.workers.filter((node) => node.role === 'datanode' && node.zone === zone).length;
-    if (factor <= data) return [];
-    return [
-      make(
-        'V-REP-01',
-        'error',
-        placeOf(own, key),
-        `${show(key)} is ${factor} but zone ${show(zone)} has ${data} data nodes: nothing can be written there`,
-        `${show(key)} 为 ${factor}，但 zone ${show(zone)} 只有 ${data} 个数据节点，无法写入数据`,
-      ),
-    ];
+    if (factor <= data) continue;
+    yield make('V-REP-01', 'error', placeOf(own, key), {
+      en: `${show(key)} is ${factor} but zone ${show(zone)} has ${data} data nodes: nothing can be written there`,
+      zh: `${show(key)} 为 ${factor}，但 zone ${show(zone)} 只有 ${data} 个数据节点，无法写入数据`,
+    });
+  }
+}
+
+function* recoveryWait(own: OwnCfg): Iterable<Finding> {
+  const wait = figure(own, 'dfsRecoveryWaitTime');
+  if (wait === undefined || wait <= 0 || wait >= 60_000) return;
+  yield make('V-REP-07', 'info', placeOf(own, 'dfsRecoveryWaitTime'), {
+    en: `dfsRecoveryWaitTime=${wait} works as 60000 ms, the smallest value`,
+    zh: `dfsRecoveryWaitTime=${wait} 实际按最小值 60000 毫秒生效`,
   });
 }
 
-function recoveryWait(own: OwnCfg): Finding[] {
-  const wait = figure(own, 'dfsRecoveryWaitTime');
-  if (wait === undefined || wait <= 0 || wait >= 60_000) return [];
-  return [
-    make(
-      'V-REP-07',
-      'info',
-      placeOf(own, 'dfsRecoveryWaitTime'),
-      `dfsRecoveryWaitTime=${wait} works as 60000 ms, the smallest value`,
-      `dfsRecoveryWaitTime=${wait} 实际按最小值 60000 毫秒生效`,
-    ),
-  ];
-}
-
-function equalOnAll(controllers: readonly OwnCfg[]): Finding[] {
+function* equalOnAll(controllers: readonly OwnCfg[]): Iterable<Finding> {
   const ofZones = controllers.flatMap((own) => [...own.entries.keys()].filter((key) => OF_ZONE.test(key)));
-  return [...Object.keys(DEFAULTS), ...new Set(ofZones)].flatMap((key) => {
+  for (const key of [...Object.keys(DEFAULTS), ...new Set(ofZones)]) {
     const values = controllers.map((own) => normal(key, text(own, key)));
     const expected = mostFrequent(values);
-    return controllers.flatMap((own, index) => {
-      if (values[index] === expected) return [];
+    for (const [index, own] of controllers.entries()) {
+      if (values[index] === expected) continue;
       const seen =
         text(own, key) === ''
           ? { en: 'not set', zh: '未设置' }
@@ -167,11 +124,10 @@ function equalOnAll(controllers: readonly OwnCfg[]): Finding[] {
         `${key} must be the same on all controllers: ${seen.en} here, ${expected === '' ? 'not set' : expected} on others`,
         `所有控制节点的 ${key} 必须一致：此处为 ${seen.zh}，其他为 ${expected === '' ? '未设置' : expected}`,
       ];
-      const found = [make('V-REP-08', 'error', place, en, zh)];
-      if (key === 'raftElectionTick') found.push(make('V-NET-06', 'error', place, en, zh));
-      return found;
-    });
-  });
+      yield make('V-REP-08', 'error', place, { en, zh });
+      if (key === 'raftElectionTick') yield make('V-NET-06', 'error', place, { en, zh });
+    }
+  }
 }
 
 function normal(key: string, value: string): string {

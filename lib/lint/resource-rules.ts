@@ -1,6 +1,7 @@
 import { show } from '@/lib/config/show';
 import type { Finding, Severity } from '@/lib/finding';
-import { collect, type NodeNote } from './collect';
+import { collect } from './collect';
+import { make } from './make';
 import { type Given, type Model, numberOf, type Process } from './model';
 import { below } from './version';
 
@@ -14,6 +15,10 @@ interface Check {
   zh: (value: string) => string;
 }
 
+const before =
+  (first: string) =>
+  (_: Given, { input }: Model) =>
+    input.version !== undefined && below(input.version, first);
 const atLeast = (least: number) => (value: Given) => (numberOf(value) ?? least) >= least;
 
 /** Single settings with a rule of their own: V-RES-08, 09, 11, 13, 15, 16, V-NET-06, V-STR-05, 06, V-OPS-04. */
@@ -22,7 +27,7 @@ const CHECKS: Check[] = [
     rule: 'V-RES-08',
     severity: 'info',
     name: 'localExecutors',
-    good: (_, { input: { version } }) => version !== undefined && below(version, '1.30.22'),
+    good: before('1.30.22'),
     en: () => 'localExecutors has no effect since 1.30.22 and 2.00.10; the line can go',
     zh: () => 'localExecutors 自 1.30.22、2.00.10 起不再生效，可以删除',
   },
@@ -78,7 +83,7 @@ const CHECKS: Check[] = [
     rule: 'V-STR-05',
     severity: 'warning',
     name: 'streamingHADir',
-    good: before3005,
+    good: before('3.00.5'),
     en: () => 'streamingHADir is called streamingHALogDir since 3.00.5',
     zh: () => 'streamingHADir 自 3.00.5 起更名为 streamingHALogDir',
   },
@@ -86,7 +91,7 @@ const CHECKS: Check[] = [
     rule: 'V-STR-05',
     severity: 'warning',
     name: 'streamingHAPurgeInterval',
-    good: before3005,
+    good: before('3.00.5'),
     en: () => 'streamingHAPurgeInterval was dropped in 3.00.5',
     zh: () => 'streamingHAPurgeInterval 自 3.00.5 起取消',
   },
@@ -94,7 +99,7 @@ const CHECKS: Check[] = [
     rule: 'V-STR-06',
     severity: 'info',
     name: 'subPort',
-    good: (_, { input: { version } }) => version !== undefined && below(version, '2.00.9'),
+    good: before('2.00.9'),
     en: () => 'subPort is needed before 2.00.9 only',
     zh: () => 'subPort 仅在 2.00.9 之前的版本需要',
   },
@@ -112,10 +117,6 @@ const CHECKS: Check[] = [
   },
 ];
 
-function before3005(_: Given, { input: { version } }: Model): boolean {
-  return version !== undefined && below(version, '3.00.5');
-}
-
 function remoteExecutorsFit(given: Given, { processes, workers }: Model): boolean {
   const value = numberOf(given);
   // The documents do not say which roles count.
@@ -124,11 +125,13 @@ function remoteExecutorsFit(given: Given, { processes, workers }: Model): boolea
 
 /** Checks single values of every node: see the table above. */
 export function resourceRules(model: Model): Finding[] {
-  return collect(model.processes.flatMap((node) => CHECKS.flatMap((check) => note(check, model, node))));
+  return collect(model.processes, (node) => valueFindings(model, node));
 }
 
-function note({ rule, severity, name, good, en, zh }: Check, model: Model, node: Process): NodeNote[] {
-  const given = model.given(node, name);
-  if (!given || given.value === '' || good(given, model, node)) return [];
-  return [{ node, rule, severity, place: given, en: en(show(given.value)), zh: zh(show(given.value)) }];
+function* valueFindings(model: Model, node: Process): Iterable<Finding> {
+  for (const { rule, severity, name, good, en, zh } of CHECKS) {
+    const given = model.given(node, name);
+    if (!given || given.value === '' || good(given, model, node)) continue;
+    yield make(rule, severity, given, { en: en(show(given.value)), zh: zh(show(given.value)) });
+  }
 }

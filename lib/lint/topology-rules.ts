@@ -1,10 +1,11 @@
 import { show } from '@/lib/config/show';
 import { siteOf } from '@/lib/config/site';
 import type { Finding } from '@/lib/finding';
+import { groupBy } from '@/lib/group-by';
 import { isWorker } from '@/lib/topology/nodes';
 import { isLoopback, isPublicIp } from './addresses';
-import { groupBy, make, some } from './make';
-import { type Model, type Process, placeOf, sited } from './model';
+import { inFile, make, some } from './make';
+import { type Model, placeOf, sited } from './model';
 
 /** Checks the cluster as a whole: V-TOP-08 to 18. */
 export function topologyRules(model: Model): Finding[] {
@@ -17,183 +18,128 @@ export function topologyRules(model: Model): Finding[] {
   ];
 }
 
-function agentsOfHosts({ processes, rows, nodesFile }: Model): Finding[] {
+function* agentsOfHosts({ processes, rows, nodesFile }: Model): Iterable<Finding> {
   // Controllers know the agents of cluster.nodes only.
   const byHost = groupBy(nodesFile ? rows : processes, ({ host }) => host.toLowerCase());
-  return [...byHost.values()].flatMap((nodes) => {
+  for (const nodes of byHost.values()) {
     const agents = nodes.filter(({ role }) => role === 'agent');
     const worker = nodes.find(isWorker);
     const [first, second] = agents;
     if (first && second) {
       const names = some(agents.map(({ alias }) => alias));
-      return [
-        make(
-          'V-TOP-08',
-          'error',
-          second,
-          `${first.host} has ${agents.length} agents (${names.en}); a host has exactly one`,
-          `${first.host} 上有 ${agents.length} 个代理节点（${names.zh}），每台主机只能有一个`,
-          { host: first.host },
-        ),
-      ];
+      yield make('V-TOP-08', 'error', second, {
+        en: `${first.host} has ${agents.length} agents (${names.en}); a host has exactly one`,
+        zh: `${first.host} 上有 ${agents.length} 个代理节点（${names.zh}），每台主机只能有一个`,
+        host: first.host,
+      });
+      continue;
     }
-    if (first || !worker) return [];
+    if (first || !worker) continue;
     const names = some(nodes.filter(isWorker).map(({ alias }) => alias));
-    return [
-      make(
-        'V-TOP-09',
-        'error',
-        worker,
-        `${worker.host} has no agent to start ${names.en}`,
-        `${worker.host} 上没有代理节点，无法启动 ${names.zh}`,
-        { host: worker.host },
-      ),
-    ];
-  });
+    yield make('V-TOP-09', 'error', worker, {
+      en: `${worker.host} has no agent to start ${names.en}`,
+      zh: `${worker.host} 上没有代理节点，无法启动 ${names.zh}`,
+      host: worker.host,
+    });
+  }
 }
 
-function controllerCount({ processes, rows, ha, nodesFile, controllers: files, input }: Model): Finding[] {
+function* controllerCount(model: Model): Iterable<Finding> {
+  const { processes, rows, ha, nodesFile, controllers: files, input } = model;
   const listed = rows.filter(({ role }) => role === 'controller');
   // A Raft group is made of the listed controllers; one that only has a file is V-TOP-15.
   const controllers =
     ha && listed.length > 0 ? listed : processes.filter(({ role }) => role === 'controller');
   const count = controllers.length;
-  if (count === 0 && !nodesFile) return [];
-  const place = controllers[count - 1] ?? { file: nodesFile?.path ?? '' };
+  if (count === 0 && !nodesFile) return;
+  const place = controllers[count - 1] ?? inFile(nodesFile);
   if (!ha) {
     // Without any controller.cfg this is a part of a cluster whose controller need not be listed.
-    if (count === 1 || (input.files && files.length === 0 && count === 0)) return [];
-    return [
-      make(
-        'V-TOP-10',
-        'error',
-        place,
-        `Without dfsHAMode=Raft a cluster has exactly one controller, not ${count}`,
-        `未设置 dfsHAMode=Raft 的集群只能有一个控制节点，当前有 ${count} 个`,
-      ),
-    ];
+    if (count === 1 || (input.files && files.length === 0 && count === 0)) return;
+    yield make('V-TOP-10', 'error', place, {
+      en: `Without dfsHAMode=Raft a cluster has exactly one controller, not ${count}`,
+      zh: `未设置 dfsHAMode=Raft 的集群只能有一个控制节点，当前有 ${count} 个`,
+    });
+    return;
   }
-  const findings: Finding[] = [];
   if (count < 3)
-    findings.push(
-      make(
-        'V-TOP-11',
-        'error',
-        place,
-        `An HA cluster needs at least 3 controllers, not ${count}`,
-        `高可用集群至少需要 3 个控制节点，当前有 ${count} 个`,
-      ),
-    );
+    yield make('V-TOP-11', 'error', place, {
+      en: `An HA cluster needs at least 3 controllers, not ${count}`,
+      zh: `高可用集群至少需要 3 个控制节点，当前有 ${count} 个`,
+    });
   if (count % 2 === 0)
-    findings.push(
-      make(
-        'V-TOP-12',
-        'error',
-        place,
-        `The number of controllers must be odd, not ${count}`,
-        `控制节点的数量必须为奇数，当前为 ${count}`,
-      ),
-    );
-  return findings;
+    yield make('V-TOP-12', 'error', place, {
+      en: `The number of controllers must be odd, not ${count}`,
+      zh: `控制节点的数量必须为奇数，当前为 ${count}`,
+    });
 }
 
-function controllerSpread({ processes, ha }: Model): Finding[] {
+function* controllerSpread({ processes, ha }: Model): Iterable<Finding> {
   const controllers = processes.filter(({ role }) => role === 'controller');
-  if (!ha || controllers.length < 2) return [];
+  if (!ha || controllers.length < 2) return;
   const byHost = groupBy(controllers, ({ host }) => host.toLowerCase());
   const majority = Math.floor(controllers.length / 2) + 1;
-  return [...byHost.values()].flatMap((nodes) => {
+  for (const nodes of byHost.values()) {
     const [first, second] = nodes;
-    if (!first || !second) return [];
+    if (!second) continue;
     const names = some(nodes.map(({ alias }) => alias));
-    const findings = [
-      make(
-        'V-TOP-13',
-        'warning',
-        second,
-        `${names.en} share the host ${first.host} (pseudo-HA)`,
-        `${names.zh} 位于同一主机 ${first.host}（伪高可用）`,
-        { host: first.host },
-      ),
-    ];
+    yield make('V-TOP-13', 'warning', second, {
+      en: `${names.en} share the host ${first.host} (pseudo-HA)`,
+      zh: `${names.zh} 位于同一主机 ${first.host}（伪高可用）`,
+      host: first.host,
+    });
     const left = controllers.length - nodes.length;
     if (left < majority) {
-      findings.push(
-        make(
-          'V-TOP-14',
-          'warning',
-          second,
-          `When ${first.host} fails, ${left} of ${controllers.length} controllers are left: no majority, the cluster stops`,
-          `${first.host} 宕机后 ${controllers.length} 个控制节点仅剩 ${left} 个，不足多数，集群将不可用`,
-          { host: first.host },
-        ),
-      );
+      yield make('V-TOP-14', 'warning', second, {
+        en: `When ${first.host} fails, ${left} of ${controllers.length} controllers are left: no majority, the cluster stops`,
+        zh: `${first.host} 宕机后 ${controllers.length} 个控制节点仅剩 ${left} 个，不足多数，集群将不可用`,
+        host: first.host,
+      });
     }
-    return findings;
-  });
+  }
 }
 
-function controllerListed({ ha, controllers, rows, nodesFile }: Model): Finding[] {
+function* controllerListed({ ha, controllers, rows, nodesFile }: Model): Iterable<Finding> {
   const listed = rows.filter(({ role }) => role === 'controller');
-  if (!nodesFile) return [];
-  return sited(controllers).flatMap((own) => {
+  if (!nodesFile) return;
+  for (const own of sited(controllers)) {
     const site = siteOf(own.site);
-    if (listed.some((row) => siteOf(row) === site)) return [];
+    if (listed.some((row) => siteOf(row) === site)) continue;
     if (!ha && listed.length === 0) {
-      return [
-        make(
-          'V-TOP-16',
-          'info',
-          placeOf(own, 'localSite'),
-          `${site} is not listed in cluster.nodes, which is optional without HA`,
-          `cluster.nodes 未列出 ${site}；非高可用集群可以不列出控制节点`,
-        ),
-      ];
+      yield make('V-TOP-16', 'info', placeOf(own, 'localSite'), {
+        en: `${site} is not listed in cluster.nodes, which is optional without HA`,
+        zh: `cluster.nodes 未列出 ${site}；非高可用集群可以不列出控制节点`,
+      });
+      continue;
     }
     const near = listed.find(
       (row) => row.alias === own.site.alias || (row.host === own.site.host && row.port === own.site.port),
     );
-    return [
-      make(
-        'V-TOP-15',
-        'error',
-        placeOf(own, 'localSite'),
-        `localSite ${show(site)} does not occur in cluster.nodes${near ? `, which has ${siteOf(near)} on line ${near.line}` : ''}`,
-        `cluster.nodes 中没有 ${show(site)}${near ? `，其第 ${near.line} 行为 ${siteOf(near)}` : ''}`,
-        { alias: own.site.alias },
-      ),
-    ];
-  });
+    yield make('V-TOP-15', 'error', placeOf(own, 'localSite'), {
+      en: `localSite ${show(site)} does not occur in cluster.nodes${near ? `, which has ${siteOf(near)} on line ${near.line}` : ''}`,
+      zh: `cluster.nodes 中没有 ${show(site)}${near ? `，其第 ${near.line} 行为 ${siteOf(near)}` : ''}`,
+      alias: own.site.alias,
+    });
+  }
 }
 
-function addresses({ processes }: Model): Finding[] {
+function* addresses({ processes }: Model): Iterable<Finding> {
   const byHost = groupBy(processes, ({ host }) => host.toLowerCase());
-  return [...byHost.values()].flatMap((nodes): Finding[] => {
-    const [first]: (Process | undefined)[] = nodes;
-    if (!first) return [];
+  for (const [first] of byHost.values()) {
     const { host } = first;
     if (byHost.size > 1 && isLoopback(host)) {
-      return [
-        make(
-          'V-TOP-18',
-          'error',
-          first,
-          `${host} means another machine on every host of this cluster; use the host's own address`,
-          `${host} 在每台主机上指向不同的机器，多主机集群请使用主机自己的地址`,
-          { host },
-        ),
-      ];
+      yield make('V-TOP-18', 'error', first, {
+        en: `${host} means another machine on every host of this cluster; use the host's own address`,
+        zh: `${host} 在每台主机上指向不同的机器，多主机集群请使用主机自己的地址`,
+        host,
+      });
+      continue;
     }
-    if (!isPublicIp(host)) return [];
-    return [
-      make(
-        'V-TOP-17',
-        'warning',
-        first,
-        `${host} is not a private address (10/8, 172.16/12, 192.168/16)`,
-        `${host} 不是内网地址（10/8、172.16/12、192.168/16）`,
-        { host },
-      ),
-    ];
-  });
+    if (!isPublicIp(host)) continue;
+    yield make('V-TOP-17', 'warning', first, {
+      en: `${host} is not a private address (10/8, 172.16/12, 192.168/16)`,
+      zh: `${host} 不是内网地址（10/8、172.16/12、192.168/16）`,
+      host,
+    });
+  }
 }

@@ -9,66 +9,62 @@ export function fault(rule: string, about: Partial<Finding>, en: string, zh: str
 }
 
 /** Gives what speaks against the controllers that a change would leave; `after` is the cluster as it is to be. */
-export function controllerFindings(spec: ClusterSpec, after: ClusterSpec, wish: NodesWish): Finding[] {
+export function* controllerFindings(
+  spec: ClusterSpec,
+  after: ClusterSpec,
+  wish: NodesWish,
+): Iterable<Finding> {
   const changed = [...wish.add, ...removedNodes(spec, wish)].filter(({ role }) => role === 'controller');
-  if (changed.length === 0) return [];
+  if (changed.length === 0) return;
   const count = nodesOf(after, 'controller').length;
-  if (!after.ha && wish.ha === false) return [];
+  if (!after.ha && wish.ha === false) return;
   if (!after.ha) {
     const moves = movedNodes(spec, wish).some(({ to }) => to.role === 'controller');
-    if (moves)
-      return [
-        fault(
-          'SETUP-MOVE-CONTROLLER',
-          {},
-          'A single controller cannot be moved: use “Enable high availability…” first, then move it',
-          '单控制节点不能迁移，请先使用“启用高可用…”，再进行迁移',
-        ),
-      ];
-    return [
-      fault(
-        'V-TOP-10',
+    if (moves) {
+      yield fault(
+        'SETUP-MOVE-CONTROLLER',
         {},
-        'A cluster without high availability has exactly one controller; use “Enable high availability…” to add more',
-        '非高可用集群只能有一个控制节点；如需增加，请使用“启用高可用…”',
-      ),
-    ];
+        'A single controller cannot be moved: use “Enable high availability…” first, then move it',
+        '单控制节点不能迁移，请先使用“启用高可用…”，再进行迁移',
+      );
+      return;
+    }
+    yield fault(
+      'V-TOP-10',
+      {},
+      'A cluster without high availability has exactly one controller; use “Enable high availability…” to add more',
+      '非高可用集群只能有一个控制节点；如需增加，请使用“启用高可用…”',
+    );
+    return;
   }
-  const found: Finding[] = [];
   if (count < 3)
-    found.push(
-      fault(
-        'V-TOP-11',
-        {},
-        `A high-availability cluster needs at least 3 controllers, not ${count}`,
-        `高可用集群至少需要 3 个控制节点，变更后为 ${count} 个`,
-      ),
+    yield fault(
+      'V-TOP-11',
+      {},
+      `A high-availability cluster needs at least 3 controllers, not ${count}`,
+      `高可用集群至少需要 3 个控制节点，变更后为 ${count} 个`,
     );
   if (count % 2 === 0)
-    found.push(
-      fault(
-        'V-TOP-12',
-        {},
-        `The number of controllers must be odd, not ${count}`,
-        `控制节点的数量必须为奇数，变更后为 ${count}`,
-      ),
+    yield fault(
+      'V-TOP-12',
+      {},
+      `The number of controllers must be odd, not ${count}`,
+      `控制节点的数量必须为奇数，变更后为 ${count}`,
     );
   // All of them are new where high availability is enabled: the data nodes tell them.
-  return wish.ha ? found : [...found, ...metadataFindings(spec, after)];
+  if (!wish.ha) yield* metadataFindings(spec, after);
 }
 
 /** A new controller begins empty, and Raft lets those elect a leader who know equally little: as a majority they would have the others forget everything. */
-function metadataFindings(spec: ClusterSpec, after: ClusterSpec): Finding[] {
+function* metadataFindings(spec: ClusterSpec, after: ClusterSpec): Iterable<Finding> {
   const all = nodesOf(after, 'controller');
   const known = new Set(nodesOf(spec, 'controller').map(({ alias }) => alias));
   const fresh = all.filter(({ alias }) => !known.has(alias)).length;
-  if (fresh * 2 < all.length) return [];
-  return [
-    fault(
-      'SETUP-METADATA',
-      {},
-      `${fresh} of ${all.length} controllers would be new and know nothing: they could elect a leader among themselves, and databases, users and rights would be lost. Replace fewer than half at a time`,
-      `${all.length} 个控制节点中有 ${fresh} 个是没有元数据的新节点，它们可能自行选出 leader，导致库表、用户和权限丢失。每次更换的控制节点须少于半数`,
-    ),
-  ];
+  if (fresh * 2 < all.length) return;
+  yield fault(
+    'SETUP-METADATA',
+    {},
+    `${fresh} of ${all.length} controllers would be new and know nothing: they could elect a leader among themselves, and databases, users and rights would be lost. Replace fewer than half at a time`,
+    `${all.length} 个控制节点中有 ${fresh} 个是没有元数据的新节点，它们可能自行选出 leader，导致库表、用户和权限丢失。每次更换的控制节点须少于半数`,
+  );
 }

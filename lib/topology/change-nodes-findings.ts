@@ -36,7 +36,7 @@ export const CHANGE_RULES = new Set([
 export function changeFindings(spec: ClusterSpec, wish: NodesWish, facts: ChangeFacts = {}): Finding[] {
   const after = changedSpec(spec, wish);
   return [
-    ...wish.add.flatMap((node, index) => newNodeFindings(spec, wish, node, index)),
+    ...wish.add.flatMap((node, index) => [...newNodeFindings(spec, wish, node, index)]),
     ...(facts.claims ? claimedPorts(spec, wish, facts.claims) : []),
     ...hostFindings(after, wish),
     ...controllerFindings(spec, after, wish),
@@ -45,17 +45,21 @@ export function changeFindings(spec: ClusterSpec, wish: NodesWish, facts: Change
   ];
 }
 
-function newNodeFindings(spec: ClusterSpec, wish: NodesWish, node: NodeSpec, index: number): Finding[] {
+function* newNodeFindings(
+  spec: ClusterSpec,
+  wish: NodesWish,
+  node: NodeSpec,
+  index: number,
+): Iterable<Finding> {
   const { alias, host, port, role, computeGroup, zone } = node;
   const about = { alias };
   const others = [
     ...spec.nodes.filter((known) => !wish.remove.includes(known.alias)),
     ...wish.add.slice(0, index),
   ];
-  const found: Finding[] = [];
-  const say = (rule: string, en: string, zh: string) => found.push(fault(rule, about, en, zh));
+  const say = (rule: string, en: string, zh: string) => fault(rule, about, en, zh);
   if (!isAlias(alias)) {
-    say(
+    yield say(
       'V-TOP-02',
       `"${alias}" is not an alias (letters, digits, _ and -)`,
       `“${alias}”不是合法的别名（仅限字母、数字、_ 和 -）`,
@@ -64,13 +68,13 @@ function newNodeFindings(spec: ClusterSpec, wish: NodesWish, node: NodeSpec, ind
   const moves = movedNodes(spec, wish).some(({ to }) => to === node);
   const taken = others.some((other) => other.alias === alias);
   if (taken || (!moves && spec.nodes.some((known) => known.alias === alias))) {
-    say('V-TOP-01', `The alias ${alias} is already used`, `别名 ${alias} 已被使用`);
+    yield say('V-TOP-01', `The alias ${alias} is already used`, `别名 ${alias} 已被使用`);
   }
   if (!Number.isInteger(port) || port < 1 || port > 65535)
-    say('V-TOP-04', `${port} is not a port`, `${port} 不是合法的端口`);
+    yield say('V-TOP-04', `${port} is not a port`, `${port} 不是合法的端口`);
   const clash = others.find((other) => other.host === host && other.port === port);
   if (clash) {
-    say(
+    yield say(
       'V-TOP-03',
       `Port ${port} of ${host} belongs to ${clash.alias}`,
       `${host} 的端口 ${port} 已被 ${clash.alias} 使用`,
@@ -78,15 +82,15 @@ function newNodeFindings(spec: ClusterSpec, wish: NodesWish, node: NodeSpec, ind
   }
   const hosts = [...spec.hosts, ...wish.hosts];
   if (!hosts.some(({ address }) => address === host))
-    say('SETUP-HOST', `${host} is not a host of this cluster`, `${host} 不是本集群的主机`);
+    yield say('SETUP-HOST', `${host} is not a host of this cluster`, `${host} 不是本集群的主机`);
   if (computeGroup && role !== 'computenode')
-    say('V-TOP-21', `Only compute nodes belong to a compute group`, '只有计算节点可以属于计算组');
+    yield say('V-TOP-21', `Only compute nodes belong to a compute group`, '只有计算节点可以属于计算组');
   if (computeGroup && !alias.startsWith(computeGroup)) {
     const en = `The alias of a node of compute group ${computeGroup} should begin with ${computeGroup}`;
     const zh = `计算组 ${computeGroup} 中节点的别名应以 ${computeGroup} 开头`;
-    found.push({ ...fault('V-TOP-19', about, en, zh), severity: 'warning' });
+    yield { ...fault('V-TOP-19', about, en, zh), severity: 'warning' };
   }
-  return [...found, ...zoneFindings(spec, node, zone)];
+  yield* zoneFindings(spec, node, zone);
 }
 
 function claimedPorts({ nodes }: ClusterSpec, { add }: NodesWish, claims: Claims): Finding[] {
@@ -113,35 +117,32 @@ function zoneFindings(spec: ClusterSpec, node: NodeSpec, zone: string | undefine
   return [fault('V-TOP-20', { alias: node.alias }, en, zh)];
 }
 
-function hostFindings(after: ClusterSpec, wish: NodesWish): Finding[] {
+function* hostFindings(after: ClusterSpec, wish: NodesWish): Iterable<Finding> {
   const touched = new Set([...wish.add.map(({ host }) => host), ...wish.hosts.map(({ address }) => address)]);
-  return after.hosts.flatMap(({ address }) => {
+  for (const { address } of after.hosts) {
     const nodes = nodesOn(after, address);
     const agents = nodes.filter(({ role }) => role === 'agent').length;
     const workers = nodes.filter(isWorker).map(({ alias }) => alias);
     const about = { host: address };
-    if (agents > 1)
-      return [fault('V-TOP-08', about, `${address} would have two agents`, `${address} 上会有两个代理节点`)];
-    if (agents === 0 && workers.length > 0) {
+    if (agents > 1) {
+      yield fault('V-TOP-08', about, `${address} would have two agents`, `${address} 上会有两个代理节点`);
+    } else if (agents === 0 && workers.length > 0) {
       const list = workers.join(', ');
-      return [
-        fault(
-          'V-TOP-09',
-          about,
-          `${address} has no agent to start ${list}`,
-          `${address} 上没有代理节点，无法启动 ${list}`,
-        ),
-      ];
+      yield fault(
+        'V-TOP-09',
+        about,
+        `${address} has no agent to start ${list}`,
+        `${address} 上没有代理节点，无法启动 ${list}`,
+      );
+    } else if (touched.has(address) && nodes.length === 0) {
+      yield fault('SETUP-EMPTY', about, `${address} would carry no node`, `${address} 上没有任何节点`);
     }
-    if (touched.has(address) && nodes.length === 0)
-      return [fault('SETUP-EMPTY', about, `${address} would carry no node`, `${address} 上没有任何节点`)];
-    return [];
-  });
+  }
 }
 
-function removalFindings(spec: ClusterSpec, after: ClusterSpec, wish: NodesWish): Finding[] {
+function* removalFindings(spec: ClusterSpec, after: ClusterSpec, wish: NodesWish): Iterable<Finding> {
   const removed = leavingNodes(spec, wish);
-  const found = wish.remove
+  yield* wish.remove
     .filter((alias) => !spec.nodes.some((node) => node.alias === alias))
     .map((alias) =>
       fault('SETUP-UNKNOWN', { alias }, `The cluster has no node ${alias}`, `集群中没有节点 ${alias}`),
@@ -152,56 +153,50 @@ function removalFindings(spec: ClusterSpec, after: ClusterSpec, wish: NodesWish)
     const replaced = nodesOn(after, agent.host).some(({ role }) => role === 'agent');
     if (replaced) continue;
     const list = left.join(', ');
-    found.push(
-      fault(
-        'SETUP-AGENT',
-        { alias: agent.alias },
-        `${agent.alias} starts and stops ${list}; remove these as well or keep the agent`,
-        `${list} 由 ${agent.alias} 启动和停止，请一并移除，或保留该代理节点`,
-      ),
+    yield fault(
+      'SETUP-AGENT',
+      { alias: agent.alias },
+      `${agent.alias} starts and stops ${list}; remove these as well or keep the agent`,
+      `${list} 由 ${agent.alias} 启动和停止，请一并移除，或保留该代理节点`,
     );
   }
-  return [...found, ...replicationFindings(spec, after)];
+  yield* replicationFindings(spec, after);
 }
 
 /** The factor of the cluster, and those of zones (`<zone>.dfsReplicationFactor`), each against the data nodes that hold the copies. */
-function replicationFindings(spec: ClusterSpec, after: ClusterSpec): Finding[] {
+function* replicationFindings(spec: ClusterSpec, after: ClusterSpec): Iterable<Finding> {
   const name = 'dfsReplicationFactor';
   const zones = Object.keys(spec.controllerSettings).filter((key) => key.endsWith(`.${name}`));
-  return [name, ...zones].flatMap((key) => {
+  for (const key of [name, ...zones]) {
     const factor = Number(spec.controllerSettings[key] ?? 0);
     const zone = key === name ? undefined : key.slice(0, -name.length - 1);
     const count = (of: ClusterSpec) =>
       nodesOf(of, 'datanode').filter((node) => zone === undefined || node.zone === zone).length;
     const [before, left] = [count(spec), count(after)];
-    if (left >= before || (left >= factor && left > 0)) return [];
-    return [
-      fault(
-        'V-REP-01',
-        {},
-        `${left} data nodes would be left, fewer than the ${factor} copies that ${key} asks for: nobody could write`,
-        `仅剩 ${left} 个数据节点，少于 ${key} 要求的 ${factor} 个副本，将无法写入`,
-      ),
-    ];
-  });
+    if (left >= before || (left >= factor && left > 0)) continue;
+    yield fault(
+      'V-REP-01',
+      {},
+      `${left} data nodes would be left, fewer than the ${factor} copies that ${key} asks for: nobody could write`,
+      `仅剩 ${left} 个数据节点，少于 ${key} 要求的 ${factor} 个副本，将无法写入`,
+    );
+  }
 }
 
 /** What counts as a node is not published: the smallest count decides on an error, the largest on a warning (dolphindb-package.md 5.2). */
-function licenceFindings(after: ClusterSpec, wish: NodesWish, { maxNodes }: ChangeFacts): Finding[] {
-  if (!maxNodes || wish.add.length === 0 || after.nodes.length <= maxNodes) return [];
+function* licenceFindings(after: ClusterSpec, wish: NodesWish, { maxNodes }: ChangeFacts): Iterable<Finding> {
+  if (!maxNodes || wish.add.length === 0 || after.nodes.length <= maxNodes) return;
   const workers = after.nodes.filter(isWorker).length;
   const seen = `${after.nodes.length} > ${maxNodes}`;
-  return [
-    {
-      ...fault(
-        'V-RES-06',
-        { seen },
-        `The licence allows ${maxNodes} nodes; the cluster would have ${workers} data and compute nodes, ${after.nodes.length} processes in all`,
-        `授权许可允许 ${maxNodes} 个节点；变更后集群有数据节点和计算节点 ${workers} 个，进程共 ${after.nodes.length} 个`,
-      ),
-      severity: workers > maxNodes ? 'error' : 'warning',
-    },
-  ];
+  yield {
+    ...fault(
+      'V-RES-06',
+      { seen },
+      `The licence allows ${maxNodes} nodes; the cluster would have ${workers} data and compute nodes, ${after.nodes.length} processes in all`,
+      `授权许可允许 ${maxNodes} 个节点；变更后集群有数据节点和计算节点 ${workers} 个，进程共 ${after.nodes.length} 个`,
+    ),
+    severity: workers > maxNodes ? 'error' : 'warning',
+  };
 }
 
 /** What only the change as a whole decides, because the next nodes may mend it. */

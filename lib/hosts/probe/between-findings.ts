@@ -1,4 +1,5 @@
 import type { Finding } from '@/lib/finding';
+import { groupBy } from '@/lib/group-by';
 import type { Text } from '@/lib/text';
 import type { ClockSample } from './clock';
 import { clockAdvice } from './clock-advice';
@@ -27,40 +28,30 @@ export function betweenFindings(
   return [...skew(clocks), ...blockedPorts(reaches, firewalls), ...untested(reaches)];
 }
 
-function skew(clocks: Record<string, ClockSample>): Finding[] {
+function* skew(clocks: Record<string, ClockSample>): Iterable<Finding> {
   const sorted = Object.entries(clocks).sort(([, a], [, b]) => a.offsetMs - b.offsetMs);
   const [first, last] = [sorted[0], sorted.at(-1)];
-  if (!first || !last) return [];
+  if (!first || !last) return;
   const apartMs = last[1].offsetMs - first[1].offsetMs;
-  if (apartMs - first[1].uncertaintyMs - last[1].uncertaintyMs <= MAX_SKEW_MS) return [];
+  if (apartMs - first[1].uncertaintyMs - last[1].uncertaintyMs <= MAX_SKEW_MS) return;
   const seconds = (apartMs / 1000).toFixed(1);
-  return [
-    {
-      ...clockAdvice,
-      host: last[0],
-      message: {
-        en: `The clocks of ${first[0]} and ${last[0]} are ${seconds} s apart.`,
-        zh: `${first[0]} 与 ${last[0]} 的时钟相差 ${seconds} 秒。`,
-      },
-      seen: sorted
-        .map(([address, { offsetMs }]) => `${address} ${offsetMs >= 0 ? '+' : ''}${offsetMs} ms`)
-        .join(', '),
+  yield {
+    ...clockAdvice,
+    host: last[0],
+    message: {
+      en: `The clocks of ${first[0]} and ${last[0]} are ${seconds} s apart.`,
+      zh: `${first[0]} 与 ${last[0]} 的时钟相差 ${seconds} 秒。`,
     },
-  ];
+    seen: sorted
+      .map(([address, { offsetMs }]) => `${address} ${offsetMs >= 0 ? '+' : ''}${offsetMs} ms`)
+      .join(', '),
+  };
 }
 
 function blockedPorts(reaches: Reach[], firewalls: Record<string, string[]>): Finding[] {
   const blocked = reaches.filter(({ result }) => result === 'refused' || result === 'filtered');
   const groups = groupBy(blocked, ({ to, port, result }) => `${to} ${port} ${result}`);
-  return [...groups.values()].flatMap((group) =>
-    group[0] ? [blockedPort(group[0], group, firewalls[group[0].to] ?? [])] : [],
-  );
-}
-
-function groupBy<T>(all: T[], keyOf: (one: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const one of all) groups.set(keyOf(one), [...(groups.get(keyOf(one)) ?? []), one]);
-  return groups;
+  return [...groups.values()].map((group) => blockedPort(group[0], group, firewalls[group[0].to] ?? []));
 }
 
 function blockedPort({ to, port, result, behind }: Reach, group: Reach[], seenFirewalls: string[]): Finding {

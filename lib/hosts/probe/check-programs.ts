@@ -17,11 +17,10 @@ export function checkPrograms(facts: HostFacts, plan: PlannedUse): Finding[] {
   ];
 }
 
-function checkTools({ tools, python, root }: HostFacts, { containers }: PlannedUse): Finding[] {
-  const found: Finding[] = [];
+function* checkTools({ tools, python, root }: HostFacts, { containers }: PlannedUse): Iterable<Finding> {
   const missing = NEEDED.filter((tool) => !tools.includes(tool));
   if (missing.length > 0) {
-    found.push({
+    yield {
       rule: 'H-TLS-01',
       severity: 'error',
       message: {
@@ -31,12 +30,12 @@ function checkTools({ tools, python, root }: HostFacts, { containers }: PlannedU
       seen: missing.join(', '),
       why: { en: 'Deck starts and inspects nodes with them.', zh: 'Deck 需要用它们启动和检查节点。' },
       remedy: { en: 'Install util-linux, coreutils and awk.', zh: '请安装 util-linux、coreutils 和 awk。' },
-    });
+    };
   }
-  if (containers) return found;
+  if (containers) return;
   if (!tools.includes('unzip')) {
     const canFix = root === 'yes' && INSTALLERS.some((tool) => tools.includes(tool));
-    found.push({
+    yield {
       rule: 'H-TLS-02',
       severity: python ? 'warning' : 'error',
       message: { en: 'unzip is not installed.', zh: '未安装 unzip。' },
@@ -47,10 +46,10 @@ function checkTools({ tools, python, root }: HostFacts, { containers }: PlannedU
       },
       remedy: { en: 'Install unzip.', zh: '请安装 unzip。' },
       ...(canFix ? { fix: 'install-unzip' } : {}),
-    });
+    };
   }
   if (!tools.includes('wget') && !tools.includes('curl')) {
-    found.push({
+    yield {
       rule: 'H-TLS-03',
       severity: 'info',
       message: { en: 'Neither wget nor curl is installed.', zh: '未安装 wget 或 curl。' },
@@ -59,9 +58,8 @@ function checkTools({ tools, python, root }: HostFacts, { containers }: PlannedU
         en: 'Let Deck distribute the package, or install wget.',
         zh: '请由 Deck 分发安装包，或安装 wget。',
       },
-    });
+    };
   }
-  return found;
 }
 
 /** The processes that run from the installation directory. */
@@ -70,15 +68,14 @@ function runningThere({ dolphindb, directories }: HostFacts, { installDir }: Pla
   return dolphindb.filter((process) => installDir && process.installDir === real);
 }
 
-function checkRunning(facts: HostFacts, plan: PlannedUse): Finding[] {
+function* checkRunning(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
   const { dolphindb } = facts;
   const { installDir } = plan;
-  if (dolphindb.length === 0) return [];
+  if (dolphindb.length === 0) return;
   const mine = runningThere(facts, plan);
   const others = dolphindb.filter((process) => !mine.includes(process));
-  const found: Finding[] = [];
   if (mine.length > 0 && !isOwn(facts, plan)) {
-    found.push({
+    yield {
       rule: 'H-PRC-01',
       severity: 'error',
       message: {
@@ -94,10 +91,10 @@ function checkRunning(facts: HostFacts, plan: PlannedUse): Finding[] {
         en: 'To manage that cluster, use Clusters → Take over a running cluster. For a new one, choose another directory.',
         zh: '如需管理该集群，请使用“集群 → 接管运行中的集群”；如需新建集群，请选择其他目录。',
       },
-    });
+    };
   }
   if (others.length > 0) {
-    found.push({
+    yield {
       rule: 'H-PRC-02',
       severity: 'info',
       message: {
@@ -110,81 +107,74 @@ function checkRunning(facts: HostFacts, plan: PlannedUse): Finding[] {
         zh: '它们共享内存、磁盘和端口；官方 stopAllNode.sh 会将其一并停止，因此 Deck 不使用该脚本。',
       },
       remedy: { en: 'Take them into account for memory and ports.', zh: '规划内存和端口时请将其计入。' },
-    });
+    };
   }
-  return found;
 }
 
 function describe({ pid, user, mode, localSite, exe, cwd }: HostFacts['dolphindb'][number]): string {
   return [`pid ${pid}`, user, mode, localSite, exe || cwd].filter(Boolean).join(' ');
 }
 
-function checkPorts(facts: HostFacts, plan: PlannedUse): Finding[] {
+function* checkPorts(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
   const own = new Set(isOwn(facts, plan) ? runningThere(facts, plan).map(({ pid }) => pid) : []);
-  return (plan.ports ?? []).flatMap((port): Finding[] => {
+  for (const port of plan.ports ?? []) {
     const taken = facts.listening.find((one) => one.port === port);
-    if (!taken || (taken.pid !== undefined && own.has(taken.pid))) return [];
+    if (!taken || (taken.pid !== undefined && own.has(taken.pid))) continue;
     const owner = taken.process ? `${taken.process} (pid ${taken.pid})` : undefined;
-    return [
-      {
-        rule: 'H-PRT-01',
-        severity: 'error',
-        message: owner
-          ? { en: `Port ${port} is taken by ${owner}.`, zh: `端口 ${port} 已被 ${owner} 占用。` }
-          : {
-              en: `Port ${port} is taken; this user cannot see by whom.`,
-              zh: `端口 ${port} 已被占用，当前用户无法查看占用者。`,
-            },
-        seen: `${taken.address}:${port}${owner ? ` ${owner}` : ''}`,
-        why: { en: 'The node would stop with bind error 98.', zh: '节点会因端口绑定错误 98 而退出。' },
-        remedy: {
-          en: 'Choose another port or stop that process.',
-          zh: '请更换端口，或停止占用该端口的进程。',
-        },
+    yield {
+      rule: 'H-PRT-01',
+      severity: 'error',
+      message: owner
+        ? { en: `Port ${port} is taken by ${owner}.`, zh: `端口 ${port} 已被 ${owner} 占用。` }
+        : {
+            en: `Port ${port} is taken; this user cannot see by whom.`,
+            zh: `端口 ${port} 已被占用，当前用户无法查看占用者。`,
+          },
+      seen: `${taken.address}:${port}${owner ? ` ${owner}` : ''}`,
+      why: { en: 'The node would stop with bind error 98.', zh: '节点会因端口绑定错误 98 而退出。' },
+      remedy: {
+        en: 'Choose another port or stop that process.',
+        zh: '请更换端口，或停止占用该端口的进程。',
       },
-    ];
-  });
+    };
+  }
 }
 
-function checkFirewalls({ firewalls, root }: HostFacts, { ports = [] }: PlannedUse): Finding[] {
-  if (firewalls.length === 0) return [];
+function* checkFirewalls({ firewalls, root }: HostFacts, { ports = [] }: PlannedUse): Iterable<Finding> {
+  if (firewalls.length === 0) return;
   const canFix =
     root === 'yes' && ports.length > 0 && firewalls.some((name) => name === 'firewalld' || name === 'ufw');
-  return [
-    {
-      rule: 'H-FWL-01',
-      severity: 'info',
-      message: {
-        en: `A packet filter is active: ${firewalls.join(', ')}.`,
-        zh: `防火墙已启用：${firewalls.join('、')}。`,
-      },
-      seen: firewalls.join(', '),
-      why: {
-        en: 'Every node port must be open between all hosts, and to the users; UDP too when lanCluster=1. The checks between hosts show what is blocked.',
-        zh: '所有主机之间、以及面向用户，每个节点端口都必须放行；lanCluster=1 时还包括 UDP。主机间检查会显示被拦截的端口。',
-      },
-      remedy: { en: 'Open the node ports.', zh: '请放行节点端口。' },
-      ...(canFix ? { fix: 'open-port' } : {}),
+  yield {
+    rule: 'H-FWL-01',
+    severity: 'info',
+    message: {
+      en: `A packet filter is active: ${firewalls.join(', ')}.`,
+      zh: `防火墙已启用：${firewalls.join('、')}。`,
     },
-  ];
+    seen: firewalls.join(', '),
+    why: {
+      en: 'Every node port must be open between all hosts, and to the users; UDP too when lanCluster=1. The checks between hosts show what is blocked.',
+      zh: '所有主机之间、以及面向用户，每个节点端口都必须放行；lanCluster=1 时还包括 UDP。主机间检查会显示被拦截的端口。',
+    },
+    remedy: { en: 'Open the node ports.', zh: '请放行节点端口。' },
+    ...(canFix ? { fix: 'open-port' } : {}),
+  };
 }
 
-function checkSelinux({ selinux }: HostFacts): Finding[] {
-  if (selinux !== 'enforcing') return [];
-  return [
-    {
-      rule: 'H-SEL-01',
-      severity: 'info',
-      message: { en: 'SELinux is enforcing.', zh: 'SELinux 处于强制模式（enforcing）。' },
-      seen: 'enforcing',
-      why: {
-        en: 'It can keep programs in unusual directories from starting as services.',
-        zh: '可能阻止非常规目录中的程序以服务方式启动。',
-      },
-      remedy: {
-        en: 'When a service does not start, look into the audit log of the host first.',
-        zh: '若服务无法启动，请先查看主机的审计日志。',
-      },
+function* checkSelinux({ selinux }: HostFacts): Iterable<Finding> {
+  if (selinux !== 'enforcing') return;
+  yield {
+    rule: 'H-SEL-01',
+    severity: 'info',
+    message: { en: 'SELinux is enforcing.', zh: 'SELinux 处于强制模式（enforcing）。' },
+    seen: 'enforcing',
+    why: {
+      en: 'It can keep programs in unusual directories from starting as services.',
+      zh: '可能阻止非常规目录中的程序以服务方式启动。',
     },
-  ];
+    remedy: {
+      en: 'When a service does not start, look into the audit log of the host first.',
+      zh: '若服务无法启动，请先查看主机的审计日志。',
+    },
+  };
 }

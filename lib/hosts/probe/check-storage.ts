@@ -53,63 +53,61 @@ function checkPath(installDir: string): Finding[] {
   ];
 }
 
-function checkContent({ path, other, entries }: Directory): Finding[] {
-  if (!other && entries.length === 0) return [];
-  return [
-    {
-      rule: 'H-DIR-01',
-      severity: 'error',
-      message: other
-        ? { en: `${path} is there and is not a directory.`, zh: `${path} 已存在，但不是目录。` }
-        : { en: `${path} is not empty.`, zh: `${path} 不是空目录。` },
-      seen: entries.join(', ') || path,
-      why: {
-        en: 'Deck never installs over something that it did not put there.',
-        zh: 'Deck 不会覆盖不是由它放置的内容。',
-      },
-      remedy: {
-        en: 'Choose another directory, or move away what is there.',
-        zh: '请选择其他目录，或移走其中的内容。',
-      },
+function* checkContent({ path, other, entries }: Directory): Iterable<Finding> {
+  if (!other && entries.length === 0) return;
+  yield {
+    rule: 'H-DIR-01',
+    severity: 'error',
+    message: other
+      ? { en: `${path} is there and is not a directory.`, zh: `${path} 已存在，但不是目录。` }
+      : { en: `${path} is not empty.`, zh: `${path} 不是空目录。` },
+    seen: entries.join(', ') || path,
+    why: {
+      en: 'Deck never installs over something that it did not put there.',
+      zh: 'Deck 不会覆盖不是由它放置的内容。',
     },
-  ];
+    remedy: {
+      en: 'Choose another directory, or move away what is there.',
+      zh: '请选择其他目录，或移走其中的内容。',
+    },
+  };
 }
 
-function checkWritable({ user, root }: HostFacts, directory: Directory): Finding[] {
-  if (directory.other || (directory.exists ? directory.writable : directory.nearestWritable)) return [];
+function* checkWritable({ user, root }: HostFacts, directory: Directory): Iterable<Finding> {
+  if (directory.other || (directory.exists ? directory.writable : directory.nearestWritable)) return;
   const canFix =
     root === 'yes' && user.uid !== 0 && directory.entries.length === 0 && /^\/[!-~]+$/.test(directory.path);
-  return [
-    {
-      rule: 'V-PTH-15',
-      severity: 'error',
-      message: directory.exists
-        ? {
-            en: `${user.name} may not write into ${directory.path}.`,
-            zh: `用户 ${user.name} 对 ${directory.path} 没有写权限。`,
-          }
-        : {
-            en: `${directory.path} is missing and ${user.name} may not make it.`,
-            zh: `${directory.path} 不存在，且用户 ${user.name} 无权创建。`,
-          },
-      seen: directory.exists ? directory.path : `${directory.nearest} is not writable`,
-      why: {
-        en: 'Package, configuration, data and logs go there.',
-        zh: '安装包、配置、数据和日志都存放在该目录。',
-      },
-      remedy: {
-        en: `Make the directory and give it to ${user.name}.`,
-        zh: `请创建该目录并将属主设为 ${user.name}。`,
-      },
-      ...(canFix ? { fix: 'create-install-dir' } : {}),
+  yield {
+    rule: 'V-PTH-15',
+    severity: 'error',
+    message: directory.exists
+      ? {
+          en: `${user.name} may not write into ${directory.path}.`,
+          zh: `用户 ${user.name} 对 ${directory.path} 没有写权限。`,
+        }
+      : {
+          en: `${directory.path} is missing and ${user.name} may not make it.`,
+          zh: `${directory.path} 不存在，且用户 ${user.name} 无权创建。`,
+        },
+    seen: directory.exists ? directory.path : `${directory.nearest} is not writable`,
+    why: {
+      en: 'Package, configuration, data and logs go there.',
+      zh: '安装包、配置、数据和日志都存放在该目录。',
     },
-  ];
+    remedy: {
+      en: `Make the directory and give it to ${user.name}.`,
+      zh: `请创建该目录并将属主设为 ${user.name}。`,
+    },
+    ...(canFix ? { fix: 'create-install-dir' } : {}),
+  };
 }
 
-function checkSpace({ path, freeBytes, freeInodes }: Directory, { needBytes }: PlannedUse): Finding[] {
-  const found: Finding[] = [];
+function* checkSpace(
+  { path, freeBytes, freeInodes }: Directory,
+  { needBytes }: PlannedUse,
+): Iterable<Finding> {
   if (needBytes !== undefined && freeBytes !== null && freeBytes < needBytes) {
-    found.push({
+    yield {
       rule: 'H-DSK-01',
       severity: 'error',
       message: {
@@ -122,10 +120,10 @@ function checkSpace({ path, freeBytes, freeInodes }: Directory, { needBytes }: P
         en: 'Free space or choose a directory on another disk.',
         zh: '请清理空间，或选择其他磁盘上的目录。',
       },
-    });
+    };
   }
   if (freeInodes !== null && freeInodes > 0 && freeInodes < 100_000) {
-    found.push({
+    yield {
       rule: 'H-DSK-02',
       severity: 'warning',
       message: {
@@ -141,72 +139,66 @@ function checkSpace({ path, freeBytes, freeInodes }: Directory, { needBytes }: P
         en: 'Use a file system with more inodes (xfs).',
         zh: '请使用 inode 充足的文件系统（如 xfs）。',
       },
-    });
+    };
   }
-  return found;
 }
 
-function checkExecutable({ path, noexec }: Directory): Finding[] {
-  if (!noexec) return [];
-  return [
-    {
-      rule: 'H-EXE-01',
-      severity: 'error',
-      message: {
-        en: `Programs cannot be run from the disk of ${path}.`,
-        zh: `${path} 所在磁盘不允许运行程序。`,
-      },
-      seen: 'noexec',
-      why: {
-        en: 'The package goes there, and no node would start.',
-        zh: '安装包将部署到该目录，节点会无法启动。',
-      },
-      remedy: {
-        en: 'Mount the disk without noexec (/etc/fstab), or choose a directory on another one.',
-        zh: '请去掉该磁盘的 noexec 挂载选项（/etc/fstab），或选择其他磁盘上的目录。',
-      },
+function* checkExecutable({ path, noexec }: Directory): Iterable<Finding> {
+  if (!noexec) return;
+  yield {
+    rule: 'H-EXE-01',
+    severity: 'error',
+    message: {
+      en: `Programs cannot be run from the disk of ${path}.`,
+      zh: `${path} 所在磁盘不允许运行程序。`,
     },
-  ];
+    seen: 'noexec',
+    why: {
+      en: 'The package goes there, and no node would start.',
+      zh: '安装包将部署到该目录，节点会无法启动。',
+    },
+    remedy: {
+      en: 'Mount the disk without noexec (/etc/fstab), or choose a directory on another one.',
+      zh: '请去掉该磁盘的 noexec 挂载选项（/etc/fstab），或选择其他磁盘上的目录。',
+    },
+  };
 }
 
-function checkFileSystem({ user }: HostFacts, { path, fsType }: Directory): Finding[] {
-  if (!fsType) return [];
+function* checkFileSystem({ user }: HostFacts, { path, fsType }: Directory): Iterable<Finding> {
+  if (!fsType) return;
   if (/^(nfs|cifs|smb|fuse\.sshfs)/.test(fsType)) {
-    return [
-      {
-        rule: 'V-PTH-10',
-        severity: 'warning',
-        message: { en: `${path} is on a network file system.`, zh: `${path} 位于网络文件系统上。` },
-        seen: fsType,
-        why: {
-          en: 'It is slow and its locks are unreliable; the vendor allows it only for processes of root.',
-          zh: '网络文件系统性能差且锁不可靠，官方仅允许以 root 运行的进程使用。',
-        },
-        remedy:
-          user.uid === 0
-            ? { en: 'Prefer a local disk.', zh: '建议使用本地磁盘。' }
-            : { en: 'Use a local disk.', zh: '请使用本地磁盘。' },
-      },
-    ];
-  }
-  if (/^(xfs|ext4|overlay|btrfs|zfs)$/.test(fsType)) return [];
-  return [
-    {
-      rule: 'H-FST-01',
-      severity: fsType === 'tmpfs' ? 'warning' : 'info',
-      message: {
-        en: `${path} is on ${fsType}; xfs or ext4 are advised.`,
-        zh: `${path} 所在文件系统为 ${fsType}，建议使用 xfs 或 ext4。`,
-      },
+    yield {
+      rule: 'V-PTH-10',
+      severity: 'warning',
+      message: { en: `${path} is on a network file system.`, zh: `${path} 位于网络文件系统上。` },
       seen: fsType,
-      why:
-        fsType === 'tmpfs'
-          ? { en: 'Its content is gone after a restart of the host.', zh: '主机重启后其中的内容会丢失。' }
-          : { en: 'DolphinDB is tested with xfs.', zh: '官方以 xfs 进行测试。' },
-      remedy: {
-        en: 'Choose a directory on an xfs or ext4 disk.',
-        zh: '请选择位于 xfs 或 ext4 磁盘上的目录。',
+      why: {
+        en: 'It is slow and its locks are unreliable; the vendor allows it only for processes of root.',
+        zh: '网络文件系统性能差且锁不可靠，官方仅允许以 root 运行的进程使用。',
       },
+      remedy:
+        user.uid === 0
+          ? { en: 'Prefer a local disk.', zh: '建议使用本地磁盘。' }
+          : { en: 'Use a local disk.', zh: '请使用本地磁盘。' },
+    };
+    return;
+  }
+  if (/^(xfs|ext4|overlay|btrfs|zfs)$/.test(fsType)) return;
+  yield {
+    rule: 'H-FST-01',
+    severity: fsType === 'tmpfs' ? 'warning' : 'info',
+    message: {
+      en: `${path} is on ${fsType}; xfs or ext4 are advised.`,
+      zh: `${path} 所在文件系统为 ${fsType}，建议使用 xfs 或 ext4。`,
     },
-  ];
+    seen: fsType,
+    why:
+      fsType === 'tmpfs'
+        ? { en: 'Its content is gone after a restart of the host.', zh: '主机重启后其中的内容会丢失。' }
+        : { en: 'DolphinDB is tested with xfs.', zh: '官方以 xfs 进行测试。' },
+    remedy: {
+      en: 'Choose a directory on an xfs or ext4 disk.',
+      zh: '请选择位于 xfs 或 ext4 磁盘上的目录。',
+    },
+  };
 }
