@@ -1,7 +1,5 @@
 import 'server-only';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/audit/write';
-import { consoleAccount } from '@/lib/clusters/console-account';
-import { controllersOf } from '@/lib/clusters/layout';
 import { madePassword } from '@/lib/clusters/password';
 import { placedCluster } from '@/lib/clusters/placed';
 import { db, type Tx } from '@/lib/db/client';
@@ -18,21 +16,11 @@ import {
 } from '@/lib/dolphindb/accounts';
 import type { DdbSession } from '@/lib/dolphindb/session';
 import { AppError } from '@/lib/errors';
-import { onProvenLeader } from '@/lib/installations/leader';
+import { onLeader } from './on-leader';
 import { rights } from './rights';
 import type { AccountRef, ClusterAccounts, GroupInput, NewAccount, NewPassword, RightChange } from './types';
 
 const ASK_MS = 10_000;
-
-async function onLeader<T>(
-  clusterId: string,
-  work: (session: DdbSession, own: string) => Promise<T>,
-): Promise<T> {
-  const controllers = controllersOf(await placedCluster(clusterId));
-  const account = await consoleAccount(clusterId, controllers);
-  const options = { timeoutMs: ASK_MS, electionMs: ASK_MS };
-  return onProvenLeader(controllers, account, (session) => work(session, account.user), options);
-}
 
 async function disabledOn(tx: Tx, id: string): Promise<string[]> {
   const row = await tx.cluster.findUniqueOrThrow({ where: { id }, select: { disabledAccounts: true } });

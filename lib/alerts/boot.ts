@@ -7,11 +7,10 @@ import type { ClusterStatus } from '@/lib/status/types';
 import { sampleClocks } from './clocks';
 import { deliverDue } from './deliver';
 import { Evaluator } from './evaluator';
-import { onAlertsChange } from './events';
+import { onAlertsChange, onNudge } from './events';
 import { loadExpectations, noteRun } from './expected';
 import { sampleFailedJobs } from './failed-jobs';
 import { sampleLogLines } from './log-lines';
-import { onNudge } from './nudge';
 import { openAlertCounts } from './queries';
 import { pruneAlerts } from './store';
 

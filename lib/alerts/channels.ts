@@ -10,16 +10,12 @@ import { type ChannelSecrets, openSecrets, sealContext } from './channel-secrets
 
 /** What is not given stays as it was; an empty secret is removed. */
 function secretsOf(input: ChannelInput, before: ChannelSecrets): ChannelSecrets {
-  const given =
-    input.kind === 'webhook' ? { url: input.url, secret: input.secret } : { password: input.password };
-  const known =
-    input.kind === 'webhook' ? { url: before.url, secret: before.secret } : { password: before.password };
-  const entries = Object.entries({ ...known, ...defined(given) });
-  return Object.fromEntries(entries.filter(([, value]) => value)) as ChannelSecrets;
+  const secrets =
+    input.kind === 'webhook'
+      ? { url: input.url ?? before.url, secret: input.secret ?? before.secret }
+      : { password: input.password ?? before.password };
+  return Object.fromEntries(Object.entries(secrets).filter(([, value]) => value));
 }
-
-const defined = (fields: Record<string, string | undefined>) =>
-  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 
 function configOf(input: ChannelInput, secrets: ChannelSecrets): WebhookConfig | EmailConfig {
   if (input.kind === 'email') return EmailConfig.parse(input);

@@ -1,4 +1,5 @@
 import 'server-only';
+import pMap from 'p-map';
 import { db } from '@/lib/db/client';
 import { isAppError } from '@/lib/errors';
 import { withHost } from '@/lib/hosts/check-hosts';
@@ -69,8 +70,5 @@ export async function sampleClocks(clusterIds: string[]): Promise<void> {
     address,
     version: `${updatedAt.getTime()} ${credential.updatedAt.getTime()}`,
   }));
-  const worker = async () => {
-    for (let next = queue.shift(); next; next = queue.shift()) await look(next);
-  };
-  await Promise.all(Array.from({ length: atOnce }, worker));
+  await pMap(queue, look, { concurrency: atOnce });
 }

@@ -70,6 +70,8 @@ function subjectOf(items: NoticeItem[], locale: Locale): string {
 const worst = (item: NoticeItem) =>
   (item.event === 'cleared' ? 10 : 0) + Object.keys(severityNames).indexOf(item.severity);
 
+const envelope = (sentAt: Date) => ({ version: 1, source: 'dolphindb-deck', sentAt: sentAt.toISOString() });
+
 /** Makes one message of alerts that are sent at the same moment, the gravest first; `link` is Deck's page of alerts. */
 export function composeNotice(items: NoticeItem[], locale: Locale, link: string, sentAt: Date): Notice {
   const sorted = [...items].sort((a, b) => worst(a) - worst(b));
@@ -84,16 +86,7 @@ export function composeNotice(items: NoticeItem[], locale: Locale, link: string,
     message: pick(item.message, locale),
     remedy: pick(kinds[item.rule].remedy, locale),
   }));
-  const body = {
-    version: 1,
-    source: 'dolphindb-deck',
-    sentAt: sentAt.toISOString(),
-    subject,
-    text,
-    link,
-    alerts,
-  };
-  return { subject, text, body };
+  return { subject, text, body: { ...envelope(sentAt), subject, text, link, alerts } };
 }
 
 /** The message of the test button. */
@@ -104,15 +97,5 @@ export function testNotice(locale: Locale, link: string, sentAt: Date): Notice {
     locale,
   );
   const text = `${subject}\n\n${says}\n\n${link}`;
-  const body = {
-    version: 1,
-    source: 'dolphindb-deck',
-    sentAt: sentAt.toISOString(),
-    test: true,
-    subject,
-    text,
-    link,
-    alerts: [],
-  };
-  return { subject, text, body };
+  return { subject, text, body: { ...envelope(sentAt), test: true, subject, text, link, alerts: [] } };
 }

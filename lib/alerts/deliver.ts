@@ -1,5 +1,6 @@
 import 'server-only';
 import { db } from '@/lib/db/client';
+import { groupBy } from '@/lib/group-by';
 import { singleton } from '@/lib/singleton';
 import type { Text } from '@/lib/text';
 import { retryAfterMs } from './backoff';
@@ -88,9 +89,7 @@ async function sendTo(channelId: string, due: Due[], now: Date): Promise<void> {
  * minutes, then given up. All of it stands in the database, so a restart loses nothing; a crash right after sending may send twice.
  */
 export async function deliverDue(now: Date): Promise<void> {
-  const byChannel = new Map<string, Due[]>();
-  for (const one of await readDue(now))
-    byChannel.set(one.channelId, [...(byChannel.get(one.channelId) ?? []), one]);
+  const byChannel = groupBy(await readDue(now), ({ channelId }) => channelId);
   const free = [...byChannel].filter(([channelId]) => !sending().has(channelId));
   await Promise.all(
     free.map(async ([channelId, due]) => {

@@ -1,15 +1,16 @@
 import 'server-only';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { groupBy } from '@/lib/group-by';
 import { logger } from '@/lib/logger';
 import { outagesOf } from '@/lib/outages/outages';
 import type { ClusterStatus } from '@/lib/status/types';
 import { expectations, noteSeenRunning } from './expected';
 import { readFacts } from './facts';
-import { judge, type Memory, memoryOf } from './judge';
+import { judge, type Memory, memoryOf, openOf } from './judge';
 import { observe, observeGone } from './observe';
 import { currentRules } from './rules';
 import { openAlertKeys, storeEvents } from './store';
-import type { AlertEvent, AlertKind, Facts } from './types';
+import type { AlertEvent, Facts } from './types';
 
 const factsMs = 15_000;
 /** An alert waits no longer for its reason. */
@@ -35,10 +36,7 @@ export class Evaluator {
 
   /** Takes over the alerts that were open before this process began. */
   async load(): Promise<void> {
-    const byCluster = new Map<string, { kind: AlertKind; subject: string }[]>();
-    for (const { clusterId, ...alert } of await openAlertKeys())
-      byCluster.set(clusterId, [...(byCluster.get(clusterId) ?? []), alert]);
-    for (const [id, open] of byCluster)
+    for (const [id, open] of groupBy(await openAlertKeys(), ({ clusterId }) => clusterId))
       this.clusters.set(id, { memory: memoryOf(open, this.now()), factsAt: 0, busy: false });
   }
 
@@ -94,12 +92,5 @@ async function withReasons(clusterId: string, events: AlertEvent[]): Promise<Ale
     if (!why || event.type !== 'raise') return event;
     const { en, zh } = event.message;
     return { ...event, message: { en: `${en} ${why.en}`, zh: `${zh}${why.zh}` } };
-  });
-}
-
-function openOf(memory: Memory): { kind: AlertKind; subject: string }[] {
-  return [...memory].flatMap(([key, { open }]) => {
-    const [kind, ...subject] = key.split(' ');
-    return open ? [{ kind: kind as AlertKind, subject: subject.join(' ') }] : [];
   });
 }

@@ -16,3 +16,13 @@ export function onAlertsChange(listener: () => void): () => void {
     emitter().off('change', listener);
   };
 }
+
+/** Has messages sent soon after `inMs`. */
+export function nudgeDeliveries(inMs: number): void {
+  emitter().emit('nudge', inMs);
+}
+
+/** Calls `listener` with the wait in ms when new messages have been stored. */
+export function onNudge(listener: (inMs: number) => void): void {
+  emitter().on('nudge', listener);
+}

@@ -1,15 +1,10 @@
 import 'server-only';
-import { consoleAccount } from '@/lib/clusters/console-account';
-import { controllersOf } from '@/lib/clusters/layout';
-import { placedCluster } from '@/lib/clusters/placed';
-import { onProvenLeader } from '@/lib/installations/leader';
+import { onLeader } from '@/lib/accounts/on-leader';
 import { logger } from '@/lib/logger';
 import { singleton } from '@/lib/singleton';
 import { workOf } from '@/lib/work/work';
 import { currentRules } from './rules';
 import type { FailedJob } from './types';
-
-const ASK_MS = 10_000;
 
 const seen = () => singleton('alert-failed-jobs', () => new Map<string, FailedJob[]>());
 
@@ -18,12 +13,7 @@ export const failedJobsOf = (clusterId: string): FailedJob[] | undefined => seen
 
 /** Signs in to the leader before every node is asked, and throws when that fails: a password that is no longer right is tried once, since servers lock accounts out. */
 export async function requireAccount(clusterId: string): Promise<void> {
-  const controllers = controllersOf(await placedCluster(clusterId));
-  const account = await consoleAccount(clusterId, controllers);
-  await onProvenLeader(controllers, account, async () => undefined, {
-    timeoutMs: ASK_MS,
-    electionMs: ASK_MS,
-  });
+  await onLeader(clusterId, async () => undefined);
 }
 
 async function look(clusterId: string): Promise<void> {

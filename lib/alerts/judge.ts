@@ -26,6 +26,10 @@ export function memoryOf(open: { kind: AlertKind; subject: string }[], now: numb
   return new Map(open.map((alert) => [keyOf(alert), { open: true, at: now }]));
 }
 
+/** Gives the alerts that are open. */
+export const openOf = (memory: Memory) =>
+  [...memory].flatMap(([key, { open }]) => (open ? [fromKey(key)] : []));
+
 /** Time that nobody saw does not count: what was waited for begins later by it. */
 function paused(watch: Watch, now: number): Watch {
   const gap = Math.max(0, now - watch.at);

@@ -3,35 +3,16 @@ import type { ClusterStatus, NodeStatus } from '@/lib/status/types';
 import { judge } from './judge';
 import { standardRule } from './kinds';
 import { observe, observeGone } from './observe';
+import { nodeStatus, statusWith } from './testing/scene';
 import type { AlertKind, Facts, LogHit, Scene } from './types';
 
 const now = new Date(2030, 0, 15, 12).getTime();
 
-const node = (alias: string, more: Partial<NodeStatus> = {}): NodeStatus => ({
-  ...{
-    alias,
-    role: 'datanode',
-    host: '10.0.0.80',
-    port: 8902,
-    health: 'running',
-    since: now,
-    isLeader: null,
-  },
-  ...{ agent: '', zone: '', computeGroup: '', publicNames: [], figures: {} },
-  ...more,
-});
+const node: typeof nodeStatus = (alias, more) => nodeStatus(alias, { since: now, ...more });
 
 const status = (nodes: NodeStatus[], more: Partial<ClusterStatus> = {}): ClusterStatus => ({
-  ...{
-    clusterId: 'c',
-    seq: 1,
-    at: now,
-    intervalMs: 1000,
-    source: 'leader',
-    leader: null,
-    nodes,
-    problems: [],
-  },
+  ...statusWith('c', {}, now),
+  nodes,
   ...more,
 });
 

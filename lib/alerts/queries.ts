@@ -65,18 +65,10 @@ export async function openAlerts(clusterId?: string): Promise<OpenAlerts> {
 const pageSize = 50;
 
 /** Gives one page of alerts that are over or open, newest first; `next` is the `after` of the following page. */
-export async function alertHistory({
-  cluster,
-  rule,
-  severity,
-  after,
-}: HistoryFilter): Promise<{ rows: AlertRow[]; next?: string }> {
+export async function alertHistory(filter: HistoryFilter): Promise<{ rows: AlertRow[]; next?: string }> {
+  const { cluster, rule, severity, after } = filter;
   const found = await db().alert.findMany({
-    where: {
-      ...(cluster ? { clusterId: cluster } : {}),
-      ...(rule ? { rule } : {}),
-      ...(severity ? { severity } : {}),
-    },
+    where: { clusterId: cluster || undefined, rule, severity },
     include,
     orderBy: [{ raisedAt: 'desc' }, { id: 'desc' }],
     take: pageSize + 1,

@@ -1,4 +1,5 @@
 import 'server-only';
+import type { AlertChannel } from '@/lib/db/generated/client';
 import { env } from '@/lib/env';
 import { toAppError } from '@/lib/errors';
 import type { Locale } from '@/lib/text';
@@ -10,13 +11,7 @@ import { sendWebhook } from './send-webhook';
 
 const deadlineMs = 10_000;
 
-export interface Channel {
-  id: string;
-  kind: string;
-  language: string;
-  config: unknown;
-  secretSealed: string | null;
-}
+export type Channel = Pick<AlertChannel, 'id' | 'kind' | 'language' | 'secretSealed'> & { config: unknown };
 
 /** Gives the address of Deck's page of alerts. */
 export function alertsLink(): string {

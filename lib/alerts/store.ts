@@ -1,7 +1,6 @@
 import 'server-only';
 import { db, type Tx } from '@/lib/db/client';
-import { emitAlertsChange } from './events';
-import { nudgeDeliveries } from './nudge';
+import { emitAlertsChange, nudgeDeliveries } from './events';
 import { type AlertEvent, type AlertKind, severities } from './types';
 
 /** Alerts that come within this time of each other go into one message. */

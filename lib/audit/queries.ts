@@ -48,20 +48,13 @@ function timeOf({ range, from, to, zone }: AuditFilter) {
 
 function where(filter: AuditFilter) {
   const { text } = filter;
+  const has = { contains: text };
   return {
     ...timeOf(filter),
     ...(filter.action ? { action: { startsWith: filter.action } } : {}),
     ...(filter.outcome ? { outcome: filter.outcome } : {}),
     ...(filter.before ? { id: { lt: filter.before } } : {}),
-    ...(text
-      ? {
-          OR: [
-            { userName: { contains: text } },
-            { objectName: { contains: text } },
-            { action: { contains: text } },
-          ],
-        }
-      : {}),
+    ...(text && { OR: [{ userName: has }, { objectName: has }, { action: has }] }),
   };
 }
 

@@ -1,4 +1,4 @@
-import { isComment, joinLines, type SourceLine, type SourceText, splitLines } from './lines';
+import { isComment, type SourceLine, type SourceText, splitLines } from './lines';
 
 /** One `name=value` or `qualifier.name=value` of a `.cfg` file. */
 export interface CfgEntry {
@@ -50,11 +50,6 @@ function readLine(line: SourceLine): CfgLine {
 /** Gives the entries of a file in file order. */
 export function entriesOf(file: CfgFile): CfgEntry[] {
   return file.lines.flatMap((line) => line.entry ?? []);
-}
-
-/** Gives the text of a parsed file, byte for byte what was parsed. */
-export function renderCfg(file: CfgFile): string {
-  return joinLines(file);
 }
 
 /** Gives a `.cfg` text of entries; an empty list gives a comment because the first line must not be blank (dolphindb-package.md 5.3). */

@@ -1,10 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { knownNames, parameter, parametersFor } from './catalogue';
-import { entriesOf, parseCfg, renderCfg } from './cfg';
+import { entriesOf, parseCfg } from './cfg';
 import { expandForNode, matchesAlias } from './expand';
+import { joinLines } from './lines';
 import { nearestName } from './nearest';
-import { parseNodes, renderNodes } from './nodes-file';
+import { parseNodes } from './nodes-file';
 import { show } from './show';
 import { parseSite } from './site';
 import { classify } from './tree';
@@ -22,8 +23,8 @@ describe('parseCfg and parseNodes', () => {
       .map((parts) => parts.join(''));
     fc.assert(
       fc.property(text, (content) => {
-        expect(renderCfg(parseCfg(content))).toBe(content);
-        expect(renderNodes(parseNodes(content))).toBe(content);
+        expect(joinLines(parseCfg(content))).toBe(content);
+        expect(joinLines(parseNodes(content))).toBe(content);
       }),
     );
   });

@@ -21,10 +21,10 @@ export function entriesIn(kind: DocumentKind, text: string): Entry[] {
 function change(
   kind: DocumentKind,
   text: string,
-  act: (lines: KeyedLine[], bom: boolean) => KeyedLine[] | undefined,
+  act: (lines: KeyedLine[]) => KeyedLine[] | undefined,
 ): string {
   const { bom, lines } = keyedLines(kind, text);
-  const changed = act(lines, bom);
+  const changed = act(lines);
   return changed ? joinLines({ bom, lines: changed }) : text;
 }
 

@@ -51,7 +51,8 @@ export function matchesAlias(qualifier: string, alias: string): boolean {
   return q === qualifier.length;
 }
 
-function matchOf(setting: Setting, alias: string): Match | undefined {
+/** Gives in which form a line is for the node `alias`; nothing when it is not. */
+export function matchOf(setting: Pick<Setting, 'qualifier'>, alias: string): Match | undefined {
   if (setting.qualifier === undefined) return 'all';
   if (setting.qualifier === alias) return 'alias';
   return hasWildcard(setting.qualifier) && matchesAlias(setting.qualifier, alias) ? 'wildcard' : undefined;

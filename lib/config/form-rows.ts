@@ -1,3 +1,4 @@
+import { groupBy } from '@/lib/group-by';
 import { type CfgName, type Parameter, parameter, parametersFor } from './catalogue';
 import { entryMap } from './edit-session';
 
@@ -92,7 +93,6 @@ export function isAskedFor(row: FormRow, { words, category, setOnly }: RowFilter
 
 /** Gives rows by category, in the order of their first row, unknown ones last. */
 export function byCategory<T extends { category: string }>(rows: readonly T[]): [string, T[]][] {
-  const groups = new Map<string, T[]>();
-  for (const row of rows) groups.set(row.category, [...(groups.get(row.category) ?? []), row]);
+  const groups = groupBy(rows, ({ category }) => category);
   return [...groups].sort(([a], [b]) => Number(a === otherCategory) - Number(b === otherCategory));
 }

@@ -1,4 +1,4 @@
-import { isComment, joinLines, type SourceText, splitLines } from './lines';
+import { isComment, type SourceText, splitLines } from './lines';
 import { parseSite, type Site } from './site';
 
 /** One row of `cluster.nodes`: `localSite,mode[,computeGroup[,zone]]`. */
@@ -52,11 +52,6 @@ function rowOf(line: number, raw: string, fields: string[]): NodeRow {
     ...(computeGroup === '' ? {} : { computeGroup }),
     ...(zone === '' ? {} : { zone }),
   };
-}
-
-/** Gives the text of a parsed file, byte for byte what was parsed. */
-export function renderNodes(file: NodesFile): string {
-  return joinLines(file);
 }
 
 /** Gives a `cluster.nodes` text; the columns `computeGroup` and `zone` appear when a row has them (dolphindb-operations.md V-TOP-06). */

@@ -1,8 +1,8 @@
 import 'server-only';
 import pMap from 'p-map';
+import { onLeader } from '@/lib/accounts/on-leader';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/audit/write';
 import { consoleAccount } from '@/lib/clusters/console-account';
-import { controllersOf } from '@/lib/clusters/layout';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { placedCluster } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
@@ -22,7 +22,6 @@ import {
 import type { DdbValue } from '@/lib/dolphindb/value';
 import type { DdbCredentials } from '@/lib/dolphindb/with-leader';
 import { AppError, toAppError } from '@/lib/errors';
-import { onProvenLeader } from '@/lib/installations/leader';
 import { onNode } from '@/lib/installations/signed-in';
 import { singleton } from '@/lib/singleton';
 import { workingNodes } from '@/lib/status/working-nodes';
@@ -55,12 +54,6 @@ async function onData<T>({ nodes, account }: Asked, work: (session: DdbSession) 
     { en: 'No data node runs now.', zh: '当前没有运行中的数据节点。' },
     { remedy: { en: 'Start one on the Overview tab.', zh: '请在“概览”页启动数据节点。' } },
   );
-}
-
-async function onLeader<T>(clusterId: string, work: (session: DdbSession) => Promise<T>): Promise<T> {
-  const controllers = controllersOf(await placedCluster(clusterId));
-  const account = await consoleAccount(clusterId, controllers);
-  return onProvenLeader(controllers, account, work, { timeoutMs: ASK_MS, electionMs: ASK_MS });
 }
 
 /** What each data node holds of all tables, or of one; nodes that do not tell are named. */

@@ -33,12 +33,7 @@ const json = (value: unknown) => JSON.parse(JSON.stringify(value));
 
 async function storeFailure(hostId: string, error: unknown): Promise<void> {
   const { code, text, detail } = toAppError(error);
-  const lastError = {
-    code,
-    text,
-    ...(detail.seen ? { seen: detail.seen } : {}),
-    ...(detail.remedy ? { remedy: detail.remedy } : {}),
-  };
+  const lastError = { code, text, seen: detail.seen || undefined, remedy: detail.remedy };
   await db().host.update({ where: { id: hostId }, data: { lastError: json(lastError) } });
 }
 

@@ -94,22 +94,14 @@ function ofCluster(
     ...(yieldsTo(cluster, own) && { yields: true }),
   };
   const nodes = spec ? [...spec.nodes, ...furtherPorts(spec), ...cluster.joining] : cluster.joining;
+  const on = (host: string, alias?: string) => ({
+    server: serverOf(servers, host),
+    owner: alias === undefined ? owner : { ...owner, alias },
+  });
   return {
-    ports: nodes.map(({ alias, host, port }) => ({
-      server: serverOf(servers, host),
-      port,
-      owner: { ...owner, alias },
-    })),
-    directories: cluster.directories.map(({ host, dir }) => ({
-      server: serverOf(servers, host),
-      dir,
-      owner,
-    })),
-    data: (spec ? dataOf(spec) : []).map(({ alias, host, dir }) => ({
-      server: serverOf(servers, host),
-      dir,
-      owner: { ...owner, alias },
-    })),
+    ports: nodes.map(({ alias, host, port }) => ({ ...on(host, alias), port })),
+    directories: cluster.directories.map(({ host, dir }) => ({ ...on(host), dir })),
+    data: (spec ? dataOf(spec) : []).map(({ alias, host, dir }) => ({ ...on(host, alias), dir })),
   };
 }
 

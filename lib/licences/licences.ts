@@ -4,33 +4,12 @@ import { db } from '@/lib/db/client';
 import type { Licence as Stored } from '@/lib/db/generated/client';
 import { type Licence, parseLicence } from './parse';
 
-export interface LicenceRow {
-  id: string;
-  fileName: string;
-  client: string;
-  expiration: string;
-  maxNodes: number;
-  maxMemoryGb: number;
-  maxCores: number;
-  kind: Licence['kind'];
-  version: string;
-  sha256: string;
-}
+export type LicenceRow = ReturnType<typeof toRow>;
 
-function toRow(row: Stored): LicenceRow {
-  const details = row.details as unknown as Licence;
-  return {
-    id: row.id,
-    fileName: row.fileName,
-    client: row.client,
-    expiration: row.expiration,
-    maxNodes: row.maxNodes,
-    maxMemoryGb: row.maxMemoryGb,
-    maxCores: row.maxCores,
-    kind: details.kind,
-    version: details.version,
-    sha256: row.sha256,
-  };
+function toRow(row: Stored) {
+  const { id, fileName, client, expiration, maxNodes, maxMemoryGb, maxCores, sha256 } = row;
+  const { kind, version } = row.details as unknown as Licence;
+  return { id, fileName, client, expiration, maxNodes, maxMemoryGb, maxCores, kind, version, sha256 };
 }
 
 /** Reads a licence file and keeps it (the same file twice is one licence); throws LICENCE-…. Gives its id. */

@@ -24,6 +24,10 @@ describe('lintCluster with facts', () => {
   };
   const fact = (more: object) => [{ address: '10.0.0.80', ...more }];
 
+  const withSettings = (more: Record<string, string>) => ({
+    ...spec,
+    nodeSettings: [...spec.nodeSettings, ...Object.entries(more).map(([name, value]) => ({ name, value }))],
+  });
   const without = (name: string) => ({
     controllerSettings: Object.fromEntries(
       Object.entries(spec.controllerSettings).filter(([key]) => key !== name),
@@ -56,7 +60,7 @@ describe('lintCluster with facts', () => {
     [
       'a volume on NFS without root',
       {
-        spec: { ...spec, nodeSettings: [...spec.nodeSettings, { name: 'volumes', value: '/nas/<ALIAS>' }] },
+        spec: withSettings({ volumes: '/nas/<ALIAS>' }),
         hosts: fact({ user: 'ddb', mounts: [{ path: '/nas', fsType: 'nfs4' }] }),
       },
       ['V-PTH-10'],
@@ -64,7 +68,7 @@ describe('lintCluster with facts', () => {
     [
       'a volume that does not exist',
       {
-        spec: { ...spec, nodeSettings: [...spec.nodeSettings, { name: 'volumes', value: '/v/<ALIAS>' }] },
+        spec: withSettings({ volumes: '/v/<ALIAS>' }),
         hosts: fact({ directories: { '/v/datanode1': { exists: false, writable: false } } }),
       },
       ['V-PTH-15'],
@@ -72,14 +76,7 @@ describe('lintCluster with facts', () => {
     [
       'HDD volumes without concurrency',
       {
-        spec: {
-          ...spec,
-          nodeSettings: [
-            ...spec.nodeSettings,
-            { name: 'volumes', value: '/v/<ALIAS>' },
-            { name: 'diskIOConcurrencyLevel', value: '0' },
-          ],
-        },
+        spec: withSettings({ volumes: '/v/<ALIAS>', diskIOConcurrencyLevel: '0' }),
         hosts: fact({ mounts: [{ path: '/v', fsType: 'xfs', rotational: true }] }),
       },
       ['V-RES-10'],
@@ -100,23 +97,14 @@ describe('lintCluster with facts', () => {
     ],
     [
       'a moved TSDB redo log',
-      {
-        spec: {
-          ...spec,
-          nodeSettings: [...spec.nodeSettings, { name: 'TSDBRedoLogDir', value: '/b/<ALIAS>' }],
-        },
-        previous: renderFiles(spec),
-      },
+      { spec: withSettings({ TSDBRedoLogDir: '/b/<ALIAS>' }), previous: renderFiles(spec) },
       ['V-PTH-13'],
     ],
     [
       'a removed volume',
       {
-        spec: { ...spec, nodeSettings: [...spec.nodeSettings, { name: 'volumes', value: '/b/<ALIAS>' }] },
-        previous: renderFiles({
-          ...spec,
-          nodeSettings: [...spec.nodeSettings, { name: 'volumes', value: '/a/<ALIAS>,/b/<ALIAS>' }],
-        }),
+        spec: withSettings({ volumes: '/b/<ALIAS>' }),
+        previous: renderFiles(withSettings({ volumes: '/a/<ALIAS>,/b/<ALIAS>' })),
       },
       ['V-PTH-11'],
     ],

@@ -29,7 +29,7 @@ const every =
   (files) => {
     for (const path of Object.keys(files)) if (path.endsWith(`/${name}`)) on(path, from, to)(files);
   };
-const add = (name: string, line: string) => every(name, /$/, `${line}\n`);
+const add = (name: string, ...lines: string[]) => every(name, /$/, `${lines.join('\n')}\n`);
 const all =
   (...edits: Edit[]): Edit =>
   (files) => {
@@ -40,6 +40,10 @@ const both =
   (files) => {
     for (const [path, text] of Object.entries(files)) files[path] = text.replace(from, to);
   };
+
+const groupColumn = every('cluster.nodes', 'localSite,mode', 'localSite,mode,computeGroup');
+const zoneColumn = every('cluster.nodes', 'localSite,mode', 'localSite,mode,computeGroup,zone');
+const oneZone = all(zoneColumn, every('cluster.nodes', /(datanode|computenode)$/gm, '$1,,z1'));
 
 /** One small fault per rule, and the rules that it shows. */
 const FAULTS: [string, Edit, string[]?][] = [
@@ -78,42 +82,16 @@ const FAULTS: [string, Edit, string[]?][] = [
   ['V-TOP-18', both(/10\.0\.0\.80/g, '127.0.0.1')],
   [
     'V-TOP-19',
-    all(
-      every('cluster.nodes', 'localSite,mode', 'localSite,mode,computeGroup'),
-      every('cluster.nodes', 'computenode3,computenode', 'computenode3,computenode,cg1'),
-    ),
+    all(groupColumn, every('cluster.nodes', 'computenode3,computenode', 'computenode3,computenode,cg1')),
   ],
   [
     'V-TOP-20',
-    all(
-      every('cluster.nodes', 'localSite,mode', 'localSite,mode,computeGroup,zone'),
-      every('cluster.nodes', 'computenode3,computenode', 'computenode3,computenode,,z1'),
-    ),
+    all(zoneColumn, every('cluster.nodes', 'computenode3,computenode', 'computenode3,computenode,,z1')),
   ],
-  [
-    'V-TOP-21',
-    all(
-      every('cluster.nodes', 'localSite,mode', 'localSite,mode,computeGroup'),
-      every('cluster.nodes', 'datanode3,datanode', 'datanode3,datanode,d'),
-    ),
-  ],
+  ['V-TOP-21', all(groupColumn, every('cluster.nodes', 'datanode3,datanode', 'datanode3,datanode,d'))],
   ['V-REP-01', every('controller.cfg', 'dfsReplicationFactor=2', 'dfsReplicationFactor=4')],
-  [
-    'V-REP-01',
-    all(
-      every('cluster.nodes', 'localSite,mode', 'localSite,mode,computeGroup,zone'),
-      every('cluster.nodes', /(datanode|computenode)$/gm, '$1,,z1'),
-      add('controller.cfg', 'z1.dfsReplicationFactor=4'),
-    ),
-  ],
-  [
-    'V-REP-08',
-    all(
-      every('cluster.nodes', 'localSite,mode', 'localSite,mode,computeGroup,zone'),
-      every('cluster.nodes', /(datanode|computenode)$/gm, '$1,,z1'),
-      on('P2/controller.cfg', /$/, 'z1.dfsReplicationFactor=2\n'),
-    ),
-  ],
+  ['V-REP-01', all(oneZone, add('controller.cfg', 'z1.dfsReplicationFactor=4'))],
+  ['V-REP-08', all(oneZone, on('P2/controller.cfg', /$/, 'z1.dfsReplicationFactor=2\n'))],
   ['V-REP-02', every('controller.cfg', 'dfsReplicationFactor=2', 'dfsReplicationFactor=1')],
   ['V-REP-03', every('cluster.nodes', /10\.0\.0\.8[12]:8802/g, '10.0.0.80:8804'), ['V-REP-03', 'V-TOP-03']],
   ['V-REP-05', every('controller.cfg', 'dfsReplicaReliabilityLevel=1', 'dfsReplicaReliabilityLevel=0')],
@@ -193,14 +171,8 @@ const FAULTS: [string, Edit, string[]?][] = [
     all(both(/10\.0\.0\.81:8800/g, '10.0.0.80:8810'), add('controller.cfg', 'dfsMetaDir=/meta')),
     ['V-PTH-08', 'V-TOP-13', 'V-TOP-14'],
   ],
-  [
-    'V-PTH-09',
-    all(add('cluster.cfg', 'volumes=/data/<ALIAS>'), add('cluster.cfg', 'redoLogDir=/data/<ALIAS>/redo')),
-  ],
-  [
-    'V-PTH-14',
-    all(add('cluster.cfg', 'volumes=/data/<ALIAS>'), add('cluster.cfg', 'tempResultsSpillDir=/data')),
-  ],
+  ['V-PTH-09', add('cluster.cfg', 'volumes=/data/<ALIAS>', 'redoLogDir=/data/<ALIAS>/redo')],
+  ['V-PTH-14', add('cluster.cfg', 'volumes=/data/<ALIAS>', 'tempResultsSpillDir=/data')],
   ['V-RES-02', every('cluster.cfg', 'maxMemSize=32', 'maxMemSize=0')],
   ['V-RES-03', every('cluster.cfg', 'OLAPCacheEngineSize=2', 'OLAPCacheEngineSize=20')],
   ['V-RES-04', every('controller.cfg', 'dataSync=1\n', '')],
@@ -217,10 +189,7 @@ const FAULTS: [string, Edit, string[]?][] = [
   ['V-RES-19', every('cluster.cfg', 'workerNum=4', 'workerNum=')],
   ['V-NET-01', every('agent.cfg', 'lanCluster=0\n', '')],
   ['V-NET-03', add('cluster.cfg', '%.publicName=127.0.0.1')],
-  [
-    'V-NET-03',
-    all(add('controller.cfg', 'enableHTTPS=true'), add('controller.cfg', 'publicName=19.56.128.21')),
-  ],
+  ['V-NET-03', add('controller.cfg', 'enableHTTPS=true', 'publicName=19.56.128.21')],
   ['V-NET-04', add('cluster.cfg', 'enableRpcSSL=true')],
   ['V-NET-05', add('cluster.cfg', 'enableRDMA=true')],
   ['V-NET-06', add('controller.cfg', 'raftElectionTick=400')],
@@ -230,15 +199,13 @@ const FAULTS: [string, Edit, string[]?][] = [
   ['V-STR-02', all(add('cluster.cfg', 'streamingHAMode=raft'), add('controller.cfg', 'clusterName=c'))],
   [
     'V-STR-03',
-    all(
-      add('cluster.cfg', 'streamingRaftGroups=2:datanode1:datanode2:datanode3'),
-      add('cluster.cfg', 'mvccTableRaftGroups=2:datanode1:datanode2:datanode3'),
+    add(
+      'cluster.cfg',
+      'streamingRaftGroups=2:datanode1:datanode2:datanode3',
+      'mvccTableRaftGroups=2:datanode1:datanode2:datanode3',
     ),
   ],
-  [
-    'V-STR-04',
-    all(add('cluster.cfg', 'streamingHAMode=raft'), add('cluster.cfg', 'persistenceDir=/s/<ALIAS>')),
-  ],
+  ['V-STR-04', add('cluster.cfg', 'streamingHAMode=raft', 'persistenceDir=/s/<ALIAS>')],
   ['V-STR-05', add('cluster.cfg', 'streamingHADir=/s/<ALIAS>')],
   ['V-STR-06', add('cluster.cfg', 'datanode1.subPort=9000')],
   [

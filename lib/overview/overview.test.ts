@@ -1,24 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { nodeStatus } from '@/lib/alerts/testing/scene';
 import type { NodeStatus } from '@/lib/status/types';
 import { figureOf, nodeColumns, offeredColumns } from './columns';
 import { byHost, isPlanned, isStale, leaderChange, leadership, quorumState } from './picture';
 import { filterNodes, keepOrder, nextSort, shownNodes, sortNodes } from './rows';
 
-const node = (alias: string, more: Partial<NodeStatus> = {}): NodeStatus => ({
-  alias,
-  role: 'datanode',
-  host: '10.0.0.80',
-  port: 8802,
-  health: 'running',
-  since: 0,
-  isLeader: null,
-  agent: 'agent1',
-  zone: '',
-  computeGroup: '',
-  publicNames: [],
-  figures: {},
-  ...more,
-});
+const node: typeof nodeStatus = (alias, more) => nodeStatus(alias, { port: 8802, agent: 'agent1', ...more });
 const aliases = (nodes: NodeStatus[]) => nodes.map(({ alias }) => alias);
 const all = { text: '', roles: ['datanode', 'controller', 'agent'] as const, state: 'all' as const };
 

@@ -43,6 +43,16 @@ export async function signedIn(clusterId: string, alias: string): Promise<DdbSes
   return openSignedIn(found, await consoleAccount(clusterId, [found]), connectMs);
 }
 
+/** Asks a node in a session of its own, which is closed whatever happens. */
+export async function askNode<T>(
+  clusterId: string,
+  alias: string,
+  ask: (session: DdbSession) => Promise<T>,
+): Promise<T> {
+  const session = await signedIn(clusterId, alias);
+  return ask(session).finally(() => session.close());
+}
+
 interface OnNode {
   clusterId: string;
   alias: string;
@@ -149,12 +159,7 @@ export async function clusterDatabases(
   clusterId: string,
   alias: string,
 ): Promise<{ path: string; tables: string[] }[]> {
-  const session = await signedIn(clusterId, alias);
-  try {
-    return await databaseTree(session, { timeoutMs: treeMs });
-  } finally {
-    session.close();
-  }
+  return askNode(clusterId, alias, (session) => databaseTree(session, { timeoutMs: treeMs }));
 }
 
 export interface Variable {

@@ -1,8 +1,7 @@
 import 'server-only';
-import type { DdbSession } from '@/lib/dolphindb/session';
 import { type TableName, tableSchema } from '@/lib/dolphindb/tables';
 import { records } from '@/lib/dolphindb/values';
-import { signedIn, treeMs } from './shell';
+import { askNode, treeMs } from './shell';
 
 /** What an editor can complete. */
 export interface QueryWord {
@@ -12,22 +11,9 @@ export interface QueryWord {
   type: 'function' | 'property';
 }
 
-async function asked(
-  clusterId: string,
-  alias: string,
-  ask: (session: DdbSession) => Promise<QueryWord[]>,
-): Promise<QueryWord[]> {
-  const session = await signedIn(clusterId, alias);
-  try {
-    return await ask(session);
-  } finally {
-    session.close();
-  }
-}
-
 /** Gives the functions that a node knows, with their parameters. */
 export const functionWords = (clusterId: string, alias: string): Promise<QueryWord[]> =>
-  asked(clusterId, alias, async (session) => {
+  askNode(clusterId, alias, async (session) => {
     const rows = records(await session.call('defs', [], { timeoutMs: treeMs }));
     return rows.map(({ name, syntax }) => ({
       label: String(name),
@@ -38,7 +24,7 @@ export const functionWords = (clusterId: string, alias: string): Promise<QueryWo
 
 /** Gives the columns of a stored table, with their types. */
 export const columnWords = (clusterId: string, alias: string, table: TableName): Promise<QueryWord[]> =>
-  asked(clusterId, alias, async (session) => {
+  askNode(clusterId, alias, async (session) => {
     const { columns } = await tableSchema(session, table, { timeoutMs: treeMs });
     return columns.map(({ name, type }) => ({ label: name, detail: type, type: 'property' }));
   });

@@ -1,5 +1,6 @@
 import 'server-only';
 import { AppError, isAppError, toAppError } from '@/lib/errors';
+import { groupBy } from '@/lib/group-by';
 import { targetFor } from '@/lib/hosts/target';
 import { singleton } from '@/lib/singleton';
 import { SshPool } from '@/lib/ssh/pool';
@@ -69,12 +70,6 @@ async function readHost(hostId: string, places: FilePlace[]): Promise<FileConten
 
 /** Reads files on all their hosts at the same time, each within 6 s; never throws for a host that cannot be read. */
 export async function readFiles(places: readonly FilePlace[]): Promise<FileContent[]> {
-  const hosts = [...new Set(places.map(({ hostId }) => hostId))];
-  const read = hosts.map((hostId) =>
-    readHost(
-      hostId,
-      places.filter((place) => place.hostId === hostId),
-    ),
-  );
+  const read = [...groupBy(places, ({ hostId }) => hostId)].map(([hostId, own]) => readHost(hostId, own));
   return (await Promise.all(read)).flat();
 }

@@ -7,6 +7,7 @@ import { placedCluster } from '@/lib/clusters/placed';
 import { sameValue } from '@/lib/config/same-value';
 import { db } from '@/lib/db/client';
 import { runningValue } from '@/lib/dolphindb/dynamic-config';
+import { groupBy } from '@/lib/group-by';
 import { onNode } from '@/lib/installations/signed-in';
 import { json } from '@/lib/runs/store';
 import { startsOn } from './process-starts';
@@ -87,13 +88,9 @@ export async function refreshRestartMarks(clusterId: string): Promise<void> {
   // A node that left the cluster waits for nothing.
   const known = new Set(nodes.map(({ alias }) => alias));
   await db().restartMark.deleteMany({ where: { clusterId, alias: { notIn: [...known] } } });
-  const hosts = [...new Set(nodes.map(({ hostId }) => hostId))];
   await Promise.allSettled(
-    hosts.map(async (hostId) => {
-      const starts = await startsOn(
-        hostId,
-        nodes.filter((node) => node.hostId === hostId),
-      );
+    [...groupBy(nodes, ({ hostId }) => hostId)].map(async ([hostId, own]) => {
+      const starts = await startsOn(hostId, own);
       for (const [alias, startedAt] of starts) await clearRestartMarks(clusterId, alias, startedAt);
     }),
   );

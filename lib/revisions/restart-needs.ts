@@ -25,12 +25,13 @@ type Texts = Map<string, ConfigDocument>;
 const byKey = (documents: readonly ConfigDocument[]): Texts =>
   new Map(documents.map((document) => [document.key, document]));
 
-function settingsOf(text: string | undefined): Setting[] {
-  return entriesOf(parseCfg(text ?? ''));
+function settingsOf(texts: Texts): Setting[] {
+  return entriesOf(parseCfg(texts.get('cluster.cfg')?.text ?? ''));
 }
 
-function rowsOf(text: string | undefined) {
-  return parseNodes(text ?? '').rows.flatMap(({ site, mode, raw }) => (site ? [{ ...site, mode, raw }] : []));
+function rowsOf(texts: Texts) {
+  const { rows } = parseNodes(texts.get('cluster.nodes')?.text ?? '');
+  return rows.flatMap(({ site, mode, raw }) => (site ? [{ ...site, mode, raw }] : []));
 }
 
 /** The values that differ for one data or compute node once wildcards and macros are expanded. */
@@ -44,7 +45,7 @@ function workerChanges(before: Setting[], after: Setting[], alias: string): Chan
 
 /** Rows are read when controllers start; a node whose own row changed starts again as well (dolphindb-server-api.md 3.4). */
 function rowChanges(before: Texts, after: Texts): Map<string, Changed[]> {
-  const [was, is] = [rowsOf(before.get('cluster.nodes')?.text), rowsOf(after.get('cluster.nodes')?.text)];
+  const [was, is] = [rowsOf(before), rowsOf(after)];
   const lines = (rows: typeof was) => rows.map(({ raw }) => raw.replace(/\s/g, ''));
   const [old, now] = [new Set(lines(was)), new Set(lines(is))];
   const changed = [...was, ...is].filter(({ raw }) => {
@@ -80,15 +81,10 @@ function allChanges(before: Texts, after: Texts): Map<string, Changed[]> {
     if (list.length > 0) changes.set(alias, [...(changes.get(alias) ?? []), ...list]);
   };
   for (const [alias, list] of rowChanges(before, after)) add(alias, list);
-  const [was, is] = [before, after].map((texts) => settingsOf(texts.get('cluster.cfg')?.text)) as [
-    Setting[],
-    Setting[],
-  ];
-  const rows = rowsOf(before.get('cluster.nodes')?.text);
+  const [was, is] = [settingsOf(before), settingsOf(after)];
+  const rows = rowsOf(before);
   for (const { alias, mode } of rows.filter((row) => row.mode === 'datanode' || row.mode === 'computenode')) {
-    const stays = rowsOf(after.get('cluster.nodes')?.text).some(
-      (row) => row.alias === alias && row.mode === mode,
-    );
+    const stays = rowsOf(after).some((row) => row.alias === alias && row.mode === mode);
     if (stays) add(alias, workerChanges(was, is, alias));
   }
   return changes;

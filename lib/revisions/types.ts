@@ -1,4 +1,5 @@
 import type { ConfigDocument, CurrentDocument } from '@/lib/config/document';
+import type { Merge } from '@/lib/config/merge';
 import type { Finding } from '@/lib/finding';
 import type { DiffLine } from '@/lib/runs/view';
 import type { Text } from '@/lib/text';
@@ -36,16 +37,12 @@ export interface OnlineOffer {
 }
 
 /** A document that was changed by somebody else since the edit began, with the lines merged where both sides agree. */
-export interface Conflict {
+export interface Conflict extends Merge {
   key: string;
   base: string;
   mine: string;
   theirs: string;
   theirsHash: string;
-  /** The merged text; absent when both changed the same entry. */
-  merged?: string;
-  /** Entries that both changed. */
-  entries: { name: string; base?: string; mine?: string; theirs?: string }[];
   /** Who changed it, as far as Deck knows. */
   by?: { author: string; revision: number; at: string };
 }

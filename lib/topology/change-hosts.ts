@@ -1,24 +1,17 @@
 import { suggestNode } from './change-nodes-defaults';
 import { type Claims, noClaims, onFreePorts } from './claims';
 import { nodesOf } from './nodes';
-import type { ClusterSpec, NodeSpec, Role } from './spec';
+import type { ClusterSpec, Role } from './spec';
 
-function freeAlias(nodes: NodeSpec[], role: Role): string {
-  const taken = new Set(nodes.map((n) => n.alias));
+function freeName(prefix: string, taken: string[]): string {
   let i = 1;
-  while (taken.has(`${role}${i}`)) i += 1;
-  return `${role}${i}`;
-}
-
-function freeHostName(spec: ClusterSpec): string {
-  const taken = new Set(spec.hosts.map((h) => h.name));
-  let i = 1;
-  while (taken.has(`P${i}`)) i += 1;
-  return `P${i}`;
+  while (taken.includes(`${prefix}${i}`)) i += 1;
+  return `${prefix}${i}`;
 }
 
 function addNode(spec: ClusterSpec, role: Role, host: string): ClusterSpec {
-  const node = { ...suggestNode(spec, role, host), alias: freeAlias(spec.nodes, role) };
+  const aliases = spec.nodes.map(({ alias }) => alias);
+  const node = { ...suggestNode(spec, role, host), alias: freeName(role, aliases) };
   return { ...spec, nodes: [...spec.nodes, node] };
 }
 
@@ -26,7 +19,8 @@ function addNode(spec: ClusterSpec, role: Role, host: string): ClusterSpec {
 function addHost(spec: ClusterSpec, address: string): ClusterSpec {
   const roles: Role[] = ['agent', 'datanode', 'computenode'];
   if (spec.ha && nodesOf(spec, 'controller').length < 3) roles.unshift('controller');
-  const withHost = { ...spec, hosts: [...spec.hosts, { name: freeHostName(spec), address }] };
+  const names = spec.hosts.map(({ name }) => name);
+  const withHost = { ...spec, hosts: [...spec.hosts, { name: freeName('P', names), address }] };
   return roles.reduce((next, role) => addNode(next, role, address), withHost);
 }
 

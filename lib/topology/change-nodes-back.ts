@@ -7,7 +7,8 @@ import { isWorker } from '@/lib/topology/nodes';
 import type { NewNode, NodesWish } from './change-nodes';
 import { nextHostName } from './change-nodes-defaults';
 import { changedDocuments, nodeLine } from './change-nodes-files';
-import { type ClusterSpec, type HostSpec, type NodeSetting, Role } from './spec';
+import { rowNode } from './parse';
+import type { ClusterSpec, HostSpec, NodeSetting } from './spec';
 
 /** What brings the nodes of an earlier revision back, and what of that revision it leaves as it is now. */
 export interface NodesBack {
@@ -37,14 +38,7 @@ export function otherNodes(earlier: string, present: string): boolean {
 
 /** Without a Raft group the list need not name the controller (V-TOP-16). */
 function nodesThen(text: string, spec: ClusterSpec): NewNode[] {
-  const rows = parseNodes(text).rows.flatMap(({ site, mode, computeGroup, zone }): NewNode[] => {
-    const role = Role.safeParse(mode);
-    if (!site || Number.isNaN(site.port) || !role.success) return [];
-    const { alias, host, port } = site;
-    return [
-      { alias, role: role.data, host, port, ...(computeGroup && { computeGroup }), ...(zone && { zone }) },
-    ];
-  });
+  const rows = parseNodes(text).rows.flatMap((row) => rowNode(row) ?? []);
   const controllers = spec.nodes.filter(({ role }) => role === 'controller');
   return spec.ha || rows.some(({ role }) => role === 'controller') ? rows : [...controllers, ...rows];
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ConfigDocument } from '@/lib/config/document';
+import { documentsOfSpec } from '@/lib/revisions/documents';
 import { hosts } from '@/lib/testing/hosts';
 import { changedSpec, changeWay, controllersToRestart, type NodesWish } from './change-nodes';
 import { nextAlias, nextHostName, suggestHostNodes, suggestNode } from './change-nodes-defaults';
@@ -7,44 +8,11 @@ import { driftOfRows } from './change-nodes-drift';
 import { changedDocuments } from './change-nodes-files';
 import { changeFindings } from './change-nodes-findings';
 import { defaultHaSpec } from './defaults';
-import { installationsOf } from './render';
 import type { ClusterSpec } from './spec';
 
 const nothing: NodesWish = { hosts: [], add: [], remove: [] };
 const ha = defaultHaSpec(hosts(3));
 
-function documentsOf(spec: ClusterSpec): ConfigDocument[] {
-  const all = installationsOf(spec).flatMap(({ installations }) => installations);
-  const own = all.flatMap(({ controller, agent, files }): ConfigDocument[] => [
-    ...(controller
-      ? [
-          {
-            key: `controller.cfg:${controller.alias}`,
-            kind: 'controller.cfg' as const,
-            alias: controller.alias,
-            text: files['controller.cfg'] ?? '',
-          },
-        ]
-      : []),
-    ...(agent
-      ? [
-          {
-            key: `agent.cfg:${agent.alias}`,
-            kind: 'agent.cfg' as const,
-            alias: agent.alias,
-            text: files['agent.cfg'] ?? '',
-          },
-        ]
-      : []),
-  ]);
-  const { 'cluster.cfg': cfg = '', 'cluster.nodes': nodes = '' } =
-    all.find((each) => each.controller)?.files ?? {};
-  return [
-    { key: 'cluster.nodes', kind: 'cluster.nodes', text: nodes },
-    { key: 'cluster.cfg', kind: 'cluster.cfg', text: cfg },
-    ...own,
-  ];
-}
 const textOf = (documents: ConfigDocument[], key: string) =>
   documents.find((document) => document.key === key)?.text ?? '';
 const rules = (spec: ClusterSpec, wish: Partial<NodesWish>, facts = {}) =>
@@ -110,7 +78,10 @@ describe('how', () => {
 
 describe('files', () => {
   it('keep every line of the operator and add one row for a new node', () => {
-    const documents = documentsOf(ha).map((document) => ({ ...document, text: `${document.text}# kept\n` }));
+    const documents = documentsOfSpec(ha).map((document) => ({
+      ...document,
+      text: `${document.text}# kept\n`,
+    }));
     const after = changedDocuments(documents, ha, {
       ...nothing,
       add: [{ alias: 'datanode4', role: 'datanode', host: '10.0.0.80', port: 8804 }],
@@ -125,7 +96,7 @@ describe('files', () => {
 
   it('widen the header of cluster.nodes for a compute group', () => {
     const node = { ...suggestNode(ha, 'computenode', '10.0.0.80', { computeGroup: 'orca' }) };
-    const after = changedDocuments(documentsOf(ha), ha, { ...nothing, add: [node] });
+    const after = changedDocuments(documentsOfSpec(ha), ha, { ...nothing, add: [node] });
     expect(textOf(after, 'cluster.nodes').split('\n')[0]).toBe('localSite,mode,computeGroup');
     expect(textOf(after, 'cluster.nodes')).toContain('10.0.0.80:8804:orca1,computenode,orca\n');
   });
@@ -135,7 +106,7 @@ describe('files', () => {
       ...ha,
       nodeSettings: [...ha.nodeSettings, { qualifier: 'datanode3', name: 'maxMemSize', value: '4' }],
     };
-    const after = changedDocuments(documentsOf(named), named, { ...nothing, remove: ['datanode3'] });
+    const after = changedDocuments(documentsOfSpec(named), named, { ...nothing, remove: ['datanode3'] });
     expect(textOf(after, 'cluster.nodes')).not.toContain('datanode3');
     expect(textOf(after, 'cluster.cfg')).not.toContain('datanode3');
     expect(changedSpec(named, { ...nothing, remove: ['datanode3'] }).nodeSettings).toEqual(ha.nodeSettings);
@@ -143,7 +114,7 @@ describe('files', () => {
 
   it('make the files of a new host from those of its like, and tell every agent of new controllers', () => {
     const five = hosts(5);
-    const documents = documentsOf(ha).map((document) =>
+    const documents = documentsOfSpec(ha).map((document) =>
       document.kind === 'agent.cfg' || document.kind === 'controller.cfg'
         ? { ...document, text: `${document.text}maxConnections2=7\n` }
         : document,
@@ -174,7 +145,7 @@ describe('files', () => {
   it('point an agent at a controller that stays', () => {
     const five = defaultHaSpec(hosts(5), { controllers: 5 });
     const wish = { ...nothing, remove: ['controller1', 'controller5'] };
-    const agent = textOf(changedDocuments(documentsOf(five), five, wish), 'agent.cfg:agent2');
+    const agent = textOf(changedDocuments(documentsOfSpec(five), five, wish), 'agent.cfg:agent2');
     expect(agent).toContain('controllerSite=10.0.0.81:8800:controller2\n');
     expect(agent).not.toContain('controller1');
     expect(agent).not.toContain('controller5');
@@ -188,8 +159,8 @@ describe('files', () => {
     };
     const lines = (documents: ConfigDocument[]) =>
       Object.fromEntries(documents.map(({ key, text }) => [key, text.trim().split('\n').sort()]));
-    expect(lines(changedDocuments(documentsOf(ha), ha, wish))).toEqual(
-      lines(documentsOf(changedSpec(ha, wish))),
+    expect(lines(changedDocuments(documentsOfSpec(ha), ha, wish))).toEqual(
+      lines(documentsOfSpec(changedSpec(ha, wish))),
     );
   });
 });
@@ -276,7 +247,7 @@ describe('findings', () => {
   });
 
   it('name rows that the leader and Deck do not share, but not those that the wish explains', () => {
-    const rows = textOf(documentsOf(ha), 'cluster.nodes').trim().split('\n').slice(1);
+    const rows = textOf(documentsOfSpec(ha), 'cluster.nodes').trim().split('\n').slice(1);
     expect(driftOfRows(ha, nothing, rows)).toEqual([]);
     const foreign = [...rows.slice(1), '10.0.0.80:8804:datanode4,datanode'];
     expect(driftOfRows(ha, nothing, foreign).map(({ seen }) => seen)).toEqual([

@@ -174,33 +174,29 @@ function remedyFor(owner: Owner, choose: Text): Text {
   return { en: `${choose.en}.`, zh: `${choose.zh}。` };
 }
 
+function verdict(what: string, owner: Owner, choose: Text): Omit<Finding, 'rule'> {
+  if (owner.yields) return { severity: 'info', message: wanted(what, owner.name) };
+  return { severity: 'error', message: belongs(what, owner), remedy: remedyFor(owner, choose) };
+}
+
 /** Gives the finding on a port that somebody else has; `free` is one that nobody has. */
 export function portFinding({ host, port }: Place, owner: Owner, free: number): Finding {
-  const what = `${host}:${port}`;
   const about = { rule: 'V-TOP-22', host, ...(owner.alias && { seen: owner.alias }) };
-  if (owner.yields) return { ...about, severity: 'info', message: wanted(what, owner.name) };
   const choose =
     free === port
       ? { en: 'Choose another port', zh: '请更换端口' }
       : { en: `Choose another port, such as ${free}`, zh: `请更换端口，例如 ${free}` };
-  return {
-    ...about,
-    severity: 'error',
-    message: belongs(what, owner),
-    remedy: remedyFor(owner, choose),
-  };
+  return { ...about, ...verdict(`${host}:${port}`, owner, choose) };
 }
 
 /** Gives the finding on a data directory that a node of another cluster has. */
 export function dataFinding({ host, dir }: { host: string; dir: string }, owner: Owner): Finding {
-  const what = `${host}:${dir}`;
   const about = { rule: 'V-PTH-17', host, ...(owner.alias && { seen: owner.alias }) };
-  if (owner.yields) return { ...about, severity: 'info', message: wanted(what, owner.name) };
   const choose = {
     en: 'Choose another path, such as one with the name of this cluster',
     zh: '请更换路径，例如在路径中加入本集群的名称',
   };
-  return { ...about, severity: 'error', message: belongs(what, owner), remedy: remedyFor(owner, choose) };
+  return { ...about, ...verdict(`${host}:${dir}`, owner, choose) };
 }
 
 /** Gives the findings on installation directories that others have, one for each of theirs with its hosts; `free` is one that nobody has. */
@@ -223,7 +219,6 @@ export function directoryFindings(
   };
   return [...met.values()].map(({ dir, owner, hosts }) => {
     const about = { rule: 'V-PTH-16', seen: hosts.join(', ') };
-    if (owner.yields) return { ...about, severity: 'info', message: wanted(dir, owner.name) };
-    return { ...about, severity: 'error', message: belongs(dir, owner), remedy: remedyFor(owner, choose) };
+    return { ...about, ...verdict(dir, owner, choose) };
   });
 }

@@ -3,8 +3,8 @@ import { parseEntry } from '@/lib/config/cfg';
 import { parseNodes } from '@/lib/config/nodes-file';
 import { hosts } from '@/lib/testing/hosts';
 import { defaultHaSpec } from './defaults';
-import { nextFreePort, nodesOf, renameHost } from './nodes';
-import { installationsOf, renderFiles, renderHost, SpecError } from './render';
+import { nextFreePort, nodesOf } from './nodes';
+import { installationsOf, renderFiles, SpecError } from './render';
 
 const meaning = (text: string) =>
   text
@@ -74,18 +74,16 @@ describe('defaultHaSpec', () => {
 
   it('adds public names as the tutorial does: to controller.cfg and per node to cluster.cfg', () => {
     const named = hosts(3).map((host, index) => ({ ...host, publicName: `19.56.128.2${index + 1}` }));
-    const files = renderHost(defaultHaSpec(named), '10.0.0.80');
-    expect(files['controller.cfg']).toBe(`${CONTROLLER(1)}publicName=19.56.128.21\n`);
-    expect(files['cluster.cfg']).toContain(
+    const files = renderFiles(defaultHaSpec(named));
+    expect(files['P1/controller.cfg']).toBe(`${CONTROLLER(1)}publicName=19.56.128.21\n`);
+    expect(files['P1/cluster.cfg']).toContain(
       'datanode1.publicName=19.56.128.21\ncomputenode1.publicName=19.56.128.21\ndatanode2.publicName=19.56.128.22\n',
     );
   });
 
   it('lays out pseudo-HA on one host as three installations with one agent', () => {
     const spec = defaultHaSpec(hosts(1), { ha: true });
-    expect(
-      parseNodes(renderHost(spec, '10.0.0.80')['1/cluster.nodes'] ?? '').rows.map((row) => row.raw),
-    ).toEqual([
+    expect(parseNodes(renderFiles(spec)['P1/1/cluster.nodes'] ?? '').rows.map((row) => row.raw)).toEqual([
       '10.0.0.80:9901:controller1,controller',
       '10.0.0.80:9902:controller2,controller',
       '10.0.0.80:9903:controller3,controller',
@@ -120,8 +118,8 @@ describe('defaultHaSpec', () => {
     expect(spec.ha).toBe(false);
     expect(nodesOf(spec, 'controller')).toHaveLength(1);
     expect(spec.controllerSettings.dfsReplicationFactor).toBe('1');
-    expect(renderHost(spec, '10.0.0.80')['controller.cfg']).not.toContain('dfsHAMode');
-    expect(renderHost(spec, '10.0.0.80')['agent.cfg']).not.toContain('sites=');
+    expect(renderFiles(spec)['P1/controller.cfg']).not.toContain('dfsHAMode');
+    expect(renderFiles(spec)['P1/agent.cfg']).not.toContain('sites=');
   });
 
   it('numbers several data nodes of a host through the cluster, on ports of their own', () => {
@@ -137,8 +135,8 @@ describe('defaultHaSpec', () => {
     expect(nextFreePort(spec, '10.0.0.80')).toBe(8805);
   });
 
-  it('moves the nodes of a host with its address', () => {
-    const spec = renameHost(defaultHaSpec(hosts(3)), '10.0.0.81', { name: 'X', address: '10.0.0.99' });
+  it('names the files and sites of a host by its name and address', () => {
+    const spec = defaultHaSpec(hosts(3).with(1, { name: 'X', address: '10.0.0.99' }));
     expect(renderFiles(spec)['X/agent.cfg']).toContain('localSite=10.0.0.99:8801:agent2');
     expect(renderFiles(spec)['P1/agent.cfg']).toContain('10.0.0.99:8800:controller2:controller');
   });
@@ -146,15 +144,13 @@ describe('defaultHaSpec', () => {
 
 describe('renderFiles', () => {
   const spec = defaultHaSpec(hosts(3));
+  const withFirstNode = (change: object) => ({
+    ...spec,
+    nodes: spec.nodes.map((node, index) => (index ? node : { ...node, ...change })),
+  });
   it.each([
-    [
-      'a newline in an alias',
-      { ...spec, nodes: spec.nodes.map((node, index) => (index ? node : { ...node, alias: 'a\nb' })) },
-    ],
-    [
-      'an equals sign in an alias',
-      { ...spec, nodes: spec.nodes.map((node, index) => (index ? node : { ...node, alias: 'a=b' })) },
-    ],
+    ['a newline in an alias', withFirstNode({ alias: 'a\nb' })],
+    ['an equals sign in an alias', withFirstNode({ alias: 'a=b' })],
     ['a newline in a value', { ...spec, controllerSettings: { workerNum: '4\nmode=agent' } }],
     ['a carriage return in a value', { ...spec, nodeSettings: [{ name: 'workerNum', value: '4\r' }] }],
     ['an equals sign in a name', { ...spec, agentSettings: { 'a=b': '1' } }],
@@ -168,10 +164,7 @@ describe('renderFiles', () => {
     ],
     ['an address with a command', { ...spec, hosts: [...spec.hosts, { name: 'x', address: '$(id)' }] }],
     ['a rendered key among the settings', { ...spec, controllerSettings: { localSite: 'x' } }],
-    [
-      'a port out of range',
-      { ...spec, nodes: spec.nodes.map((node, index) => (index ? node : { ...node, port: 70000 })) },
-    ],
+    ['a port out of range', withFirstNode({ port: 70000 })],
     ['two hosts of one name', { ...spec, hosts: spec.hosts.map((host) => ({ ...host, name: 'same' })) }],
   ])('refuses %s', (_, bad) => {
     expect(() => renderFiles(bad)).toThrow(SpecError);

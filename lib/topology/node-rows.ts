@@ -1,7 +1,7 @@
 import { type Parameter, parameter } from '@/lib/config/catalogue';
 import { parseEntry } from '@/lib/config/cfg';
 import { entriesIn } from '@/lib/config/edit';
-import { expandForNode, hasWildcard, matchesAlias, type Setting } from '@/lib/config/expand';
+import { expandForNode, matchOf, type Setting } from '@/lib/config/expand';
 import { otherCategory } from '@/lib/config/form-rows';
 import { isWorker } from './nodes';
 import type { NodeSpec } from './spec';
@@ -47,7 +47,7 @@ export function nodeRows(text: string, aliases: readonly string[]): NodeRow[] {
   const matchesOf = (qualifier: string | undefined) => {
     const known = matching.get(qualifier ?? '');
     if (known) return known;
-    const found = aliases.filter((alias) => matches(qualifier, alias));
+    const found = aliases.filter((alias) => matchOf({ qualifier }, alias));
     matching.set(qualifier ?? '', found);
     return found;
   };
@@ -71,11 +71,6 @@ export function nodeRows(text: string, aliases: readonly string[]): NodeRow[] {
   });
 }
 
-function matches(qualifier: string | undefined, alias: string): boolean {
-  if (qualifier === undefined || qualifier === alias) return true;
-  return hasWildcard(qualifier) && matchesAlias(qualifier, alias);
-}
-
 /** One value that a node gets, and the line that decides it. */
 export interface EffectiveRow {
   name: string;
@@ -97,7 +92,7 @@ export function effectiveRows(text: string, alias: string): EffectiveRow[] {
         value,
         line: winner.line,
         key: winner.key,
-        losers: lines.filter((l) => l.name === name && l.line !== winner.line && matches(l.qualifier, alias)),
+        losers: lines.filter((l) => l.name === name && l.line !== winner.line && matchOf(l, alias)),
       };
     })
     .sort((a, b) => a.name.localeCompare(b.name));

@@ -49,19 +49,3 @@ export function sites(spec: ClusterSpec, agent: NodeSpec): string {
   const controllers = nodesOf(spec, 'controller').map((node) => `${siteOf(node)}:controller`);
   return [`${siteOf(agent)}:agent`, ...controllers].join(',');
 }
-
-/** Gives the spec with another name or address of one host; its nodes move with the address. */
-export function renameHost(
-  spec: ClusterSpec,
-  address: string,
-  to: { name?: string; address?: string },
-): ClusterSpec {
-  const moved = to.address ?? address;
-  return {
-    ...spec,
-    hosts: spec.hosts.map((host) =>
-      host.address === address ? { ...host, name: to.name ?? host.name, address: moved } : host,
-    ),
-    nodes: spec.nodes.map((node) => (node.host === address ? { ...node, host: moved } : node)),
-  };
-}

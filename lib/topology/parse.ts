@@ -55,7 +55,8 @@ function rowNodes(file: ConfigFile | undefined, findings: Finding[]): NodeSpec[]
   });
 }
 
-function rowNode({ site, mode, computeGroup, zone }: NodeRow): NodeSpec | undefined {
+/** Gives the node of a row of cluster.nodes; nothing when its site or mode cannot be read. */
+export function rowNode({ site, mode, computeGroup, zone }: NodeRow): NodeSpec | undefined {
   const role = Role.safeParse(mode);
   if (!site || Number.isNaN(site.port) || !role.success) return undefined;
   return { ...nodeOf(site, role.data), ...(computeGroup && { computeGroup }), ...(zone && { zone }) };

@@ -131,12 +131,6 @@ export function uncheckedInstallations(spec: ClusterSpec): HostInstallations[] {
   });
 }
 
-/** Gives one host's files by relative path: bare names with one installation, `1/controller.cfg` and so on with several. Throws `SpecError`; an unknown host has none. */
-export function renderHost(spec: ClusterSpec, address: string): Record<string, string> {
-  const found = installationsOf(spec).find(({ host }) => host.address === address);
-  return found ? pathsOf(found) : {};
-}
-
 /** Gives all files of a cluster by path: `<host name>/controller.cfg`, with several installations `<host name>/<n>/controller.cfg`. Throws `SpecError`. */
 export function renderFiles(spec: ClusterSpec): Record<string, string> {
   return filesOf(installationsOf(spec));
@@ -144,16 +138,11 @@ export function renderFiles(spec: ClusterSpec): Record<string, string> {
 
 /** Gives the files of installations by path, host name first. */
 export function filesOf(all: HostInstallations[]): Record<string, string> {
-  const files = all.flatMap((found) =>
-    Object.entries(pathsOf(found)).map(([path, text]): Entry => [`${found.host.name}/${path}`, text]),
-  );
-  return Object.fromEntries(files);
-}
-
-function pathsOf({ installations }: HostInstallations): Record<string, string> {
-  const several = installations.length > 1;
-  const files = installations.flatMap(({ number, files: content }) =>
-    Object.entries(content).map(([name, text]): Entry => [several ? `${number}/${name}` : name, text]),
+  const files = all.flatMap(({ host, installations }) =>
+    installations.flatMap(({ number, files: content }) => {
+      const folder = installations.length > 1 ? `${host.name}/${number}` : host.name;
+      return Object.entries(content).map(([name, text]): Entry => [`${folder}/${name}`, text]);
+    }),
   );
   return Object.fromEntries(files);
 }

@@ -7,16 +7,10 @@ import { rootScript, userScript } from './script';
 
 const TIMEOUT_MS = 30_000;
 
-export interface GatherOptions {
-  /** Directories to look at, e.g. the planned installation directory. */
-  directories?: string[];
-  signal?: AbortSignal;
-}
-
-/** Gives what can be seen on a host, with one script as the user and, at the same time, one as root where the credential allows it; throws what `exec` throws. */
+/** Gives what can be seen on a host and of `directories` there (e.g. the planned installation directory), with one script as the user and, at the same time, one as root where the credential allows it; throws what `exec` throws. */
 export async function gatherFacts(
   conn: HostConnection,
-  { directories = [], signal }: GatherOptions = {},
+  { directories = [] }: { directories?: string[] } = {},
 ): Promise<HostFacts> {
   const samples: { hostMs: number; arrivedAt: number }[] = [];
   let clockNext = false;
@@ -28,8 +22,8 @@ export async function gatherFacts(
   };
   const sentAt = Date.now();
   const [user, root] = await Promise.all([
-    conn.exec(userScript(directories), { timeoutMs: TIMEOUT_MS, signal, onLine, label: 'gather facts' }),
-    asRoot(conn, signal),
+    conn.exec(userScript(directories), { timeoutMs: TIMEOUT_MS, onLine, label: 'gather facts' }),
+    asRoot(conn),
   ]);
   const parsed = parseFacts(user.stdout, root.output);
   const clock = {
@@ -41,12 +35,10 @@ export async function gatherFacts(
 
 async function asRoot(
   conn: HostConnection,
-  signal?: AbortSignal,
 ): Promise<{ state: HostFacts['root']; output?: string; refusal?: string }> {
   try {
     const result = await conn.exec(rootScript(), {
       timeoutMs: TIMEOUT_MS,
-      signal,
       root: true,
       label: 'gather facts as root',
     });

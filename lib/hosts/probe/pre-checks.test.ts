@@ -43,6 +43,7 @@ const found = (facts: Partial<HostFacts>, use: PlannedUse = {}) =>
   preChecks({ ...healthy, ...facts }, { ...plan, ...use }).map(
     ({ rule, severity, fix }) => `${severity} ${rule}${fix ? ` ${fix}` : ''}`,
   );
+const toolsBut = (missing: string) => healthy.tools.filter((tool) => tool !== missing);
 const dir = (change: Partial<typeof directory>) => ({ directories: [{ ...directory, ...change }] });
 
 test('a healthy host has no findings, also when nothing is planned yet', () => {
@@ -106,20 +107,15 @@ test.each<[string, Partial<HostFacts>, PlannedUse, string[]]>([
     {},
     ['error H-PRT-01'],
   ],
-  [
-    'no unzip',
-    { tools: healthy.tools.filter((tool) => tool !== 'unzip') },
-    {},
-    ['warning H-TLS-02 install-unzip'],
-  ],
+  ['no unzip', { tools: toolsBut('unzip') }, {}, ['warning H-TLS-02 install-unzip']],
   [
     'no unzip and no python',
-    { tools: healthy.tools.filter((tool) => tool !== 'unzip'), python: undefined },
+    { tools: toolsBut('unzip'), python: undefined },
     {},
     ['error H-TLS-02 install-unzip'],
   ],
-  ['no setsid', { tools: healthy.tools.filter((tool) => tool !== 'setsid') }, {}, ['error H-TLS-01']],
-  ['no downloader', { tools: healthy.tools.filter((tool) => tool !== 'wget') }, {}, ['info H-TLS-03']],
+  ['no setsid', { tools: toolsBut('setsid') }, {}, ['error H-TLS-01']],
+  ['no downloader', { tools: toolsBut('wget') }, {}, ['info H-TLS-03']],
   ['firewalld', { firewalls: ['firewalld'] }, {}, ['info H-FWL-01 open-port']],
   ['hand-made rules', { firewalls: ['iptables'] }, {}, ['info H-FWL-01']],
   ['SELinux', { selinux: 'enforcing' }, {}, ['info H-SEL-01']],

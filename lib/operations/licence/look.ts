@@ -8,7 +8,7 @@ import { loadedLicence } from '@/lib/dolphindb/licence';
 import { version } from '@/lib/dolphindb/nodes';
 import type { DdbSession } from '@/lib/dolphindb/session';
 import { publicError } from '@/lib/http';
-import { groupBy } from '@/lib/lint/make';
+import { groupBy } from '@/lib/group-by';
 import { asGuest } from '@/lib/operations/sessions';
 import { brokenReplacement } from './broken';
 import { withDifferences } from './differences';

@@ -5,7 +5,7 @@ import type { PlacedCluster } from '@/lib/clusters/placed';
 import { isAppError } from '@/lib/errors';
 import { publicError } from '@/lib/http';
 import { type HostServices, parseServices, servicesCommand } from '@/lib/installations/systemd-host';
-import { groupBy } from '@/lib/lint/make';
+import { groupBy } from '@/lib/group-by';
 import { onHost } from '@/lib/revisions/read-files';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { ServicesHost } from './view';

@@ -1,0 +1,19 @@
+import 'server-only';
+import { consoleAccount } from '@/lib/clusters/console-account';
+import { controllersOf } from '@/lib/clusters/layout';
+import { placedCluster } from '@/lib/clusters/placed';
+import type { DdbSession } from '@/lib/dolphindb/session';
+import { onProvenLeader } from '@/lib/installations/leader';
+
+const ASK_MS = 10_000;
+
+/** Runs `work` on a cluster's leader, signed in with Deck's account, whose name is `own`; throws NOT-FOUND, as `consoleAccount`, and what the leader answers. */
+export async function onLeader<T>(
+  clusterId: string,
+  work: (session: DdbSession, own: string) => Promise<T>,
+): Promise<T> {
+  const controllers = controllersOf(await placedCluster(clusterId));
+  const account = await consoleAccount(clusterId, controllers);
+  const options = { timeoutMs: ASK_MS, electionMs: ASK_MS };
+  return onProvenLeader(controllers, account, (session) => work(session, account.user), options);
+}
