@@ -1,8 +1,8 @@
-import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from '@playwright/test';
 import { resume } from './faults/runs.ts';
 import { runningCluster, viewer } from './support/arrange.ts';
 import { Client } from './support/client.ts';
+import { findings } from './support/findings.ts';
 import { fault, hosts, onHost } from './support/hosts.ts';
 import { runEnds, signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
@@ -30,7 +30,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
 }
 
 const expectAccessible = async (page: Page): Promise<void> =>
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  expect(await findings(page, { all: true })).toEqual([]);
 
 async function take(page: Page, clusterId: string, note: string, look = false): Promise<void> {
   await page.goto(`/clusters/${clusterId}/backups`);

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { runningCluster, viewer } from './support/arrange.ts';
 import { once } from './support/client.ts';
+import { findings } from './support/findings.ts';
 import { fault, hashesOf, hosts, onEveryHost, processesOf, sandbox } from './support/hosts.ts';
 import { runEnds, signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
@@ -34,11 +34,6 @@ async function processes(): Promise<string[]> {
 }
 
 const files = async () => (await Promise.all(hosts.map((address) => hashesOf(address, [file])))).flat();
-
-const serious = async (page: Page) =>
-  (await new AxeBuilder({ page }).analyze()).violations.filter(
-    ({ impact }) => impact === 'serious' || impact === 'critical',
-  );
 
 /** What the page and its dialog show. */
 function parts(page: Page) {
@@ -97,7 +92,7 @@ test('a better licence is taken without a restart, a smaller one with one; what 
     await page.getByRole('link', { name: 'Licence', exact: true }).click();
     await expect(loaded.getByRole('row').filter({ hasText: client })).toHaveCount(12);
     await expect(onHosts.getByRole('row').filter({ hasText: 'in place' })).toHaveCount(3);
-    expect(await serious(page)).toEqual([]);
+    expect(await findings(page)).toEqual([]);
   });
 
   await test.step('garbage, an expired and a too small licence are refused, another client needs a restart', async () => {
@@ -121,7 +116,7 @@ test('a better licence is taken without a restart, a smaller one with one; what 
     await expect(dialog.getByText('Have 12 running nodes load it, without a restart')).toBeVisible();
     await expect(prediction.getByRole('row')).toHaveCount(2);
     await expect(prediction.getByRole('row').last()).toContainText('online');
-    expect(await serious(page)).toEqual([]);
+    expect(await findings(page)).toEqual([]);
     await runToEnd(page);
     expect(await processes()).toEqual(before);
     expect(await files()).toEqual(hosts.map(() => better.sha256));

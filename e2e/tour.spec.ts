@@ -30,9 +30,14 @@ async function expectReadable(page: Page, locale: 'en' | 'zh', place: string): P
 /** Chinese is shorter and breaks elsewhere, but only the pages with the most on them could hide something from axe by that. */
 const lookedAtInChinese = /^\/clusters(\/new.*|\/[^/]+)?$/;
 
+/** The navigation is the same everywhere: it is looked at on the overview. */
+const scopeOf = (address: string) =>
+  /^\/clusters\/[^/]+$/.test(address) ? {} : { exclude: ['nav[aria-label=Main]'] };
+
 function findingsOf(page: Page, locale: 'en' | 'zh', address: string): Promise<string[]> {
-  if (locale === 'zh') return lookedAtInChinese.test(address) ? findings(page) : Promise.resolve([]);
-  return seenElsewhere.test(address) ? Promise.resolve([]) : findingsInBothThemes(page);
+  if (locale === 'zh')
+    return lookedAtInChinese.test(address) ? findings(page, scopeOf(address)) : Promise.resolve([]);
+  return seenElsewhere.test(address) ? Promise.resolve([]) : findingsInBothThemes(page, scopeOf(address));
 }
 
 // The server writes times for a reader elsewhere; a difference to what the browser makes of them would be an error on its console.

@@ -1,35 +1,44 @@
-import AxeBuilder from '@axe-core/playwright';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import type { Page } from '@playwright/test';
+import type Axe from 'axe-core';
 
-/** Serious and critical findings; `colours` alone where the same page was looked at in the other theme. */
-export async function findings(page: Page, colours = false): Promise<string[]> {
-  // No page has frames: the mode without them needs no second page for its report.
-  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });
-  if (colours) axe.withRules(['color-contrast', 'link-in-text-block']);
-  const { violations } = await axe.analyze();
-  return violations
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-    .flatMap(({ id, nodes }) =>
-      nodes.map((node) => `${id}: ${node.target.join(' ')} ${node.failureSummary}`),
-    );
+declare const axe: typeof Axe;
+const source = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+
+interface Scope {
+  /** Selectors of what was looked at on another page. */
+  exclude?: string[];
+  /** Only these rules. */
+  rules?: string[];
+  /** Minor and moderate findings too. */
+  all?: boolean;
+}
+
+/** Serious and critical findings of axe. */
+export async function findings(page: Page, scope: Scope = {}): Promise<string[]> {
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(`${source};0`);
+  return page.evaluate(async ({ exclude = [], rules, all }) => {
+    const options: Axe.RunOptions = { resultTypes: ['violations'], preload: false, selectors: false };
+    const { violations } = await axe.run({ exclude }, rules ? { ...options, runOnly: rules } : options);
+    return violations
+      .filter(({ impact }) => all || impact === 'serious' || impact === 'critical')
+      .flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html} ${node.failureSummary}`));
+  }, scope);
 }
 
 /** Findings of the page in the theme it has, and those of its colours in the other, which it keeps. */
-export async function findingsInBothThemes(page: Page): Promise<string[]> {
-  const found = await findings(page);
+export async function findingsInBothThemes(page: Page, scope: Scope = {}): Promise<string[]> {
+  const found = await findings(page, scope);
   await switchTheme(page);
-  return [...found, ...(await findings(page, true))];
+  return [...found, ...(await findings(page, { ...scope, rules: ['color-contrast', 'link-in-text-block'] }))];
 }
 
-/** Changes the theme of the open page as its switch does, without the moment in which colours fade. */
+/** Changes the theme of the open page as its switch does. */
 function switchTheme(page: Page): Promise<void> {
   return page.evaluate(() => {
     const html = document.documentElement;
     html.dataset.theme = html.dataset.theme === 'dark' ? 'light' : 'dark';
-    // Asking for the styles starts the transitions.
-    getComputedStyle(document.body).getPropertyValue('color');
-    for (const animation of document.getAnimations())
-      if (animation instanceof CSSTransition) animation.finish();
   });
 }
 
