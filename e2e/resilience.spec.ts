@@ -13,28 +13,23 @@ test.use({ wish: { ...readyDraft, package: 'large' } });
 
 const last = hosts.at(-1) as string;
 const stepOn = (stage: Stage, host: string) => stage.steps.find((step) => step.host === host);
-/** Halts the processes of a role as they appear, so that they are there but not ready; tells whether there was one. */
-const halt = (role: string) => async () => {
-  const told = await onEveryHost(
-    `pkill -STOP -f -- '-mode [${role[0]}]${role.slice(1)}' && echo halted; true`,
-  );
-  return told.some((text) => text.includes('halted'));
-};
-/** What is over within a second is halted by a watcher on the host the moment that it appears; the watcher ends with that. */
-const watchFor = (process: string) =>
-  `setsid sh -c 'for i in $(seq 6000); do pkill -STOP ${process} && exit; sleep 0.01; done' </dev/null >/dev/null 2>&1 &`;
-const release = (role: string) => onEveryHost(`pkill -CONT -f -- '-mode [${role[0]}]${role.slice(1)}'; true`);
+const nodesOf = (role: string) => `-f -- '-mode [${role[0]}]${role.slice(1)}'`;
+/** Tells whether a node of the role is there and halted, so that it never gets ready. */
+const halted = (role: string) => async () =>
+  (await onEveryHost(`pgrep -r T ${nodesOf(role)}; true`)).some(Boolean);
+/** Has the nodes of a role halt as they start. */
+const halt = (role: string) => () => onEveryHost(`touch /run/standin-halts-${role}`);
+/** An unzip that halts before its work, once. */
+const haltingUnzip = `printf '%s\\n' '#!/bin/sh' 'case " $* " in *" -d "*) rm "$0"; kill -STOP $$ ;; esac' 'exec /usr/bin/unzip "$@"' > /usr/local/bin/unzip; chmod +x /usr/local/bin/unzip`;
+const release = (role: string) =>
+  onEveryHost(`rm /run/standin-halts-${role}; pkill -CONT ${nodesOf(role)}; true`);
 /** How often a run has met a process that it did not start. */
 const meetings = async (page: Page, runId: string) =>
   (await (await page.request.get(`/api/runs/${runId}/log`)).text()).split('already runs as').length - 1;
-/** Lets halted processes go on once the resumed run has met one of them, or has found the stage done: a process may have been halted right after its step. */
+/** Lets halted processes go on once the resumed run has met one of them. */
 const releaseWhenMet = (role: string) => async (page: Page, runId: string, metBefore: number) => {
   const met = async () => (await meetings(page, runId)) > metBefore;
-  const isOver = async () =>
-    (await viewOf(page, runId)).stages
-      .find(({ key }) => key === `${role}s`)
-      ?.steps.every(({ status }) => ['succeeded', 'skipped'].includes(status));
-  await until(`the run waits for a ${role} that it did not start`, async () => (await met()) || isOver());
+  await until(`the run waits for a ${role} that it did not start`, met);
   await release(role);
 };
 const releaseWhenWaiting = (role: string) => async (page: Page, runId: string) => {
@@ -55,8 +50,6 @@ const takePipe = (stage: string) => () => onHost(last, `mv -f /root/aside ${pipe
 
 interface Cut {
   stage: string;
-  /** The stage after it: where the run is found when a process was halted right after its step. */
-  next?: string;
   /** Ended politely, not killed. */
   politely?: true;
   /** By whoever watches the run; the server goes on. */
@@ -82,7 +75,7 @@ const download: Cut[] = [
   {
     stage: 'unpack',
     pageStays: true,
-    prepare: () => onHost(last, watchFor('-x unzip')),
+    prepare: () => onHost(last, haltingUnzip),
     moment: async () => (await onHost(last, 'ps -C unzip -o state= || true')).includes('T'),
   },
 ];
@@ -96,21 +89,21 @@ const start: Cut[] = [
   })),
   {
     stage: 'controllers',
-    next: 'leader',
+    prepare: halt('controller'),
     cancelled: true,
-    moment: halt('controller'),
+    moment: halted('controller'),
     resumed: releaseWhenMet('controller'),
   },
   {
     stage: 'agents',
-    next: 'agents-online',
-    moment: halt('agent'),
+    prepare: halt('agent'),
+    moment: halted('agent'),
     resumed: releaseWhenMet('agent'),
   },
   {
     stage: 'nodes',
-    prepare: () => onEveryHost(watchFor('-f -- "-mode [d]atanode"')),
-    moment: halt('datanode'),
+    prepare: halt('datanode'),
+    moment: halted('datanode'),
     resumed: releaseWhenWaiting('datanode'),
   },
 ];
@@ -189,7 +182,7 @@ async function findsInterrupted({ page, deck, runId }: Place, cut: Cut): Promise
   if (!cut.pageStays) await page.reload();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('interrupted');
   const view = await viewOf(page, runId);
-  expect(cutOff(view).map((stage) => (stage === cut.next ? cut.stage : stage))).toEqual([cut.stage]);
+  expect(cutOff(view)).toEqual([cut.stage]);
   // A server that had the time has stored the end itself; after a kill the next one finds it.
   expect(view.error?.code).toBe(cut.politely ? undefined : 'RUN-INTERRUPTED');
   if (!cut.politely) await expect(page.getByText('Deck ended while this run was active.')).toBeVisible();
@@ -238,7 +231,7 @@ async function expectEveryLineOnce(page: Page, runId: string): Promise<void> {
 
 // What a test that failed has left waiting would halt the nodes of the next.
 test.afterEach(async () => {
-  await onEveryHost(`pkill -f -- '[p]kill -STOP'; true`);
+  await onEveryHost('rm -f /run/standin-halts-* /usr/local/bin/unzip');
 });
 
 test('ended, killed or told to cancel in every stage of a deployment, Deck finishes it each time and does nothing twice', async ({

@@ -26,8 +26,8 @@ export interface View {
 
 export const viewOf = (page: Page, runId: string): Promise<View> => runView(page, runId) as Promise<View>;
 
-/** Asking costs the server what it needs for its work; no moment that is waited for is shorter than some of these. */
-const askAgainMs = 20;
+/** Asking costs the server what it needs for its work; every moment that is waited for is held until it was seen. */
+const askAgainMs = 200;
 /** Only ends what hangs. */
 const withinMs = 10 * 60_000;
 

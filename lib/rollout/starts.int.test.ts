@@ -75,11 +75,12 @@ describe('a start that cannot succeed ends with its cause', () => {
 });
 
 describe('a controller that dies while it starts', () => {
-  /** Ends the controller as soon as it appears, once. */
+  const HALTS = '/run/standin-halts-controller';
+  /** Ends the controller before it is ready, once. */
   const watch = () =>
     onHost(
       1,
-      `setsid sh -c 'until pkill -9 -f -- "-mode [c]ontroller"; do sleep 0.05; done' >/dev/null 2>&1 </dev/null & true`,
+      `touch ${HALTS}; setsid sh -c 'until pgrep -r T -f -- "-mode [c]ontroller"; do sleep 0.2; done; rm ${HALTS}; pkill -9 -f -- "-mode [c]ontroller"' >/dev/null 2>&1 </dev/null & true`,
     );
 
   test('is named with its host; a resume starts it, and only it, again', async () => {

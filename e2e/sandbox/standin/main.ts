@@ -52,6 +52,8 @@ function endOnSignal(log: Logger, stop: () => void): void {
 
 async function main(): Promise<void> {
   const args = parseArgs(process.argv.slice(1));
+  // A test that wants a node there and not ready need not be quicker than its start.
+  if (existsSync(`/run/standin-halts-${args.get('mode')}`)) process.kill(process.pid, 'SIGSTOP');
   const log = openCommandLog(args);
   process.on('uncaughtException', (error) => refuse(log, error));
   process.on('unhandledRejection', (reason) => refuse(log, reason as Error));
