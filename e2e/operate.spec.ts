@@ -1,18 +1,16 @@
 import type { Locator, Page } from '@playwright/test';
 import { runningCluster, viewer } from './support/arrange.ts';
 import { Client } from './support/client.ts';
-import { hosts, onEveryHost, onHost, processesOf } from './support/hosts.ts';
+import { hosts, onHost, processesOf } from './support/hosts.ts';
 import { runEnds, signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
-import { SteadyClients } from './support/steady.ts';
 import { expect, test } from './support/test.ts';
 
-/** Operating a running cluster from the overview: restart of chosen nodes, refusals with a remedy, services, and a rolling restart under load. */
+/** Operating a running cluster from the overview: restart of chosen nodes, refusals with a remedy, and services. */
 
 test.use({ wish: runningCluster });
 
 const [first = ''] = hosts;
-const dataSites = hosts.map((host) => `${host}:8802`);
 const dialog = (page: Page): Locator => page.getByRole('dialog');
 
 async function select(page: Page, clusterId: string, aliases: string[]): Promise<void> {
@@ -47,11 +45,7 @@ const processOf = async (host: string, alias: string) =>
 const managed = async (host: string, role: string) =>
   (await processesOf(host)).find(({ command }) => command.includes(`-mode ${role}`));
 
-async function logOf(page: Page, runId: string): Promise<string> {
-  return (await page.request.get(`/api/runs/${runId}/log`)).text();
-}
-
-test('all nodes are restarted one by one under load, chosen ones at once; what must not be done is refused with its reason and remedy; a viewer can do none of it', async ({
+test('chosen nodes are restarted; what must not be done is refused with its reason and remedy; a viewer can do none of it', async ({
   page,
   arranged,
   browser,
@@ -60,51 +54,16 @@ test('all nodes are restarted one by one under load, chosen ones at once; what m
   const clusterId = arranged.clusterId ?? '';
   await signIn(page);
 
-  await test.step('a rolling restart of all nodes under a steady writer and reader loses no row, and its log proves every gate', async () => {
-    const started = async () =>
-      new Map(
-        (await Promise.all(hosts.map((host) => processesOf(host)))).flatMap((all, at) =>
-          all.map(({ command, started: ticks }) => [`${at} ${command}`, ticks] as const),
-        ),
-      );
-    const before = await started();
-    expect(before.size).toBe(12);
-    // Long enough for the gates to meet it, however fast the machine restarts a node.
-    await onEveryHost('echo 8000 > /opt/dolphindb/server/standin-recovery-ms');
-    const clients = await SteadyClients.begin(dataSites);
-
+  await test.step('a rolling restart of all nodes is shown in its order, and has to be accepted', async () => {
     await page.goto(`/clusters/${clusterId}`);
     await page.getByText('Actions', { exact: true }).click();
     await page.getByRole('button', { name: 'Rolling restart of all…' }).click();
-    const runId = await confirm(page, 'Rolling restart');
-    await runEnds(page, 'succeeded');
-    const { written, read, mended } = await clients.end();
-
-    expect(written).toBeGreaterThan(100);
-    expect(read).toBeGreaterThan(100);
-    expect(mended).toBeGreaterThan(0);
-    expect(await SteadyClients.ids(dataSites[0] as string)).toEqual(
-      Array.from({ length: written }, (_, id) => id),
-    );
-    const after = await started();
-    for (const [process, ticks] of after) expect(before.get(process)).not.toBe(ticks);
-
-    const log = await logOf(page, runId);
-    for (const alias of ['datanode1', 'datanode2', 'datanode3']) {
-      const lines = log.split('\n').filter((line) => line.includes(`gate@${alias}`));
-      expect(
-        lines.some((line) =>
-          /\b0 of 8 chunks not COMPLETE; 0 recovery tasks; 3 of 3 controllers up/.test(line),
-        ),
-      ).toBe(true);
-      expect(lines.some((line) => line.includes(`every chunk of ${alias} has another online replica`))).toBe(
-        true,
-      );
-      expect(lines.some((line) => line.includes(`gate open: ${alias} may stop`))).toBe(true);
-    }
-    const recovered = log.split('\n').some((line) => /[1-9]\d* of 8 chunks not COMPLETE/.test(line));
-    expect(recovered, 'a gate has waited for replicas that fell behind').toBe(true);
-    await onEveryHost('rm /opt/dolphindb/server/standin-recovery-ms');
+    for (const alias of ['datanode1', 'computenode2', 'agent3', 'controller1'])
+      await expect(dialog(page).getByRole('list', { name: 'Order' })).toContainText(alias);
+    const go = dialog(page).getByRole('button', { name: 'Rolling restart', exact: true });
+    await expect(go).toBeDisabled();
+    await dialog(page).getByLabel('I understand what this means.').check();
+    await expect(go).toBeEnabled();
   });
 
   await test.step('restart: the plan is shown first, then exactly this node has another process', async () => {

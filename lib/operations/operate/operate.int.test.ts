@@ -1,14 +1,23 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { wholeCluster } from '@/e2e/faults/cluster';
+import { processesOf } from '@/e2e/support/hosts';
+import { SteadyClients } from '@/e2e/support/steady';
 import { controllersOf } from '@/lib/clusters/layout';
 import { openSession } from '@/lib/dolphindb/session';
 import { operateFacts } from '@/lib/rollout/away';
 import { onHost, until } from '@/lib/ssh/test-sandbox';
 import { clusterContext, planDeploy } from '@/lib/testing/case';
-import { createTable, untilAnswering } from '@/lib/testing/data';
+import { createTable, dropTable, untilAnswering } from '@/lib/testing/data';
 import { allowedOperation, decided, type Wish } from '@/lib/testing/operate';
 import { mustRun, type Outcome, runPlan } from '@/lib/testing/run-plan';
-import { consoleAccount, deployInput, emptyHosts, sandboxHosts } from '@/lib/testing/sandbox';
+import {
+  addresses,
+  consoleAccount,
+  deployInput,
+  emptyHosts,
+  everywhere,
+  sandboxHosts,
+} from '@/lib/testing/sandbox';
 
 const connect = sandboxHosts(3);
 const refusals = async (wish: Wish) =>
@@ -26,11 +35,38 @@ const rolePattern = (role: string) => `mode [${role[0]}]${role.slice(1)}`;
 beforeAll(async () => {
   await mustRun(planDeploy(deployInput()), { connect });
   await untilAnswering();
-  await createTable('dfs://ops');
 });
 afterAll(() => emptyHosts());
 
 describe('a restart', () => {
+  test('of all nodes, one by one under a steady writer and reader, loses no row, and its log proves every gate', async () => {
+    const instances = async () =>
+      (await Promise.all(addresses.map((host) => processesOf(host)))).flat().map(({ instance }) => instance);
+    const before = await instances();
+    expect(before).toHaveLength(12);
+    // Long enough for the gates to meet it, however fast the machine restarts a node.
+    await everywhere('echo 8000 > /opt/dolphindb/server/standin-recovery-ms');
+    const clients = await SteadyClients.begin(addresses.map((host) => `${host}:8802`));
+    const { errors, log } = await run({ operation: 'rolling-restart' });
+    const { written, read, mended } = await clients.end();
+    expect(errors).toEqual([]);
+    expect(Math.min(written, read)).toBeGreaterThan(100);
+    expect(mended).toBeGreaterThan(0);
+    expect(await SteadyClients.ids(`${addresses[0]}:8802`)).toEqual([...Array(written).keys()]);
+    expect((await instances()).filter((each) => !before.includes(each))).toHaveLength(12);
+    for (const alias of ['datanode1', 'datanode2', 'datanode3']) {
+      const gate = log.filter((line) => line.startsWith(`gate@${alias}`)).join('\n');
+      expect(gate).toMatch(/\b0 of 8 chunks not COMPLETE; 0 recovery tasks; 3 of 3 controllers up/);
+      expect(gate).toContain(`every chunk of ${alias} has another online replica`);
+      expect(gate).toContain(`gate open: ${alias} may stop`);
+    }
+    expect(log.join('\n'), 'a gate has waited for replicas that fell behind').toMatch(
+      /[1-9]\d* of 8 chunks not COMPLETE/,
+    );
+    await everywhere('rm /opt/dolphindb/server/standin-recovery-ms');
+    await dropTable('dfs://steady');
+  });
+
   test('of one data node gives it another process, twice, and leaves the others alone', async () => {
     const other = await identity(1, nodePattern('datanode2'));
     const seen = [await identity(0, nodePattern('datanode1'))];
@@ -55,6 +91,8 @@ describe('a restart', () => {
 });
 
 describe('refused with its reason', () => {
+  beforeAll(() => createTable('dfs://ops'));
+
   test('a majority of controllers, by the plan and by the check of a run that was planned before', async () => {
     const facts = { operation: 'stop' as const, aliases: ['controller1'] };
     const before = await allowedOperation(facts);
