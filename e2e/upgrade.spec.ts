@@ -8,7 +8,7 @@ import { runEnds, signIn } from './support/pages.ts';
 import { ask, programs, versions } from './support/programs.ts';
 import { expect, test } from './support/test.ts';
 
-/** Full upgrades in Deck's own way: to a version that the hosts download, finalized; to an uploaded one that does not start, rolled back. */
+/** Full upgrades: by the vendor's `upgrade.sh`, finalized; in Deck's own way to a download that does not start, rolled back. That the own way ends well is proven in lib/operations/upgrade. */
 
 test.use({ wish: runningCluster });
 
@@ -22,14 +22,21 @@ function build(version: string, ...more: string[]): string {
 }
 
 test.beforeAll(() => {
-  build(newer);
-  zip = build(broken, '--broken');
+  zip = build(newer);
+  build(broken, '--broken');
 });
 
 const rows = async () => Number(await ask('exec count(*) from loadTable("dfs://kept", "t")'));
-async function check(page: Page, clusterId: string, to: string, from = 'uploaded'): Promise<void> {
+async function check(
+  page: Page,
+  clusterId: string,
+  to: string,
+  from: string,
+  method?: string,
+): Promise<void> {
   await page.goto(`/clusters/${clusterId}/upgrade`);
   await page.getByLabel('New package').selectOption({ label: `${to} (${from})` });
+  if (method) await page.getByRole('radio', { name: method }).check();
   await page.getByRole('button', { name: 'Check', exact: true }).click();
   await expect(page.getByRole('button', { name: `Upgrade to ${to}` })).toBeDisabled();
 }
@@ -64,7 +71,7 @@ async function begin(page: Page, to: string): Promise<void> {
   await page.waitForURL('**/runs/*');
 }
 
-test('a cluster is upgraded from a download, verified and finalized; one that does not start in the new version is rolled back to what it was', async ({
+test('a cluster is upgraded by the vendor’s script, verified and finalized; one that does not start in the new version is rolled back to what it was', async ({
   page,
   arranged,
   browser,
@@ -77,7 +84,11 @@ test('a cluster is upgraded from a download, verified and finalized; one that do
 database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(t)`);
   const [old] = await versions();
   const before = await programs();
-  const licences = await onEveryHost(`sha256sum ${server}/dolphindb.lic`);
+  const own = () =>
+    onEveryHost(`cd ${server} && sha256sum dolphindb.lic dolphindb.cfg clusterDemo/config/controller.cfg`);
+  const ownBefore = await own();
+  // The script stays as it is, and leaves a trace of having come to its end.
+  await onEveryHost(`echo 'echo "$mode $version" >> ../../ran' >> ${server}/clusterDemo/upgrade.sh`);
 
   await page.goto('/settings');
   await page.getByLabel('Base address').fill(sandbox('DOWNLOADS'));
@@ -85,27 +96,30 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   await form.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByText('Saved.')).toBeVisible();
   await page.goto('/packages');
-  await page.getByLabel('Version', { exact: true }).fill(newer);
+  await page.getByLabel('Version', { exact: true }).fill(broken);
   await page.getByRole('button', { name: 'Add version' }).click();
-  await expect(page.getByRole('row').filter({ hasText: newer })).toContainText('hosts download');
+  await expect(page.getByRole('row').filter({ hasText: broken })).toContainText('hosts download');
   await page.getByLabel('Upload a zip').setInputFiles(zip);
-  await expect(page.getByRole('row').filter({ hasText: broken })).toBeVisible();
+  await expect(page.getByRole('row').filter({ hasText: newer })).toBeVisible();
 
   await page.goto(`/clusters/${id}`);
   await page.getByRole('link', { name: 'Upgrade', exact: true }).click();
-  await check(page, id, newer, 'hosts download it');
+  await check(page, id, newer, 'uploaded', 'upgrade.sh, online');
   await expect(page.getByText('V-UPG-02')).toBeVisible();
   await expect(page.getByText(`does not know the compatibility level of ${newer}`)).toBeVisible();
   await expect(page.getByText('Deck has taken no backup of this cluster yet')).toBeVisible();
   const plan = page.getByRole('list', { name: 'Order' });
-  for (const step of ['Stop data and compute nodes', 'Back up', 'Replace the programs'])
+  for (const step of ['Stop data and compute nodes', 'Back up', 'Run upgrade.sh'])
     await expect(plan.getByText(step).first()).toBeVisible();
   expect(await findings(page)).toEqual([]);
   await begin(page, newer);
   await runEnds(page);
   expect(await versions()).toEqual([newer]);
   expect(await rows()).toBe(6);
-  expect(await onEveryHost(`sha256sum ${server}/dolphindb.lic`)).toEqual(licences);
+  expect(await own()).toEqual(ownBefore);
+  expect(new Set(await onEveryHost('cat /opt/dolphindb/ran'))).toEqual(new Set([`1 ${newer}`]));
+  const log = await page.request.get(`/api/runs/${page.url().split('/').at(-1)}/log?format=text`);
+  expect((await log.text()).match(/DownLoadSuccess/g)).toHaveLength(hosts.length);
 
   await page.goto(`/clusters/${id}/upgrade`);
   await expect(page.getByText('verified, waits for you')).toBeVisible();
@@ -127,7 +141,8 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   const good = await programs();
   expect(good).not.toEqual(before);
   await onEveryHost(noteHashes);
-  await check(page, id, broken);
+  await check(page, id, broken, 'hosts download it');
+  await expect(plan.getByText('Replace the programs').first()).toBeVisible();
   await begin(page, broken);
   await runEnds(page, 'failed');
   await page.goto(`/clusters/${id}/upgrade`);
