@@ -15,6 +15,7 @@ const shared = {
 };
 /** No test may break on them: they only end what hangs, however busy the machine is. */
 const bounds = { testTimeout: 15 * 60_000, hookTimeout: 15 * 60_000, expect: { poll: { timeout: 120_000 } } };
+const setupFiles = ['scripts/between-files.ts'];
 const exclude = ['**/node_modules/**', '**/.next/**', 'data/**'];
 
 export default defineConfig({
@@ -24,6 +25,7 @@ export default defineConfig({
         ...shared,
         test: {
           name: 'unit',
+          setupFiles,
           ...bounds,
           // A process for each file costs as much again as the tests in it.
           pool: 'threads',
@@ -35,6 +37,7 @@ export default defineConfig({
         ...shared,
         test: {
           name: 'integration',
+          setupFiles,
           include: ['**/*.int.test.ts'],
           exclude,
           ...bounds,

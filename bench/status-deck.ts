@@ -1,8 +1,9 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import { db } from '@/lib/db/client';
 import { derivedKey } from '@/lib/secrets/seal';
+import { newDataDir } from '@/lib/testing/empty-database';
 import { administrator } from '../e2e/support/arrange';
-import { type Deck, newDataDir, startDeck } from '../e2e/support/server';
+import { type Deck, startDeck } from '../e2e/support/server';
 
 /** A data directory whose database this process uses too; call it before anything else of Deck. */
 export function benchData(): string {

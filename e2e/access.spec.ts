@@ -1,5 +1,5 @@
 import { administrator } from './support/arrange.ts';
-import { fillSignIn, signIn } from './support/pages.ts';
+import { fillSignIn, signInByForm } from './support/pages.ts';
 import { act, apiRoutes, type Route, type ServerAction, serverActions } from './support/surface.ts';
 import { expect, test } from './support/test.ts';
 
@@ -46,7 +46,7 @@ test('guests, pages of other origins and viewers reach what is for them; a page 
   });
 
   await test.step('a page of another origin reaches neither, also with an administrator’s session', async () => {
-    await signIn(page);
+    await signInByForm(page);
     const { method, address } = route();
     for (const [where, how, headers] of [
       [address, method, {}],
@@ -68,7 +68,7 @@ test('guests, pages of other origins and viewers reach what is for them; a page 
   watch(other);
 
   await test.step('a viewer is offered nothing that changes something', async () => {
-    await signIn(other, viewer);
+    await signInByForm(other, viewer);
     const neutral = /^(Copy|Filter|Change password)$/;
     for (const address of ['/clusters', '/hosts', '/packages', '/runs', '/alerts', '/audit', '/settings']) {
       await other.goto(address);
@@ -89,7 +89,7 @@ test('guests, pages of other origins and viewers reach what is for them; a page 
     await other.waitForURL('**/sign-in*');
     await fillSignIn(other, viewer);
     await expect(other.getByRole('alert').getByText('SIGN-IN-REFUSED')).toBeVisible();
-    await signIn(other, { ...viewer, password: 'viewing-was-not-enough' });
+    await signInByForm(other, { ...viewer, password: 'viewing-was-not-enough' });
   });
 
   await test.step('signing out ends the session on the server, not only in the browser', async () => {
@@ -102,7 +102,7 @@ test('guests, pages of other origins and viewers reach what is for them; a page 
   });
 
   await test.step('who is disabled is out at once, and back where he was once that is over', async () => {
-    await signIn(other, operator);
+    await signInByForm(other, operator);
     await other.goto('/hosts');
     await page.goto('/settings');
     const self = page.getByRole('row').filter({ has: page.getByLabel(`Role of ${administrator.username}`) });

@@ -21,7 +21,7 @@ async function tabTo(page: Page, name: string | RegExp, most = 40): Promise<numb
 }
 
 test.describe('with hosts', () => {
-  test.use({ wish: { hosts: true, package: 'download' }, onlyReads: true });
+  test.use({ wish: { hosts: true, package: 'download' }, shared: true });
 
   const dialogs = [
     ['/hosts', 'Add hosts', 'Add hosts'],
@@ -87,7 +87,7 @@ test.describe('with hosts', () => {
 });
 
 test.describe('before anyone has signed in', () => {
-  test.use({ wish: false });
+  test.use({ wish: false, locale: 'zh-CN', shared: true });
 
   /** Opens a page of a guest in both languages, in English last. */
   async function look(page: Page, url: string, address: string): Promise<void> {
@@ -100,6 +100,16 @@ test.describe('before anyone has signed in', () => {
       expect(await findingsInBothThemes(page), `${address} in ${locale}`).toEqual([]);
     }
   }
+
+  test('the set-up page is Chinese for a Chinese browser and its refusals too', async ({ page }) => {
+    await page.goto('/');
+    await expect(page.getByRole('heading', { name: '创建首个管理员' })).toBeVisible();
+    await page.getByLabel('用户名').fill('admin');
+    await page.getByLabel('密码').fill('short');
+    await page.getByRole('button', { name: '创建并登录' }).click();
+    await expect(page.getByRole('alert').filter({ hasText: 'INVALID' })).toBeVisible();
+    expect((await wordsOf(page)).filter(foreign.zh)).toEqual([]);
+  });
 
   test('the set-up page has no serious findings and works by keyboard alone', async ({ page, deck }) => {
     await look(page, deck.url, '/setup');

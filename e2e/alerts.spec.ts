@@ -86,9 +86,9 @@ async function healthOf(page: Page, clusterId: string, alias: string): Promise<s
   return status.nodes.find((node: { alias: string }) => node.alias === alias)?.health;
 }
 
-test.describe('on a running cluster', () => {
-  test.use({ wish: runningCluster });
+test.use({ wish: runningCluster, shared: true });
 
+test.describe('on a running cluster', () => {
   test('a killed node is told of at once and until it is back; a node stopped through Deck is not', async ({
     page,
     deck,
@@ -145,15 +145,13 @@ test.describe('on a running cluster', () => {
 });
 
 test.describe('channels and rules', () => {
-  test.use({ wish: { users: [viewer] } });
-
   test('the test button tells exactly what the receiver answered, and secrets never come back', async ({
     page,
     deck,
   }) => {
     await signIn(page);
-    await addWebhook(page, 'hook', `${sink.url}?key=address-secret-7`);
-    const row = page.getByRole('row').filter({ hasText: 'hook' });
+    await addWebhook(page, 'pager', `${sink.url}?key=address-secret-7`);
+    const row = page.getByRole('row').filter({ hasText: 'pager' });
     await row.getByRole('button', { name: 'Test' }).click();
     await expect(page.getByRole('status').getByText(/HTTP 200 OK · ok \(\d+ ms\)/)).toBeVisible();
     expect(sink.posted[0]?.path).toBe('/hook?key=address-secret-7');

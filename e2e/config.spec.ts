@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, Page } from '@playwright/test';
+import pMap from 'p-map';
 import type { RevisionSummary } from '@/lib/revisions/types';
 import { leaderSite } from './faults/cluster.ts';
 import { found, needlesOf } from './faults/needles.ts';
@@ -36,9 +37,8 @@ async function readAll(page: Page, clusterId: string): Promise<{ url: string; bo
       return runs.map(({ id }: { id: string }) => address.replace('runs/x', `runs/${id}`));
     }),
   ];
-  return Promise.all(
-    places.map(async (url) => ({ url, body: await (await page.request.get(url, { timeout: 0 })).body() })),
-  );
+  const read = async (url: string) => ({ url, body: await (await page.request.get(url)).body() });
+  return pMap(places, read, { concurrency: 4 });
 }
 
 /** The revisions as the page gets them, newest first. */

@@ -7,7 +7,7 @@ import { expect, test } from './support/test.ts';
 
 /** What lies in a cluster, and what somebody asks it. */
 
-test.use({ wish: runningCluster });
+test.use({ wish: runningCluster, shared: true });
 
 const trades = `
 db = database("dfs://trades", VALUE, 2024.01.01..2024.01.09)
@@ -32,7 +32,6 @@ test('a viewer finds the largest table and where its copies are, and an operator
   await expect(page.getByText('Operators can see rows.')).toBeVisible();
 
   const table = page.url();
-  await page.context().clearCookies();
   await signIn(page);
   await page.goto(table);
   await page.getByRole('button', { name: 'Show 100 rows' }).click();

@@ -57,6 +57,45 @@ async function hostRows(page: Page): Promise<
   return (await page.request.get('/api/hosts')).json();
 }
 
+test.use({ shared: true });
+
+test.describe('packages', () => {
+  const name = () => `DolphinDB_Linux64_V${sandbox('VERSION')}.zip`;
+
+  function spoiled(info: TestInfo): [string, RegExp][] {
+    const text = info.outputPath(name());
+    writeFileSync(text, 'this is no zip, whatever its name says\n');
+    const windows = info.outputPath('DolphinDB_Win64_V2.00.11.3.zip');
+    copyFileSync(text, windows);
+    const cut = info.outputPath(name().replace('2.00.11.3', '2.00.11.9'));
+    copyFileSync(`${sandbox('PACKAGES')}/${name()}`, cut);
+    truncateSync(cut, 60_000);
+    return [
+      [text, /PACKAGE-NOT-ZIP/],
+      [windows, /PACKAGE-WINDOWS/],
+      [cut, /PACKAGE-DAMAGED/],
+    ];
+  }
+
+  test('what is no DolphinDB package for Linux is refused with the reason and not kept', async ({
+    page,
+    deck,
+    allowConsole,
+  }, info) => {
+    allowConsole(/422/);
+    await signIn(page);
+    await page.goto('/packages');
+    for (const [file, code] of spoiled(info)) {
+      await page.getByLabel('Upload a zip').setInputFiles(file);
+      await expect(page.getByRole('alert').filter({ hasText: code })).toBeVisible();
+    }
+    await expect(page.getByText('No packages yet')).toBeVisible();
+    await page.reload();
+    await expect(page.getByText('No packages yet')).toBeVisible();
+    expect(readdirSync(`${deck.dataDir}/packages`)).toEqual([]);
+  });
+});
+
 test('hosts are added by a range and removed; a range that makes no sense is refused; a wrong password is named and tried once', async ({
   page,
 }) => {
@@ -130,6 +169,7 @@ test.describe('with one host and an operator', () => {
     await page.goto('/hosts');
     await expect(row).toContainText('Nodes: 10.30.0.11');
     await page.getByRole('button', { name: 'Sign out' }).click();
+    await page.waitForURL('**/sign-in*');
 
     await signIn(page);
     await page.goto('/settings');
@@ -212,42 +252,5 @@ test.describe('with three hosts', () => {
       );
       expect(new Set(found.flat()).size).toBe(1);
     });
-  });
-});
-
-test.describe('packages', () => {
-  const name = () => `DolphinDB_Linux64_V${sandbox('VERSION')}.zip`;
-
-  function spoiled(info: TestInfo): [string, RegExp][] {
-    const text = info.outputPath(name());
-    writeFileSync(text, 'this is no zip, whatever its name says\n');
-    const windows = info.outputPath('DolphinDB_Win64_V2.00.11.3.zip');
-    copyFileSync(text, windows);
-    const cut = info.outputPath(name().replace('2.00.11.3', '2.00.11.9'));
-    copyFileSync(`${sandbox('PACKAGES')}/${name()}`, cut);
-    truncateSync(cut, 60_000);
-    return [
-      [text, /PACKAGE-NOT-ZIP/],
-      [windows, /PACKAGE-WINDOWS/],
-      [cut, /PACKAGE-DAMAGED/],
-    ];
-  }
-
-  test('what is no DolphinDB package for Linux is refused with the reason and not kept', async ({
-    page,
-    deck,
-    allowConsole,
-  }, info) => {
-    allowConsole(/422/);
-    await signIn(page);
-    await page.goto('/packages');
-    for (const [file, code] of spoiled(info)) {
-      await page.getByLabel('Upload a zip').setInputFiles(file);
-      await expect(page.getByRole('alert').filter({ hasText: code })).toBeVisible();
-    }
-    await expect(page.getByText('No packages yet')).toBeVisible();
-    await page.reload();
-    await expect(page.getByText('No packages yet')).toBeVisible();
-    expect(readdirSync(`${deck.dataDir}/packages`)).toEqual([]);
   });
 });

@@ -1,11 +1,10 @@
-import { signIn } from './support/pages.ts';
+import { signInByForm } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
-import { foreign, wordsOf } from './support/words.ts';
 
-test.use({ onlyReads: true });
+test.use({ shared: true });
 
 test('the switches change language and theme at once and are remembered', async ({ page }) => {
-  await signIn(page);
+  await signInByForm(page);
   const html = page.locator('html');
   await page.getByRole('button', { name: '中文' }).click();
   await expect(html).toHaveAttribute('lang', 'zh-CN');
@@ -38,17 +37,4 @@ test('without a choice the browser decides on language and theme', async ({ brow
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
     await context.close();
   }
-});
-
-test.describe('on the first visit', () => {
-  test.use({ wish: false, locale: 'zh-CN', onlyReads: false });
-  test('the set-up page is Chinese for a Chinese browser and its refusals too', async ({ page }) => {
-    await page.goto('/');
-    await expect(page.getByRole('heading', { name: '创建首个管理员' })).toBeVisible();
-    await page.getByLabel('用户名').fill('admin');
-    await page.getByLabel('密码').fill('short');
-    await page.getByRole('button', { name: '创建并登录' }).click();
-    await expect(page.getByRole('alert').filter({ hasText: 'INVALID' })).toBeVisible();
-    expect((await wordsOf(page)).filter(foreign.zh)).toEqual([]);
-  });
 });

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { createClient, type InValue } from '@libsql/client';
+import pMap from 'p-map';
 import { keyOf } from '@/lib/finding';
 import { leaderSite } from './faults/cluster.ts';
 import { runningCluster } from './support/arrange.ts';
@@ -238,12 +239,12 @@ test('a stopped cluster reaches nothing of the running one that has its hosts, p
   });
 
   await test.step('what needs its nodes is refused with a word about who answers and what to do', async () => {
-    const answers = await Promise.all(refused.map(ask));
+    const answers = await pMap(refused, ask, { concurrency: 2 });
     for (const [at, answer] of answers.entries()) {
       expect.soft(answer, nameOf(refused[at] as Asked)).toMatch(named);
       expect.soft(answer, nameOf(refused[at] as Asked)).toMatch(advised);
     }
-    const others = await Promise.all(harmless.map(ask));
+    const others = await pMap(harmless, ask, { concurrency: 2 });
     expect(others.filter((answer) => /"(INVALID|UNEXPECTED-\w+)"/.test(answer))).toEqual([]);
     expect(await fingerprint()).toEqual(before);
   });

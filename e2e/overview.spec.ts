@@ -1,6 +1,6 @@
-import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from '@playwright/test';
 import { runningCluster, viewer } from './support/arrange.ts';
+import { findings } from './support/findings.ts';
 import { hosts, onHost, processesOf } from './support/hosts.ts';
 import { signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
@@ -8,7 +8,7 @@ import { deckGone, expect, test } from './support/test.ts';
 
 /** What a user sees of a running cluster: live figures, deaths with evidence, a moving leader, a lost majority. */
 
-test.use({ wish: runningCluster });
+test.use({ wish: runningCluster, shared: true });
 
 const row = (page: Page, alias: string): Locator =>
   page.getByRole('grid').getByRole('row').filter({ hasText: alias });
@@ -108,8 +108,7 @@ test('the table can be sorted, filtered, fitted and walked with the keyboard, an
       `http://${hosts[1]}:8802/`,
     );
     await expect(drawer.getByRole('img', { name: /^Memory: used now/ })).toBeVisible();
-    const { violations } = await new AxeBuilder({ page }).analyze();
-    expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
+    expect(await findings(page)).toEqual([]);
     await page.keyboard.press('Escape');
     await expect(drawer).toHaveCount(0);
     await row(page, 'datanode2').getByRole('button', { name: 'datanode2' }).click();
@@ -134,8 +133,8 @@ test('the table can be sorted, filtered, fitted and walked with the keyboard, an
   });
 
   await test.step('a viewer sees it all and can select nothing', async () => {
-    await page.context().clearCookies();
     await signIn(page, viewer);
+    await page.goto('/clusters');
     const line = page.getByRole('row').filter({ hasText: 'market-data' });
     await expect(line).toContainText('3 of 3');
     await line.getByRole('link', { name: 'market-data' }).click();

@@ -10,7 +10,7 @@ import { resume, viewOf } from './faults/runs.ts';
 import { beginWatch, endWatch, filesWithSecrets } from './faults/watch-hosts.ts';
 import { Client } from './support/client.ts';
 import { hosts, onEveryHost, onHost, sandbox } from './support/hosts.ts';
-import { fillSignIn, runEnds, signIn, startRun } from './support/pages.ts';
+import { fillSignIn, runEnds, signInByForm, startRun } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
 /** Everything secret that is entered during the journey, right and wrong; no two alike, and long enough not to turn up by chance. */
@@ -149,7 +149,7 @@ test('secrets that were entered are found in no file, log, answer, page or proce
     await fillSignIn(page, { ...owner, password: secrets['wrong Deck password'] });
     await expect(page.getByRole('alert').first()).toBeVisible();
     await keepPage();
-    await signIn(page, owner);
+    await signInByForm(page, owner);
 
     const ddb = {
       'Credential name': 'planted key',

@@ -35,7 +35,6 @@ test('an operator finds a long query, ends it and closes a session; jobs say wha
   await expect(query).toContainText('computenode2');
   await expect(page.getByRole('button', { name: /^(Stop|Close)/ })).toHaveCount(0);
 
-  await page.context().clearCookies();
   await signIn(page);
   await page.goto(work);
   await expect(region('Finished jobs').getByRole('row').filter({ hasText: 'nightly' })).toContainText(

@@ -1,5 +1,7 @@
 // The phases of `npm test`. Some run side by side: each worker takes the first of the list whose needs are met.
+import { readFileSync } from 'node:fs';
 
+const mocks = (file) => /^vi\.mock\(/m.test(readFileSync(file, 'utf8'));
 const node = process.execPath;
 const hosts = (count) => ['bash', 'e2e/sandbox/sandbox.sh', 'with', String(count), '--'];
 const sandbox = hosts(3);
@@ -8,6 +10,8 @@ const reporter = './scripts/reporter.mjs';
 const step = (name) => [node, 'scripts/step.mjs', name];
 const vitest = (project, files) => [
   ...[node, 'node_modules/vitest/vitest.mjs', 'run', '--project', project],
+  ...(files.some(mocks) ? [] : ['--no-isolate']),
+  '--maxWorkers=1',
   // the order of files would follow the times of earlier runs
   ...['--no-cache', '--reporter=default', `--reporter=${reporter}`, ...files],
 ];
@@ -84,7 +88,7 @@ const SECONDS = {
 };
 const USUAL = { unit: 0.3, integration: 8, containers: 60, e2e: 40, 'e2e containers': 120 };
 /** Every part with hosts boots its own. */
-const PART_SECONDS = 300;
+const PART_SECONDS = 420;
 
 /** Fills parts of about the same length, the longest files first, so that all workers end at about the same time. */
 function partsOf({ suite, has, part = suite, ...rest }, all) {
@@ -92,7 +96,9 @@ function partsOf({ suite, has, part = suite, ...rest }, all) {
   const parts = [];
   for (const file of all.filter((name) => has.test(name)).sort((a, b) => secondsOf(b) - secondsOf(a))) {
     const seconds = secondsOf(file);
-    const open = parts.find((each) => each.seconds + seconds <= PART_SECONDS);
+    const open = parts.find(
+      (each) => mocks(each.files[0]) === mocks(file) && each.seconds + seconds <= PART_SECONDS,
+    );
     if (open) Object.assign(open, { seconds: open.seconds + seconds, files: [...open.files, file] });
     else parts.push({ seconds, files: [file] });
   }

@@ -16,6 +16,7 @@ const WORKERS = availableParallelism() + 1;
 /** More files than these do not fail by chance. */
 const MOST_REPEATED = 12;
 const SLOWEST_SHOWN = 15;
+const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --require ${JSON.stringify(path.join(root, 'scripts/short-lived.cjs'))}`;
 
 let total = sum([]);
 const told = [];
@@ -54,7 +55,7 @@ async function run(phase, files, name) {
   const start = Date.now();
   const report = `${place}.jsonl`;
   const { problem } = await runChild(phase.command(files, place), {
-    env: { DECK_REPORT: report },
+    env: { DECK_REPORT: report, NODE_OPTIONS },
     label: name,
   });
   const results = readReport(report);

@@ -124,7 +124,7 @@ async function deployed(clusterId: string, actor: Actor): Promise<string> {
   await boot();
   const runId = await begin(deploy, { clusterId, until: 'start' }, { accepted: [] }, actor);
   let view = await getRunView(runId);
-  for (; ['queued', 'running'].includes(view.status); view = await getRunView(runId)) await sleep(200);
+  for (; ['queued', 'running'].includes(view.status); view = await getRunView(runId)) await sleep(500);
   await stopEngine();
   if (view.status !== 'succeeded')
     throw new Error(`the deployment ${view.status}: ${JSON.stringify(view.error)}`);

@@ -15,12 +15,13 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createClient } from '@libsql/client';
+import { newDataDir } from '@/lib/testing/empty-database';
 import { leaderSite, wholeCluster } from '../faults/cluster.ts';
 import { type Arranged, arrange, type Wish } from './arrange.ts';
 import { Client } from './client.ts';
 import { hosts, killEverything, onEveryHost, onHost, pipe, sandbox } from './hosts.ts';
 import { until } from './poll.ts';
-import { newDataDir, root } from './server.ts';
+import { root } from './server.ts';
 
 const UNUSED_MS = 3 * 3_600_000;
 

@@ -1,8 +1,20 @@
 import { expect, type Page } from '@playwright/test';
 import { administrator } from './arrange.ts';
 
+/** Gives the browser a session by sending the form as it is sent without scripts; no page is opened. */
+export async function signIn(page: Page, { username, password } = administrator): Promise<void> {
+  await page.context().clearCookies({ name: /session_token/ });
+  const form = await (await page.request.get('/sign-in', { maxRetries: 3 })).text();
+  const hidden = [...form.matchAll(/name="(\$ACTION[^"]*)"(?: value="([^"]*)")?/g)].map(
+    ([, name, value = '']) => [name, value.replaceAll('&quot;', '"')],
+  );
+  const multipart = { ...Object.fromEntries(hidden), username, password };
+  const answer = await page.request.post('/sign-in', { multipart, maxRedirects: 0, maxRetries: 3 });
+  expect(answer.headers().location, `${username} signs in`).toBe('/clusters');
+}
+
 /** Signs in through the form and waits for the first page. */
-export async function signIn(
+export async function signInByForm(
   page: Page,
   account: { username: string; password: string } = administrator,
 ): Promise<void> {

@@ -1,6 +1,7 @@
 const intervalMs = 100;
-/** Questions that start programs on hosts leave the others as much of the processor as they take. */
-const pauseAfter = (tookMs: number) => Math.max(intervalMs, 2 * tookMs);
+/** Questions that start programs on hosts leave the others as much of the processor as they take; what has taken long is asked for less often. */
+const pauseAfter = (tookMs: number, waitedMs: number) =>
+  Math.max(intervalMs, 2 * tookMs, Math.min(waitedMs / 8, 1000));
 /** Only ends what hangs: no test may break on it, however busy the machine is. */
 const PATIENCE_MS = 12 * 60_000;
 
@@ -10,7 +11,7 @@ export async function until<T>(
   ask: () => T | undefined | false | Promise<T | undefined | false>,
   withinMs = PATIENCE_MS,
 ): Promise<T> {
-  const deadline = Date.now() + withinMs;
+  const began = Date.now();
   let last: unknown;
   for (;;) {
     const asked = Date.now();
@@ -20,9 +21,9 @@ export async function until<T>(
     } catch (error) {
       last = error;
     }
-    if (Date.now() > deadline) {
+    if (Date.now() > began + withinMs) {
       throw new Error(`Not within ${withinMs} ms: ${what}${last ? ` (${last})` : ''}`);
     }
-    await new Promise((resolve) => setTimeout(resolve, pauseAfter(Date.now() - asked)));
+    await new Promise((resolve) => setTimeout(resolve, pauseAfter(Date.now() - asked, Date.now() - began)));
   }
 }

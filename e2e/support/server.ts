@@ -1,8 +1,8 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { newDataDir } from '../../lib/testing/empty-database.ts';
 import { freePort } from './free-port.ts';
 import { until } from './poll.ts';
 
@@ -24,13 +24,6 @@ export interface Deck {
   stop(): Promise<number | null>;
   /** Ends the server and removes its data. */
   remove(): Promise<void>;
-}
-
-/** A new private data directory with a migrated database. */
-export function newDataDir(): string {
-  const dir = mkdtempSync(path.join(tmpdir(), 'deck-e2e-'));
-  migrate(dir);
-  return dir;
 }
 
 function migrate(dataDir: string): void {

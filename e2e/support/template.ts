@@ -1,10 +1,10 @@
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { newDataDir } from '@/lib/testing/empty-database';
 import { type Arranged, arrange, type Wish } from './arrange.ts';
 import { deployedCluster } from './deployed.ts';
 import { onEveryHost } from './hosts.ts';
-import { newDataDir } from './server.ts';
 
 interface Template {
   dir: string;

@@ -1,8 +1,9 @@
-import { rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { test as base, expect, type Page } from '@playwright/test';
+import { newDataDir } from '@/lib/testing/empty-database';
 import type { Arranged, Wish } from './arrange.ts';
 import { cleanHosts } from './hosts.ts';
-import { type Deck, newDataDir, startDeck } from './server.ts';
+import { type Deck, startDeck } from './server.ts';
 import { arrangedDataDir } from './template.ts';
 
 export { expect };
@@ -12,8 +13,8 @@ interface Options {
   wish: Wish | false;
   /** More settings for the server's environment. */
   deckEnv: Record<string, string>;
-  /** For journeys that leave everything as it was: those of the same wish follow each other on one server. */
-  onlyReads: boolean;
+  /** The journeys of a file that have the same wish follow each other on one server and one cluster; each also runs alone. */
+  shared: boolean;
 }
 
 interface Prepared {
@@ -27,9 +28,7 @@ interface Guard {
 }
 
 interface Fixtures {
-  /** Hosts without DolphinDB and without faults. */
-  cleanHosts: undefined;
-  prepared: Prepared;
+  stage: Stage;
   arranged: Arranged;
   deck: Deck;
   guard: Guard;
@@ -47,46 +46,42 @@ async function prepare(wish: Wish | false): Promise<Prepared> {
   return { dir: newDataDir(), arranged: { administratorId: '', hostIds: {} } };
 }
 
-/** The servers of those that only read, by their wishes. */
-type Readers = Map<string, { prepared: Prepared; deck: Deck }>;
+/** What a journey plays on. */
+interface Stage extends Prepared {
+  deck: Deck;
+  /** Which journeys may take it over. */
+  name: string;
+}
 
-export const test = base.extend<Options & Fixtures, { readers: Readers }>({
+export const test = base.extend<Options & Fixtures, { left: { stage?: Stage } }>({
   wish: [{}, { option: true }],
   deckEnv: [{}, { option: true }],
-  onlyReads: [false, { option: true }],
+  shared: [false, { option: true }],
 
-  readers: [
+  left: [
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the names of the fixtures from the pattern
     async ({}, use) => {
-      const readers: Readers = new Map();
-      await use(readers);
-      for (const { deck } of readers.values()) await deck.remove();
+      const left: { stage?: Stage } = {};
+      await use(left);
+      await left.stage?.deck.remove();
     },
     { scope: 'worker' },
   ],
 
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the names of the fixtures from the pattern
-  cleanHosts: async ({}, use) => {
-    await cleanHosts();
-    await use(undefined);
-  },
-  prepared: async ({ wish, onlyReads, readers, cleanHosts: _clean }, use) => {
-    const name = JSON.stringify(wish);
-    const known = onlyReads ? readers.get(name) : undefined;
-    const prepared = known?.prepared ?? (await prepare(wish));
-    if (onlyReads && !known)
-      readers.set(name, { prepared, deck: await startDeck({ dataDir: prepared.dir }) });
-    await use(prepared);
-    if (!onlyReads) rmSync(prepared.dir, { recursive: true, force: true });
-  },
-  arranged: async ({ prepared }, use) => use(prepared.arranged),
-  deck: async ({ prepared, wish, deckEnv, onlyReads, readers }, use, info) => {
-    const shared = onlyReads ? readers.get(JSON.stringify(wish))?.deck : undefined;
-    const deck = shared ?? (await startDeck({ dataDir: prepared.dir, env: deckEnv }));
-    await use(deck);
+  stage: async ({ wish, deckEnv, shared, left }, use, info) => {
+    const name = JSON.stringify([shared ? info.file : info.testId, wish, deckEnv]);
+    if (left.stage?.name !== name) {
+      await left.stage?.deck.remove();
+      await cleanHosts();
+      const prepared = await prepare(wish);
+      left.stage = { ...prepared, name, deck: await startDeck({ dataDir: prepared.dir, env: deckEnv }) };
+    }
+    const { deck } = left.stage;
+    await use(left.stage);
     if (info.status !== info.expectedStatus) writeFileSync(info.outputPath('server.log'), deck.log());
-    if (!shared) await deck.remove();
   },
+  arranged: async ({ stage }, use) => use(stage.arranged),
+  deck: async ({ stage }, use) => use(stage.deck),
   baseURL: async ({ deck }, use) => use(deck.url),
 
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the names of the fixtures from the pattern

@@ -148,7 +148,7 @@ export class Deck {
       const run = runId ? await this.ask<RunPicture>('run', runId) : (await this.ask<Picture>('picture')).run;
       if (!ACTIVE.has(run.status)) return run;
       if (Date.now() > end) return 'waits';
-      await new Promise((resolve) => setTimeout(resolve, 150));
+      await new Promise((resolve) => setTimeout(resolve, 500));
     }
   }
 

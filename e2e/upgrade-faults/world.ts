@@ -2,10 +2,10 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { openSession } from '@/lib/dolphindb/session';
 import { scalar } from '@/lib/dolphindb/values';
+import { newDataDir } from '@/lib/testing/empty-database';
 import { arrange, readyDraft } from '../support/arrange.ts';
 import { hosts, onHost, sandbox } from '../support/hosts.ts';
 import { until } from '../support/poll.ts';
-import { newDataDir } from '../support/server.ts';
 import { Deck } from './deck.ts';
 import { prepareDisk } from './injections.ts';
 

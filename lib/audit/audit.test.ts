@@ -1,9 +1,7 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { noFormula } from '@/lib/format/csv';
 import { dayBegins, zoned } from '@/lib/format/zones';
 import { auditPairs, auditSentence } from './sentences';
-
-vi.mock('server-only', () => ({}));
 
 test('a row says in the reader’s language what happened, and the rest in pairs of words', () => {
   const row = {

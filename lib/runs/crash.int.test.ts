@@ -2,15 +2,18 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { migratedDirectory } from './fixtures/database';
+import { bundled } from '@/e2e/support/bundle';
+import { newDataDir } from '@/lib/testing/empty-database';
 import { states, until } from './fixtures/plans';
 import type { RunView } from './view';
 
+let program: string;
 let data: string;
 let world: string;
 
-beforeAll(() => {
-  data = migratedDirectory();
+beforeAll(async () => {
+  program = await bundled('lib/runs/fixtures/crash-child.ts');
+  data = newDataDir();
   world = path.join(data, 'world');
   mkdirSync(path.join(world, 'effects'), { recursive: true });
 });
@@ -22,14 +25,7 @@ interface Outcome {
 }
 
 function deck(mode: 'create' | 'resume') {
-  const args = [
-    '--conditions=react-server',
-    '--import',
-    'tsx',
-    'lib/runs/fixtures/crash-child.ts',
-    mode,
-    world,
-  ];
+  const args = ['--conditions=react-server', program, mode, world];
   const child = spawn(process.execPath, args, {
     env: { ...process.env, DECK_DATA: data },
     stdio: ['ignore', 'pipe', 'pipe'],

@@ -31,7 +31,8 @@ seed_inside() { # runs in a mount name space of its own
 seed_accounts() {
   local root=$1 user
   for user in ddb ops dba; do chroot "$root" useradd -m -s /bin/bash "$user"; done
-  printf '%s\n' "root:$ROOT_PASSWORD" "ddb:$DDB_PASSWORD" "ops:$OPS_PASSWORD" "dba:$DBA_PASSWORD" | chroot "$root" chpasswd
+  printf '%s\n' "root:$ROOT_PASSWORD" "ddb:$DDB_PASSWORD" "ops:$OPS_PASSWORD" "dba:$DBA_PASSWORD" |
+    chroot "$root" chpasswd -c SHA256 -s 1000 # these passwords are published; the usual hash makes every login slow
   echo 'ddb ALL=(ALL) NOPASSWD: ALL' > "$root/etc/sudoers.d/ddb"
   echo 'dba ALL=(ALL) ALL' > "$root/etc/sudoers.d/dba"
   chmod 440 "$root"/etc/sudoers.d/*

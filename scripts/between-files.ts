@@ -1,0 +1,15 @@
+// Test files that mock no module share a process, and so load Deck once (ADR 023). What one of them has set up ends with it.
+import { afterAll, vi } from 'vitest';
+import { closeAll } from '@/lib/shutdown';
+
+const env = { ...process.env };
+
+afterAll(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+  closeAll();
+  Reflect.deleteProperty(globalThis, 'deckSingletons');
+  for (const name of Object.keys(process.env)) if (!(name in env)) delete process.env[name];
+  Object.assign(process.env, env);
+});
