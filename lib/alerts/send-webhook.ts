@@ -46,7 +46,7 @@ export async function sendWebhook(
     ms: Math.round(performance.now() - began),
   });
   try {
-    const { url, body, headers } = webhookRequest(preset, target, notice, began);
+    const { url, body, headers } = webhookRequest(preset, target, notice, Date.now());
     const response = await fetch(url, {
       method: 'POST',
       body,

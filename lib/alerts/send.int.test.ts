@@ -20,11 +20,13 @@ afterEach(async () => {
 const post = (secret?: string, timeoutMs = 5000) =>
   sendWebhook('json', { url: sink.url, ...(secret ? { secret } : {}) }, notice, timeoutMs);
 
-test('a webhook gets the JSON, signed with the secret', async () => {
+test('a webhook gets the JSON, signed with the secret and the time of day', async () => {
+  const before = Math.floor(Date.now() / 1000);
   expect(await post('s3cret-key')).toMatchObject({ ok: true, answer: 'HTTP 200 OK · ok' });
   const [{ body, headers }] = sink.posted as [HttpSink['posted'][number]];
   expect(JSON.parse(body)).toEqual({ version: 1 });
   expect(headers['content-type']).toContain('application/json');
+  expect(Number(headers['x-deck-timestamp'])).toBeGreaterThanOrEqual(before);
   expect(headers['x-deck-signature']).toBe(
     signature('s3cret-key', String(headers['x-deck-timestamp']), body),
   );
