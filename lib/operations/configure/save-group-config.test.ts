@@ -82,6 +82,15 @@ describe('saving through the leader', () => {
     expect(said.join()).toContain('confirmed by controller2');
   });
 
+  test('whose answer is lost is checked by the next leader, and put back when that refuses it', async () => {
+    faults = [
+      { call: 'saveClusterNodesConfigs', when: 'after', error: lost },
+      { call: 'reloadClusterConfig', when: 'before', error: refusal },
+    ];
+    await expect(saveGroupConfig.apply(ctx, args)).rejects.toMatchObject({ code: 'CONFIG-REFUSED' });
+    expect(group).toEqual(BEFORE);
+  });
+
   test('whose call never arrived is said to be not saved and saved again', async () => {
     faults = [{ call: 'saveClusterNodesConfigs', when: 'before', error: lost }];
     await saveGroupConfig.apply(ctx, args);

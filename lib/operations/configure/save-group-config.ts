@@ -42,8 +42,8 @@ function unknown(keys: string, cause: unknown): AppError {
   });
 }
 
-/** Finds out from the present leader what became of a save whose answer never came; says it in the log and gives what is still to be saved. */
-async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): Promise<GroupDocumentArgs[]> {
+/** Finds out from the present leader what became of a save whose answer never came; says it in the log. */
+async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): Promise<void> {
   const keys = args.documents.map(({ key }) => key).join(', ');
   const why = isDdbError(cause) ? cause.code : 'error';
   ctx.log(
@@ -60,7 +60,6 @@ async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): 
     ctx.signal.throwIfAborted();
     throw unknown(keys, error);
   }
-  const open: GroupDocumentArgs[] = [];
   for (const [at, document] of args.documents.entries()) {
     const { standing, by, now } = found[at] as Found;
     if (standing === 'other')
@@ -71,19 +70,13 @@ async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): 
         en: `${document.key}: not saved, says ${by}; saving again`,
         zh: `${document.key}：${by} 确认未保存，将重新保存`,
       });
-      open.push(document);
     }
   }
-  return open;
 }
 
-async function saveAll(
-  ctx: ActionContext,
-  args: SaveGroupArgs,
-  documents: GroupDocumentArgs[],
-): Promise<void> {
+async function saveAll(ctx: ActionContext, args: SaveGroupArgs): Promise<void> {
   await onLeader(ctx, args.clusterId, args.controllers, async (session, leader) => {
-    for (const document of documents)
+    for (const document of args.documents)
       await saveDocument(ctx, session, leader, document, (now) =>
         changedMeanwhile(args.clusterId, document.key, nameOf(leader), now, document.text),
       );
@@ -113,11 +106,12 @@ export const saveGroupConfig: Action<SaveGroupArgs> = {
   },
   async apply(ctx, args) {
     try {
-      await saveAll(ctx, args, args.documents);
+      await saveAll(ctx, args);
     } catch (error) {
       if (!isDdbError(error, ...UNCERTAIN)) throw error;
-      const open = await settle(ctx, args, error);
-      if (open.length > 0) await saveAll(ctx, args, open);
+      await settle(ctx, args, error);
+      // What was saved is not saved again, but no leader has checked it yet.
+      await saveAll(ctx, args);
     }
   },
 };
