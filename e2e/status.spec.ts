@@ -25,6 +25,13 @@ test('health for anybody, a full disk said on every page, figures for Prometheus
   await page.getByRole('button', { name: 'Create a token' }).click();
   const token = (await page.getByTestId('metrics-token').textContent()) ?? '';
   expect(token.length).toBeGreaterThan(40);
+  await test.step('the token, which is shown once, is copied also where Deck is served by plain HTTP', async () => {
+    await page.context().grantPermissions(['clipboard-read']);
+    const clipboard = await page.evaluateHandle(() => navigator.clipboard);
+    await page.evaluate(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'));
+    await page.getByTestId('metrics-token').locator('..').getByRole('button', { name: 'Copy' }).click();
+    await expect.poll(() => clipboard.evaluate((real) => real.readText())).toBe(token);
+  });
   const answer = await figures(token);
   expect(answer.status).toBe(200);
   expect(await answer.text()).toMatch(/^deck_clusters 0$/m);

@@ -11,6 +11,7 @@ import {
   useState,
 } from 'react';
 import { Button } from '@/components/ui/button';
+import { copyText } from '@/components/ui/clipboard';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/i18n/client';
 import type { KnownStop } from '@/lib/outages/types';
@@ -118,7 +119,7 @@ export function LogList(props: Props) {
     }
     if (event.key === 'c' && !event.ctrlKey && !event.metaKey && current) {
       const entry = entries.find(({ key }) => key === current);
-      if (entry) void navigator.clipboard?.writeText(entry.text);
+      if (entry) void copyText(entry.text);
     }
     if (event.key === 'Enter' && current) show(current);
   };

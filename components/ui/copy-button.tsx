@@ -3,6 +3,7 @@
 import { Check, Copy } from 'lucide-react';
 import { useState } from 'react';
 import { useT } from '@/lib/i18n/client';
+import { copyText } from './clipboard';
 
 export function CopyButton({ text, label }: { text: string; label?: string }) {
   const t = useT();
@@ -14,8 +15,7 @@ export function CopyButton({ text, label }: { text: string; label?: string }) {
       aria-label={label ?? t({ en: 'Copy', zh: '复制' })}
       className="rounded p-1 text-muted hover:bg-raised hover:text-ink"
       onClick={async () => {
-        await navigator.clipboard?.writeText(text);
-        setCopied(true);
+        setCopied(await copyText(text));
         setTimeout(() => setCopied(false), 1500);
       }}
     >

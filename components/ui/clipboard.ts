@@ -1,0 +1,16 @@
+/** Puts text on the clipboard and says whether it got there. Pages served by plain HTTP have no `navigator.clipboard`, only the older command. */
+export async function copyText(text: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    const put = (event: ClipboardEvent) => {
+      event.clipboardData?.setData('text/plain', text);
+      event.preventDefault();
+    };
+    document.addEventListener('copy', put);
+    const done = document.execCommand('copy');
+    document.removeEventListener('copy', put);
+    return done;
+  }
+}
