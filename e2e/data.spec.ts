@@ -103,6 +103,13 @@ test('scripts run whole or in part, can be cancelled, keep their variables, and 
   await expect(past).toContainText('computenode1');
   await past.click();
   await expect(page.getByRole('textbox', { name: 'Script 2' })).toContainText('password = ***');
+
+  const scripts = page.getByRole('list', { name: 'Scripts' });
+  for (let open = 2; open < 13; open++) await scripts.getByRole('button').last().click();
+  await expect(
+    scripts.getByRole('button', { name: /^Script \d+$/ }),
+    'no script gives way to a new one',
+  ).toHaveCount(13);
 });
 
 test('an administrator gives a program an account of its own on the cluster, and takes it back', async ({

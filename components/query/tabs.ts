@@ -19,12 +19,11 @@ interface Tabs {
 }
 
 const none: Tabs = { tabs: [], current: '' };
-const most = 12;
 
 function withTab({ tabs }: Tabs, node: string, text: string): Tabs {
   const number = Math.max(0, ...tabs.map((tab) => tab.number)) + 1;
   const tab = { id: crypto.randomUUID?.() ?? `${Date.now()}-${number}`, number, node, text };
-  return { tabs: [...tabs, tab].slice(-most), current: tab.id };
+  return { tabs: [...tabs, tab], current: tab.id };
 }
 
 /** Keeps the scripts that somebody has open on a cluster, as long as the browser's tab lives. */
