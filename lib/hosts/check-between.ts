@@ -3,7 +3,6 @@ import { db } from '@/lib/db/client';
 import { AppError, toAppError } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
 import { connectHost } from '@/lib/ssh/connect';
-import type { HostConnection } from '@/lib/ssh/types';
 import { forNodes } from './node-address';
 import { checkBetween } from './probe/between';
 import { targetFor } from './target';
@@ -16,6 +15,10 @@ export interface BetweenReport {
   /** Attempts made, and how many of them got through. */
   tried: number;
   reached: number;
+}
+
+async function connectTo({ id, address }: { id: string; address: string }) {
+  return { hostId: id, address, conn: await connectHost(await targetFor(id), { timeoutMs: connectMs }) };
 }
 
 /** Compares the clocks of hosts and proves that each port can be reached from all the others; throws the SSH errors and HOST-TOO-FEW. */
@@ -31,20 +34,15 @@ export async function checkBetweenHosts(
   }
   const found = await db().host.findMany({ where: { id: { in: hostIds } } });
   const hosts = found.map(forNodes);
-  const open: HostConnection[] = [];
+  const opening = hosts.map(connectTo);
   try {
-    const connected = await Promise.all(
-      hosts.map(async ({ id, address }) => {
-        const conn = await connectHost(await targetFor(id), { timeoutMs: connectMs });
-        open.push(conn);
-        return { hostId: id, address, conn };
-      }),
-    );
+    const connected = await Promise.all(opening);
     const ports = hosts.flatMap(({ address }) => portsOf(address).map((port) => ({ address, port })));
     const { findings, reaches } = await checkBetween(connected, ports, { timeoutMs: allMs });
     return { findings, tried: reaches.length, reached: reaches.filter((r) => r.result === 'ok').length };
   } finally {
-    for (const conn of open) conn.close();
+    // Also those that come about after another one has failed.
+    for (const each of opening) each.then(({ conn }) => conn.close()).catch(() => {});
   }
 }
 
@@ -59,17 +57,7 @@ export async function checkJoining(
   const fresh = new Set(joining.map(({ address }) => address));
   const hosts = [...joining, ...known];
   const asked = await Promise.all(
-    hosts.map(async ({ id, address }) => {
-      try {
-        return {
-          hostId: id,
-          address,
-          conn: await connectHost(await targetFor(id), { timeoutMs: connectMs }),
-        };
-      } catch (error) {
-        return notAsked(address, error);
-      }
-    }),
+    hosts.map((host) => connectTo(host).catch((error) => notAsked(host.address, error))),
   );
   const open = asked.flatMap((each) => ('conn' in each ? [each] : []));
   const failed = asked.flatMap((each) => ('conn' in each ? [] : [each]));
