@@ -42,7 +42,7 @@ export function LicenceBadge({ expires, at }: { expires: string; at: number }) {
   const days = daysUntil(expires, at);
   if (days < 0)
     return <Badge tone="failed">{t({ en: `expired ${expires}`, zh: `已于 ${expires} 到期` })}</Badge>;
-  if (days < soonDays)
+  if (days <= soonDays)
     return (
       <Badge tone="attention">
         {t({ en: `${expires}, ${counted(days, 'day')} left`, zh: `${expires}，剩余 ${days} 天` })}

@@ -37,10 +37,11 @@ async function askNode(session: DdbSession): Promise<Partial<NodeLicence>> {
   return { loaded, ...(server && { server }), ...(memoryGb && { memoryGb }), ...(workers && { workers }) };
 }
 
-async function nodeLicence({ alias, role, address, port, hostId, dir }: NodeArgs): Promise<NodeLicence> {
+async function nodeLicence(placed: NodeArgs): Promise<NodeLicence> {
+  const { alias, role, address, port, hostId, dir } = placed;
   const node: NodeLicence = { alias, role, address, port, hostId, dir };
   try {
-    return { ...node, ...(await asGuest(node, ASK_MS, askNode)) };
+    return { ...node, ...(await asGuest(placed, ASK_MS, askNode)) };
   } catch (error) {
     return { ...node, error: publicError(error) };
   }
