@@ -82,7 +82,7 @@ function GlanceRow({ cluster, glance }: { cluster: ClusterSummary; glance?: Clus
       </Td>
       <Td>
         {alerts > 0 ? (
-          <Link href={`/alerts?cluster=${cluster.id}`}>
+          <Link href="/alerts">
             <Badge tone="attention">{alerts}</Badge>
           </Link>
         ) : (

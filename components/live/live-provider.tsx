@@ -12,7 +12,7 @@ const FirstContext = createContext<ClusterStatus | undefined>(undefined);
 
 function clusterOf(path: string): string | undefined {
   const id = /^\/clusters\/([^/]+)/.exec(path)?.[1];
-  return id === 'new' ? undefined : id;
+  return id === 'new' || id === 'take-over' ? undefined : id;
 }
 
 interface LiveProviderProps {
