@@ -8,22 +8,12 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, describe, expect, test } from 'vitest';
 import { sha256 } from '@/lib/sha256';
-import { describeDirectories, makeDirectory, parseDirectories, testPath } from './directories';
-import { readAsBase64, receiveFile, receiveUpload, sha256Of } from './files';
+import { describeDirectories, parseDirectories } from './directories';
+import { readAsBase64, receiveFile, receiveUpload } from './files';
 import { isServer, listProcesses, parseProcesses, terminateProcesses } from './processes';
-import { unpackPackage } from './unpack';
 
-const {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} = fs;
+const { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } =
+  fs;
 const root = mkdtempSync(path.join(tmpdir(), "deck commands ' "));
 afterAll(() => rmSync(root, { recursive: true }));
 
@@ -89,8 +79,7 @@ describe('files', () => {
     expect(huge.stdout).toMatch(/^deck-space \d+\n$/);
   });
 
-  test('hash and read back agree with the file', () => {
-    expect(sh(sha256Of(file)).stdout.trim()).toBe(sha256(content));
+  test('what is read back agrees with the file', () => {
     expect(sh(readAsBase64(file, 100)).stdout).toBe(`data\n${content.toString('base64')}\n`);
     expect(sh(readAsBase64(file, 3)).stdout).toBe('large\n');
     expect(sh(readAsBase64(`${file}x`, 3)).stdout).toBe('none\n');
@@ -100,8 +89,7 @@ describe('files', () => {
 describe('directories', () => {
   test('a directory, its parents and what is in it are described', () => {
     const deep = path.join(root, 'x', 'y z');
-    expect(sh(makeDirectory(deep)).status).toBe(0);
-    expect(sh(testPath('-d', deep)).status).toBe(0);
+    mkdirSync(deep, { recursive: true });
     writeFileSync(path.join(deep, 'one'), '');
     const [full, missing, other] = parseDirectories(
       sh(describeDirectories([deep, `${deep}/p/q`, `${deep}/one`])).stdout,
@@ -128,45 +116,6 @@ describe('directories', () => {
       nearestWritable: true,
     });
     expect(other).toMatchObject({ exists: false, other: true });
-  });
-});
-
-describe('packages', () => {
-  const source = path.join(root, 'source');
-  mkdirSync(path.join(source, 'server', 'clusterDemo'), { recursive: true });
-  writeFileSync(path.join(source, 'server', 'dolphindb'), '#!/bin/sh\n', { mode: 0o644 });
-  writeFileSync(path.join(source, 'server', 'clusterDemo', 'startController.sh'), '', { mode: 0o644 });
-  const zip = path.join(root, 'p 1.zip');
-  execFileSync('python3', [
-    '-c',
-    'import shutil,sys; shutil.make_archive(sys.argv[1][:-4], "zip", sys.argv[2])',
-    zip,
-    source,
-  ]);
-
-  test('unpacking gives a whole server directory with its programs executable, and nothing else', () => {
-    const installDir = path.join(root, 'opt', 'ddb 1');
-    const result = sh(unpackPackage({ zip, installDir, tag: 'run/1' }));
-    expect(result).toMatchObject({ status: 0, stderr: '' });
-    expect(readdirSync(installDir)).toEqual(['server']);
-    expect(statSync(path.join(installDir, 'server', 'dolphindb')).mode & 0o111).toBe(0o111);
-    expect(statSync(path.join(installDir, 'server', 'clusterDemo', 'startController.sh')).mode & 0o111).toBe(
-      0o111,
-    );
-    expect(existsSync(path.join(installDir, 'server', 'clusterDemo', 'data'))).toBe(true);
-    expect(sh(unpackPackage({ zip, installDir, tag: 'run/1' })).status).toBe(73);
-  });
-
-  test('a package without a server leaves nothing behind', () => {
-    const bad = path.join(root, 'bad.zip');
-    execFileSync('python3', [
-      '-c',
-      'import zipfile,sys; zipfile.ZipFile(sys.argv[1], "w").writestr("readme", "x")',
-      bad,
-    ]);
-    const installDir = path.join(root, 'opt', 'ddb2');
-    expect(sh(unpackPackage({ zip: bad, installDir, tag: 'r' })).status).toBe(65);
-    expect(readdirSync(installDir)).toEqual([]);
   });
 });
 

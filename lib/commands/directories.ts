@@ -1,15 +1,5 @@
 import { quote } from './quote';
 
-/** Gives the command that makes a directory with its parents; nothing changes when it is there. */
-export function makeDirectory(directory: string, mode = 0o755): string {
-  return `mkdir -p -m ${mode.toString(8)} -- ${quote(directory)}`;
-}
-
-/** Gives the command that succeeds when the path passes one test of sh: `-e` there, `-d` directory, `-f` file, `-x` executable, `-w` writable. */
-export function testPath(flag: '-e' | '-d' | '-f' | '-x' | '-w' | '-s', path: string): string {
-  return `test ${flag} ${quote(path)}`;
-}
-
 export interface DirectoryState {
   path: string;
   exists: boolean;

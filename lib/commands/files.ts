@@ -1,18 +1,11 @@
 import { quote } from './quote';
 
-/** Gives the shell function `deck_hash`, which hashes standard input: openssl where it is (three times as fast), else sha256sum, else shasum. */
-export function hashFunction(): string {
-  return [
-    'deck_hash() {',
-    'if command -v openssl >/dev/null 2>&1; then openssl dgst -sha256 -r; elif command -v sha256sum >/dev/null 2>&1; then sha256sum; else shasum -a 256; fi',
-    '}',
-  ].join('\n');
-}
-
-/** Gives the command that prints the SHA-256 of a file in hex. */
-export function sha256Of(file: string): string {
-  return `${hashFunction()}\ndeck_hash < ${quote(file)} | cut -c1-64`;
-}
+/** The shell function `deck_hash`, which hashes standard input: openssl where it is (three times as fast), else sha256sum, else shasum. */
+const HASH_FUNCTION = [
+  'deck_hash() {',
+  'if command -v openssl >/dev/null 2>&1; then openssl dgst -sha256 -r; elif command -v sha256sum >/dev/null 2>&1; then sha256sum; else shasum -a 256; fi',
+  '}',
+].join('\n');
 
 /** Gives the command that prints the free kilobytes that an ordinary user has in a directory. */
 export function freeKilobytes(directory: string): string {
@@ -33,7 +26,7 @@ export function receiveFile({ file, temporary, sha256, mode }: ReceiveOptions): 
   const temp = quote(temporary);
   return [
     'umask 077',
-    hashFunction(),
+    HASH_FUNCTION,
     ...removeOnExit(temp),
     `dd of=${temp} bs=64k conv=fsync status=none || exit 74`,
     `_h=$(deck_hash < ${temp} | cut -c1-64)`,
@@ -72,7 +65,7 @@ export function receiveUpload({
   const kilobytes = Math.ceil(sizeBytes / 1024);
   return [
     'umask 077',
-    hashFunction(),
+    HASH_FUNCTION,
     ...removeOnExit(temp),
     `_free=$(${freeKilobytes(directory)})`,
     `[ "\${_free:-0}" -ge ${kilobytes} ] || { echo "deck-space \${_free:-0}"; [ -d ${quote(directory)} ] || exit 74; exit 75; }`,

@@ -1,7 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import * as directories from '@/lib/commands/directories';
 import * as files from '@/lib/commands/files';
-import { unpackPackage } from '@/lib/commands/unpack';
 import { unitFile } from '@/lib/installations/systemd-unit';
 import { allActions } from '@/lib/operations';
 import * as backup from '@/lib/operations/backup/commands';
@@ -52,12 +51,9 @@ test('foreign names reach the commands on hosts, and the script in a backup, onl
     moveInto: backup.moveInto(EVIL, EVIL),
     free: backup.freeName(EVIL),
     directories: directories.describeDirectories([EVIL]),
-    make: directories.makeDirectory(EVIL),
-    there: directories.testPath('-e', EVIL),
     receive: files.receiveFile(received),
     upload: files.receiveUpload(received),
     read: files.readAsBase64(EVIL, 1),
-    unpack: unpackPackage({ zip: EVIL, installDir: EVIL, tag: 'a' }),
   };
   for (const [name, command] of Object.entries(commands)) {
     expect(command, name).toContain('EVIL');
