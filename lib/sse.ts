@@ -3,6 +3,7 @@ import { onShutdown } from './shutdown';
 
 /** Browsers connect again by themselves; the role is checked once more then. */
 const STREAM_MS = 10 * 60_000;
+const HEARTBEAT_MS = 15_000;
 
 /** Headers of a stream of server-sent events. */
 export const eventStreamHeaders = {
@@ -11,54 +12,83 @@ export const eventStreamHeaders = {
   'X-Accel-Buffering': 'no',
 };
 
-/** Where a stream's text goes. */
-export interface EventSink {
-  write(text: string): void;
-  close(): void;
-}
-
-/** Writes server-sent events as text; nothing more after `close`. */
+/** The writing end of a stream of server-sent events; it writes nothing more once the stream has ended. */
 export class EventWriter {
-  private closed = false;
+  /** Hears every text that is written. */
+  onWrite?: (text: string) => void;
+  private readonly encoder = new TextEncoder();
+  private readonly waiting: (() => void)[] = [];
 
-  constructor(private readonly sink: EventSink) {}
-
-  event(name: string, data: unknown, id?: number): void {
-    this.send(`event: ${name}\n${id === undefined ? '' : `id: ${id}\n`}data: ${JSON.stringify(data)}\n\n`);
-  }
-
-  comment(text: string): void {
-    this.send(`: ${text}\n\n`);
-  }
-
-  close(): void {
-    if (this.closed) return;
-    this.closed = true;
-    this.sink.close();
-  }
-
-  private send(text: string): void {
-    if (!this.closed) this.sink.write(text);
-  }
-}
-
-/** Gives a sink that feeds a web stream. */
-export function streamSink(controller: ReadableStreamDefaultController<Uint8Array>): EventSink {
-  const encoder = new TextEncoder();
-  return {
-    write: (text) => controller.enqueue(encoder.encode(text)),
-    close: () => {
+  /** `signal` is aborted when the stream ends. */
+  constructor(
+    private readonly controller: ReadableStreamDefaultController<Uint8Array>,
+    readonly signal: AbortSignal,
+  ) {
+    signal.addEventListener('abort', () => {
+      this.wake();
       try {
         controller.close();
       } catch {
         // A reader that left has closed it already.
       }
-    },
+    });
+  }
+
+  get isFull(): boolean {
+    return !this.signal.aborted && (this.controller.desiredSize ?? 1) <= 0;
+  }
+
+  event(name: string, data: unknown, id?: number | string): void {
+    this.write(`event: ${name}\n${id === undefined ? '' : `id: ${id}\n`}data: ${JSON.stringify(data)}\n\n`);
+  }
+
+  write(text: string): void {
+    if (this.signal.aborted) return;
+    this.controller.enqueue(this.encoder.encode(text));
+    this.onWrite?.(text);
+  }
+
+  /** Sends a comment now and then, for streams in which silence is normal. */
+  keepAlive(): void {
+    const heartbeat = setInterval(() => this.write(': heartbeat\n\n'), HEARTBEAT_MS);
+    this.signal.addEventListener('abort', () => clearInterval(heartbeat));
+  }
+
+  /** Waits for room in the reader's buffer: a slow reader holds up its own stream, not the server's memory. */
+  async room(): Promise<void> {
+    while (this.isFull) await new Promise<void>((resolve) => this.waiting.push(resolve));
+  }
+
+  /** Has those who wait for room look again. */
+  wake(): void {
+    for (const resolve of this.waiting.splice(0)) resolve();
+  }
+}
+
+/** Gives a stream of what `begin` goes on to write, until it calls `end`, the reader leaves, Deck shuts down or ten minutes are over. */
+export function eventStream(
+  reader: AbortSignal,
+  bufferBytes: number,
+  begin: (out: EventWriter, end: () => void) => void,
+): ReadableStream<Uint8Array> {
+  const stop = new AbortController();
+  const end = () => stop.abort();
+  let out: EventWriter;
+  const start = (controller: ReadableStreamDefaultController<Uint8Array>) => {
+    out = new EventWriter(controller, stop.signal);
+    // Also when `begin` throws, what it has set up so far is ended.
+    try {
+      begin(out, end);
+    } finally {
+      endsWith(stop, reader);
+    }
   };
+  const buffer = new ByteLengthQueuingStrategy({ highWaterMark: bufferBytes });
+  return new ReadableStream({ start, pull: () => out.wake(), cancel: end }, buffer);
 }
 
 /** Aborts `stop` when the reader leaves, at shutdown and after ten minutes. */
-export function endsWith(stop: AbortController, reader: AbortSignal): void {
+function endsWith(stop: AbortController, reader: AbortSignal): void {
   const leave = () => stop.abort();
   const longest = setTimeout(leave, STREAM_MS);
   const forget = onShutdown(leave);

@@ -23,3 +23,28 @@ export function onRunEvent(runId: string, listener: (event: RunEvent) => void): 
     emitter().off(runId, listener);
   };
 }
+
+/** Says when to look at a run, until the signal aborts: at once, after events of these kinds, and after `againMs` without one. What comes during a look is not missed. */
+export async function* eachChange(
+  runId: string,
+  kinds: RunEvent['what'][],
+  signal: AbortSignal,
+  againMs?: number,
+): AsyncGenerator<void> {
+  let ring = () => {};
+  const unsubscribe = onRunEvent(runId, ({ what }) => kinds.includes(what) && ring());
+  signal.addEventListener('abort', () => ring(), { once: true });
+  try {
+    while (!signal.aborted) {
+      const rung = new Promise<void>((resolve) => {
+        ring = resolve;
+      });
+      yield;
+      const timer = againMs === undefined ? undefined : setTimeout(ring, againMs);
+      await rung;
+      clearTimeout(timer);
+    }
+  } finally {
+    unsubscribe();
+  }
+}

@@ -1,6 +1,6 @@
 import 'server-only';
 import { db } from '@/lib/db/client';
-import { onRunEvent } from './events';
+import { eachChange } from './events';
 import type { LogLine } from './view';
 
 export interface LogQuery {
@@ -46,52 +46,14 @@ export async function* followLog(
   after: number,
   signal: AbortSignal,
 ): AsyncGenerator<LogLine[]> {
-  const nudge = new Nudge(signal);
-  const unsubscribe = onRunEvent(runId, (event) => event.what === 'log' && nudge.ring());
-  try {
-    for (let last = after; !signal.aborted; ) {
-      nudge.reset();
+  let last = after;
+  for await (const _ of eachChange(runId, ['log'], signal, LOOK_AGAIN_MS)) {
+    while (!signal.aborted) {
       const lines = await readLog(runId, { after: last });
       const end = lines.at(-1);
-      if (end) {
-        last = end.seq;
-        yield lines;
-      } else {
-        await nudge.wait(LOOK_AGAIN_MS);
-      }
+      if (!end) break;
+      last = end.seq;
+      yield lines;
     }
-  } finally {
-    unsubscribe();
-  }
-}
-
-/** A bell that stays rung until it is reset, so that what comes between a look and the wait is not missed. */
-class Nudge {
-  private rung = false;
-  private wake: (() => void) | undefined;
-
-  constructor(signal: AbortSignal) {
-    signal.addEventListener('abort', () => this.ring(), { once: true });
-  }
-
-  ring(): void {
-    this.rung = true;
-    this.wake?.();
-  }
-
-  reset(): void {
-    this.rung = false;
-  }
-
-  async wait(ms: number): Promise<void> {
-    if (this.rung) return;
-    await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, ms);
-      this.wake = () => {
-        clearTimeout(timer);
-        resolve();
-      };
-    });
-    this.wake = undefined;
   }
 }

@@ -1,9 +1,9 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import { constants, createGzip, type Gzip } from 'node:zlib';
+import { constants, createGzip } from 'node:zlib';
 import { hasRoom } from '@/lib/db/room';
 import { singleton } from '@/lib/singleton';
-import { type EventSink, EventWriter, endsWith, streamSink } from '@/lib/sse';
+import { type EventWriter, eventStream } from '@/lib/sse';
 import { onHub, statusHub } from './hub';
 import { glances, statusOf, watchStatus } from './status';
 import type { LiveEvents } from './wire';
@@ -35,61 +35,29 @@ export function setVisible(stream: string, aliases: string[]): boolean {
 
 /** Gives the server-sent events of one tab (`LiveEvents`); it ends after ten minutes, at shutdown and when the reader leaves. */
 export function liveEventStream(options: LiveStreamOptions): ReadableStream<Uint8Array> {
-  const stop = new AbortController();
-  return new ReadableStream<Uint8Array>(
-    {
-      start: (controller) => {
-        new LiveStream(options, controller, stop);
-      },
-      cancel: () => stop.abort(),
-    },
-    new ByteLengthQueuingStrategy({ highWaterMark: BUFFER_BYTES }) as QueuingStrategy<Uint8Array>,
-  );
+  return eventStream(options.signal, BUFFER_BYTES, (out) => new LiveStream(options, out));
 }
 
-type Controller = ReadableStreamDefaultController<Uint8Array>;
-
-/** A sink that counts what travels. Next compresses the answer and tells nobody how well, so the same is done here only to be counted. */
-class MeteredSink implements EventSink {
-  raw = 0;
-  sent = 0;
-  private readonly zip: Gzip | undefined;
-  private readonly plain: EventSink;
-
-  constructor(
-    private readonly controller: Controller,
-    gzip: boolean,
-  ) {
-    this.plain = streamSink(controller);
-    this.zip = gzip ? createGzip() : undefined;
-    this.zip?.on('data', (chunk: Buffer) => {
-      this.sent += chunk.length;
-    });
-  }
-
-  get isFull(): boolean {
-    return (this.controller.desiredSize ?? 1) <= 0;
-  }
-
-  write(text: string): void {
-    const bytes = Buffer.byteLength(text);
-    this.raw += bytes;
-    this.plain.write(text);
-    this.zip?.write(text);
-    this.zip?.flush(constants.Z_SYNC_FLUSH);
-    if (!this.zip) this.sent += bytes;
-  }
-
-  close(): void {
-    this.zip?.destroy();
-    this.plain.close();
-  }
+/** Counts the bytes that are written and those that travel. Next compresses the answer and tells nobody how well, so the same is done here only to be counted. */
+function meter(out: EventWriter, gzip: boolean) {
+  const counted = { raw: 0, sent: 0 };
+  const zip = gzip ? createGzip() : undefined;
+  zip?.on('data', (chunk: Buffer) => {
+    counted.sent += chunk.length;
+  });
+  out.signal.addEventListener('abort', () => zip?.destroy());
+  out.onWrite = (text) => {
+    counted.raw += Buffer.byteLength(text);
+    zip?.write(text);
+    zip?.flush(constants.Z_SYNC_FLUSH);
+    if (!zip) counted.sent = counted.raw;
+  };
+  return counted;
 }
 
 class LiveStream {
   private readonly id = randomUUID();
-  private readonly sink: MeteredSink;
-  private readonly out: EventWriter;
+  private readonly counted;
   private readonly sender = new WireSender();
   private visible: ReadonlySet<string> = new Set();
   private watching = false;
@@ -97,11 +65,9 @@ class LiveStream {
 
   constructor(
     private readonly options: LiveStreamOptions,
-    controller: Controller,
-    private readonly stop: AbortController,
+    private readonly out: EventWriter,
   ) {
-    this.sink = new MeteredSink(controller, options.gzip);
-    this.out = new EventWriter(this.sink);
+    this.counted = meter(out, options.gzip);
     const ends = [
       onHub('status', ({ clusterId }) => this.push(clusterId)),
       onHub('glances', (changed, gone) =>
@@ -113,17 +79,15 @@ class LiveStream {
     const beat = setInterval(() => this.beat(), BEAT_MS);
     streams().set(this.id, this);
     statusHub().streams++;
-    stop.signal.addEventListener('abort', () => {
+    out.signal.addEventListener('abort', () => {
       clearInterval(beat);
       for (const end of ends) end();
       streams().delete(this.id);
       statusHub().streams--;
-      this.out.close();
     });
     this.send('hello', { stream: this.id });
     this.send('glances', { changed: glances() });
     this.send('alerts', statusHub().alerts);
-    endsWith(stop, options.signal);
     this.beat();
   }
 
@@ -141,7 +105,7 @@ class LiveStream {
     const { clusterId } = this.options;
     if (clusterId && !this.watching && statusHub().pollers.has(clusterId)) {
       this.watching = true;
-      watchStatus(clusterId, this.stop.signal);
+      watchStatus(clusterId, this.out.signal);
     }
     if (clusterId) this.push(clusterId);
     const status = clusterId ? statusOf(clusterId) : undefined;
@@ -151,7 +115,7 @@ class LiveStream {
 
   /** Sends what changed; a reader that does not keep up gets the sum of it later. */
   private push(clusterId: string): void {
-    if (clusterId !== this.options.clusterId || this.stop.signal.aborted || this.sink.isFull) return;
+    if (clusterId !== this.options.clusterId || this.out.signal.aborted || this.out.isFull) return;
     const status = statusOf(clusterId);
     if (!status) return;
     const next = this.sender.next(status, { visible: this.visible, maxBytes: this.budget() });
@@ -163,9 +127,9 @@ class LiveStream {
     const now = Date.now();
     const { bytes, at, sent } = this.allowance;
     const earned = ((now - at) / 1000) * BYTES_PER_S;
-    const left = Math.min(BYTES_PER_S, bytes + earned - (this.sink.sent - sent));
-    this.allowance = { bytes: Math.max(-BYTES_PER_S, left), at: now, sent: this.sink.sent };
-    const ratio = this.sink.sent > 0 ? this.sink.raw / this.sink.sent : 1;
+    const left = Math.min(BYTES_PER_S, bytes + earned - (this.counted.sent - sent));
+    this.allowance = { bytes: Math.max(-BYTES_PER_S, left), at: now, sent: this.counted.sent };
+    const ratio = this.counted.sent > 0 ? this.counted.raw / this.counted.sent : 1;
     return Math.max(0, left) * Math.max(1, ratio);
   }
 }
