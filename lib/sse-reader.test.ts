@@ -45,6 +45,13 @@ function open(silenceMs?: number): void {
   });
 }
 
+async function fail(times: number, thenMs = 20_000): Promise<void> {
+  for (let n = 0; n < times; n++) {
+    last().onerror();
+    await vi.advanceTimersByTimeAsync(thenMs);
+  }
+}
+
 beforeEach(() => {
   vi.useFakeTimers();
   [Source.opened, links, heard, reached, status] = [[], [], [], 0, 200];
@@ -67,10 +74,7 @@ describe('a stream of events', () => {
   test('that is answered with an error is asked for again until it comes, from where it had got to', async () => {
     open();
     last().tell('line', 7, 'x:7');
-    for (let n = 0; n < 5; n++) {
-      last().onerror();
-      await vi.advanceTimersByTimeAsync(20_000);
-    }
+    await fail(5);
     expect(Source.opened).toHaveLength(6);
     expect(last().address).toBe('/events?after=7');
     expect(Source.opened.slice(0, -1).every(({ closed }) => closed)).toBe(true);
@@ -84,8 +88,7 @@ describe('a stream of events', () => {
   test('that ends and comes back at once is not called lost', async () => {
     open();
     last().onopen();
-    last().onerror();
-    await vi.advanceTimersByTimeAsync(1000);
+    await fail(1, 1000);
     last().onopen();
     expect(links).toEqual(['live', 'live']);
   });
@@ -108,10 +111,8 @@ describe('a stream of events', () => {
 
   test('comes back at once when the browser is online again', async () => {
     open();
-    for (let n = 0; n < 6; n++) {
-      last().onerror();
-      await vi.advanceTimersByTimeAsync(n < 5 ? 20_000 : 0);
-    }
+    await fail(5);
+    await fail(1, 0);
     expect(Source.opened).toHaveLength(6);
     window.dispatchEvent(new Event('online'));
     await vi.advanceTimersByTimeAsync(0);
@@ -121,21 +122,13 @@ describe('a stream of events', () => {
   test('of somebody who is signed out leads to the sign-in page and knows the way back', async () => {
     status = 401;
     open();
-    last().onerror();
-    await vi.advanceTimersByTimeAsync(1000);
+    await fail(1, 1000);
     expect(assign).not.toHaveBeenCalled();
-    last().onerror();
-    await vi.advanceTimersByTimeAsync(0);
+    await fail(1, 0);
     expect(assign).toHaveBeenCalledExactlyOnceWith('/sign-in?back=%2Fruns%2Fr1%3Fstep%3Da');
   });
 
   test('asks somebody who is signed out and stays on the page to leave only once, and again after a later session', async () => {
-    const fail = async (times: number) => {
-      for (let n = 0; n < times; n++) {
-        last().onerror();
-        await vi.advanceTimersByTimeAsync(20_000);
-      }
-    };
     open();
     last().onopen();
     status = 401;
@@ -151,8 +144,7 @@ describe('a stream of events', () => {
     status = 401;
     open(10_000);
     last().onopen();
-    last().onerror();
-    await vi.advanceTimersByTimeAsync(1000);
+    await fail(1, 1000);
     last().onerror();
     stream.close();
     await vi.advanceTimersByTimeAsync(60_000);

@@ -1,68 +1,21 @@
-import { afterEach, describe, expect, it } from 'vitest';
-import { DdbForm, DdbObj, DdbString, DdbType, nulls } from './client';
+import { describe, expect, it } from 'vitest';
+import { DdbString, DdbType } from './client';
 import type { Site } from './errors';
-import { type FakeHandler, fakePeer } from './fake-peer';
 import { findLeader } from './leader';
 import { type ControllerAnswer, decideLeader } from './leader-decide';
 import { clusterPerf } from './perf';
-import { openSession } from './session';
+import { tableAnswer, testPeer, testSession } from './testing/peers';
 import { withLeader } from './with-leader';
 
-const cleanups: (() => void)[] = [];
-afterEach(() => {
-  for (const clean of cleanups.splice(0)) clean();
-});
-
-async function peer(handler: FakeHandler) {
-  const made = await fakePeer(handler);
-  cleanups.push(made.close);
-  return made;
-}
-
-const column = (name: string, type: number, value: unknown, rows: number) =>
-  new DdbObj({ form: DdbForm.vector, type: type as never, rows, cols: 1, name, value: value as never });
-
-function table(columns: DdbObj[]): DdbObj {
-  return new DdbObj({
-    form: DdbForm.table,
-    type: DdbType.void,
-    rows: columns[0]?.rows,
-    cols: columns.length,
-    name: '',
-    value: columns,
-  });
-}
-
 /** A controllers-only table as a cluster answers it; `leader` is the index of the marked row. */
-function perf(sites: { host: string; port: number }[], leader: number | null): DdbObj {
-  const n = sites.length;
-  return table([
-    column(
-      'host',
-      DdbType.string,
-      sites.map(({ host }) => host),
-      n,
-    ),
-    column(
-      'port',
-      DdbType.int,
-      Int32Array.from(sites, ({ port }) => port),
-      n,
-    ),
-    column(
-      'name',
-      DdbType.string,
-      sites.map((_, i) => `controller${i + 1}`),
-      n,
-    ),
-    column('mode', DdbType.int, new Int32Array(n).fill(2), n),
-    column('state', DdbType.int, new Int32Array(n).fill(1), n),
-    column(
-      'isLeader',
-      DdbType.bool,
-      Int8Array.from(sites, (_, i) => (leader === null ? nulls.int8 : Number(i === leader))),
-      n,
-    ),
+function perf(sites: { host: string; port: number }[], leader: number | null) {
+  return tableAnswer([
+    ['host', DdbType.string, sites.map(({ host }) => host)],
+    ['port', DdbType.int, sites.map(({ port }) => port)],
+    ['name', DdbType.string, sites.map((_, i) => `controller${i + 1}`)],
+    ['mode', DdbType.int, sites.map(() => 2)],
+    ['state', DdbType.int, sites.map(() => 1)],
+    ['isLeader', DdbType.bool, sites.map((_, i) => (leader === null ? null : i === leader))],
   ]);
 }
 
@@ -71,7 +24,7 @@ async function cluster(size: number, leader: { index: number | null }) {
   const calls: string[] = [];
   for (let i = 0; i < size; i++) {
     peers.push(
-      await peer(({ text }) => {
+      await testPeer(({ text }) => {
         calls.push(`${i}:${text}`);
         if (text === 'getClusterPerf') return perf(peers, leader.index);
         const at = leader.index;
@@ -120,18 +73,16 @@ describe('decideLeader', () => {
 
 describe('clusterPerf', () => {
   it('reads columns by name, tolerates missing ones, and hides the number that stands for no data', async () => {
-    const made = await peer(() =>
-      table([
-        column('cumMsgLatency', DdbType.long, BigInt64Array.of(-9_223_372_036_854_775_807n), 1),
-        column('memoryUsed', DdbType.long, BigInt64Array.of(123n), 1),
-        column('site', DdbType.string, ['10.0.0.80:8902:datanode1'], 1),
-        column('state', DdbType.bool, Int8Array.of(1), 1),
-        column('publicName', DdbType.string, ['a.example; 1.2.3.4'], 1),
-        column('mode', DdbType.int, Int32Array.of(0), 1),
+    const opened = await testSession(() =>
+      tableAnswer([
+        ['cumMsgLatency', DdbType.long, [-9_223_372_036_854_775_807n]],
+        ['memoryUsed', DdbType.long, [123n]],
+        ['site', DdbType.string, ['10.0.0.80:8902:datanode1']],
+        ['state', DdbType.bool, [true]],
+        ['publicName', DdbType.string, ['a.example; 1.2.3.4']],
+        ['mode', DdbType.int, [0]],
       ]),
     );
-    const opened = await openSession(made);
-    cleanups.push(() => opened.close());
     const [node] = await clusterPerf(opened);
     expect(node).toMatchObject({
       alias: 'datanode1',
@@ -205,7 +156,7 @@ describe('withLeader', () => {
     const peers: { host: string; port: number }[] = [];
     for (let i = 0; i < 3; i++) {
       peers.push(
-        await peer(({ text }) => {
+        await testPeer(({ text }) => {
           if (text === 'getClusterPerf') return perf(peers, 0);
           return i === 2
             ? new DdbString('done by 2')

@@ -1,27 +1,9 @@
-import { afterEach, describe, expect, it } from 'vitest';
-import { encode } from '../../e2e/sandbox/standin/codec';
-import { T, table, vectorOf } from '../../e2e/sandbox/standin/script/values';
-import { fakePeer, ok } from './fake-peer';
+import { describe, expect, it } from 'vitest';
+import { T } from '../../e2e/sandbox/standin/script/values';
 import { clusterPerf } from './perf';
-import { openSession } from './session';
+import { type Column, tableAnswer, testSession } from './testing/peers';
 
-type Peer = Awaited<ReturnType<typeof fakePeer>>;
-type Column = [name: string, type: number, cells: (string | number | bigint | boolean | null)[]];
-let peer: Peer | undefined;
-afterEach(() => peer?.close());
-
-async function perfOf(columns: Column[]) {
-  const answer = ok(
-    encode(table(columns.map(([name, type, cells]) => ({ name, vector: vectorOf(type, cells) })))),
-  );
-  peer = await fakePeer(() => answer);
-  const session = await openSession(peer);
-  try {
-    return await clusterPerf(session);
-  } finally {
-    session.close();
-  }
-}
+const perfOf = async (columns: Column[]) => clusterPerf(await testSession(() => tableAnswer(columns)));
 
 const identity: Column[] = [
   ['site', T.STRING, ['10.0.0.80:8802:d1']],

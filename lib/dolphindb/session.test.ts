@@ -1,30 +1,15 @@
 import { once } from 'node:events';
 import http from 'node:http';
 import net, { type AddressInfo } from 'node:net';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { outcome } from '@/lib/testing/outcome';
 import { DdbInt, DdbString, DdbVectorString } from './client';
 import { isDdbError } from './errors';
-import { type FakeHandler, fakePeer, ok, printed } from './fake-peer';
-import { type DdbSession, openSession } from './session';
+import { fakePeer, ok, printed } from './fake-peer';
+import { openSession } from './session';
 import { openSockets } from './socket';
+import { testPeer, testSession } from './testing/peers';
 import { connectTimeout } from './transport-errors';
-
-const cleanups: (() => void)[] = [];
-afterEach(() => {
-  for (const clean of cleanups.splice(0)) clean();
-});
-
-async function peer(handler: FakeHandler, onConnect?: Parameters<typeof fakePeer>[1]) {
-  const made = await fakePeer(handler, onConnect);
-  cleanups.push(made.close);
-  return made;
-}
-
-async function session(handler: FakeHandler): Promise<DdbSession> {
-  const opened = await openSession({ ...(await peer(handler)), timeoutMs: 2000 });
-  cleanups.push(() => opened.close());
-  return opened;
-}
 
 async function tcp(onSocket: (socket: net.Socket) => void) {
   const sockets = new Set<net.Socket>();
@@ -35,45 +20,39 @@ async function tcp(onSocket: (socket: net.Socket) => void) {
   });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
-  cleanups.push(() => {
+  onTestFinished(() => {
     for (const socket of sockets) socket.destroy();
     server.close();
   });
   return { host: '127.0.0.1', port: (server.address() as AddressInfo).port };
 }
 
-const codeOf = (work: Promise<unknown>) =>
-  work.then(
-    () => 'resolved',
-    (error) => error.code as string,
-  );
-
 describe('opening a session', () => {
   it('says unreachable when the port is closed', async () => {
-    const { port, host } = await tcp(() => {});
-    for (const clean of cleanups.splice(0)) clean();
+    const { port, host, close } = await fakePeer(() => undefined);
+    close();
     const error = await openSession({ host, port }).catch((e) => e);
     expect(error.code).toBe('DDB-UNREACHABLE');
     expect(error.detail.seen).toContain('ECONNREFUSED');
   });
 
   it('says unreachable for a name that does not resolve and for a nonsense address', async () => {
-    expect(await codeOf(openSession({ host: `${'x'.repeat(64)}.invalid`, port: 1, timeoutMs: 4000 }))).toBe(
+    expect(await outcome(openSession({ host: `${'x'.repeat(64)}.invalid`, port: 1, timeoutMs: 4000 }))).toBe(
       'DDB-UNREACHABLE',
     );
-    expect(await codeOf(openSession({ host: 'a b', port: 1 }))).toBe('DDB-UNREACHABLE');
+    expect(await outcome(openSession({ host: 'a b', port: 1 }))).toBe('DDB-UNREACHABLE');
   });
 
   it('says that a web server or another protocol is not DolphinDB', async () => {
     const web = http.createServer((_request, response) => response.writeHead(404).end());
     web.listen(0, '127.0.0.1');
     await once(web, 'listening');
-    cleanups.push(() => web.close());
+    onTestFinished(() => void web.close());
     const { port } = web.address() as AddressInfo;
     const found = await openSession({ host: '127.0.0.1', port }).catch((e) => e);
     expect([found.code, found.detail.seen]).toEqual(['DDB-UNREACHABLE', 'Unexpected server response: 404']);
     const ssh = await tcp((socket) => socket.write('SSH-2.0-OpenSSH\r\n'));
-    expect(await codeOf(openSession(ssh))).toBe('DDB-UNREACHABLE');
+    expect(await outcome(openSession(ssh))).toBe('DDB-UNREACHABLE');
   });
 
   it('tells a silent host from a node that accepts and says nothing', () => {
@@ -87,25 +66,24 @@ describe('opening a session', () => {
   it('gives up at its deadline when TCP is accepted and nothing answers, and leaves no socket behind', async () => {
     const hole = await tcp(() => {});
     const before = openSockets();
-    expect(await codeOf(openSession({ ...hole, timeoutMs: 200 }))).toBe('DDB-TIMEOUT');
+    expect(await outcome(openSession({ ...hole, timeoutMs: 200 }))).toBe('DDB-TIMEOUT');
     expect(openSockets()).toBe(before);
   });
 
   it('gives up at its deadline when the upgrade succeeds and the greeting never comes', async () => {
-    const server = await fakePeer(
+    const server = await testPeer(
       () => undefined,
       () => {},
       { greets: false },
     );
-    cleanups.push(server.close);
-    expect(await codeOf(openSession({ ...server, timeoutMs: 200 }))).toBe('DDB-TIMEOUT');
+    expect(await outcome(openSession({ ...server, timeoutMs: 200 }))).toBe('DDB-TIMEOUT');
   });
 
   it.each([
     ['binary', Buffer.from('hello')],
     ['text', '{"hello":1}'],
   ])('survives a peer that speaks first (%s)', async (_kind, greeting) => {
-    const server = await peer(
+    const server = await testPeer(
       () => undefined,
       (socket) => socket.send(greeting),
     );
@@ -115,18 +93,17 @@ describe('opening a session', () => {
   });
 
   it('does not take the greeting of another protocol for an answer', async () => {
-    const server = await fakePeer(
+    const server = await testPeer(
       () => undefined,
       (socket) => socket.on('message', () => socket.send(Buffer.from('220 ready\n'))),
       { greets: false },
     );
-    cleanups.push(server.close);
-    expect(await codeOf(openSession({ ...server, timeoutMs: 2000 }))).toBe('DDB-UNREACHABLE');
+    expect(await outcome(openSession({ ...server, timeoutMs: 2000 }))).toBe('DDB-UNREACHABLE');
   });
 
   it('is silent on the console and leaves JSON of errors and bigints as the language has it', async () => {
     const spies = (['log', 'warn', 'error', 'info'] as const).map((name) => vi.spyOn(console, name));
-    const opened = await session((_request, socket) => {
+    const opened = await testSession((_request, socket) => {
       socket.send(printed('hello\0there'));
       return new DdbString('x');
     });
@@ -142,7 +119,7 @@ describe('opening a session', () => {
 describe('calls', () => {
   it('answers with plain values and passes typed arguments', async () => {
     const seen: unknown[] = [];
-    const opened = await session(({ text, args }) => {
+    const opened = await testSession(({ text, args }) => {
       seen.push([text, args]);
       return new DdbVectorString(['a', 'b']);
     });
@@ -152,7 +129,7 @@ describe('calls', () => {
   });
 
   it('hands over printed text in order before the result', async () => {
-    const opened = await session((_request, socket) => {
+    const opened = await testSession((_request, socket) => {
       socket.send(printed('one'));
       socket.send(printed('二'));
       return new DdbInt(3);
@@ -171,29 +148,29 @@ describe('calls', () => {
     ['closed with 1000', 1000],
     ['closed with 1001', 1001],
   ])('rejects running and queued calls when the connection is %s', async (_kind, code) => {
-    const opened = await session((_request, socket) => {
+    const opened = await testSession((_request, socket) => {
       if (code) socket.close(code);
       else socket.terminate();
       return undefined;
     });
-    const codes = await Promise.all([codeOf(opened.call('a')), codeOf(opened.call('b'))]);
+    const codes = await Promise.all([outcome(opened.call('a')), outcome(opened.call('b'))]);
     expect(codes).toEqual(['DDB-CLOSED', 'DDB-CLOSED']);
     expect(opened.open).toBe(false);
-    expect(await codeOf(opened.call('c'))).toBe('DDB-CLOSED');
+    expect(await outcome(opened.call('c'))).toBe('DDB-CLOSED');
   });
 
   it('rejects a running call when the session is closed by its owner', async () => {
-    const opened = await session(() => undefined);
-    const running = codeOf(opened.call('a', [], { timeoutMs: 60_000 }));
+    const opened = await testSession(() => undefined);
+    const running = outcome(opened.call('a', [], { timeoutMs: 60_000 }));
     setImmediate(() => opened.close());
     expect(await running).toBe('DDB-CLOSED');
   });
 
   it('ends the connection at a sent call’s deadline, and every queued call settles', async () => {
-    const opened = await session(() => undefined);
+    const opened = await testSession(() => undefined);
     const codes = await Promise.all([
-      codeOf(opened.call('slow', [], { timeoutMs: 150 })),
-      codeOf(opened.call('queued', [], { timeoutMs: 60_000 })),
+      outcome(opened.call('slow', [], { timeoutMs: 150 })),
+      outcome(opened.call('queued', [], { timeoutMs: 60_000 })),
     ]);
     expect(codes).toEqual(['DDB-TIMEOUT', 'DDB-CLOSED']);
     expect(opened.open).toBe(false);
@@ -202,7 +179,7 @@ describe('calls', () => {
   it('a call whose deadline passes in the queue does not disturb the running one', async () => {
     let finish: (value: DdbInt) => void = () => {};
     const names: string[] = [];
-    const opened = await session(({ text }) => {
+    const opened = await testSession(({ text }) => {
       names.push(text);
       return text === 'slow'
         ? new Promise<never>((resolve) => {
@@ -211,8 +188,8 @@ describe('calls', () => {
         : new DdbInt(2);
     });
     const slow = opened.call('slow', [], { timeoutMs: 60_000 });
-    expect(await codeOf(opened.call('late', [], { timeoutMs: 50 }))).toBe('DDB-TIMEOUT');
-    expect(await codeOf(opened.call('late too', [], { timeoutMs: 50 }))).toBe('DDB-TIMEOUT');
+    expect(await outcome(opened.call('late', [], { timeoutMs: 50 }))).toBe('DDB-TIMEOUT');
+    expect(await outcome(opened.call('late too', [], { timeoutMs: 50 }))).toBe('DDB-TIMEOUT');
     const after = opened.call('after', [], { timeoutMs: 60_000 });
     finish(new DdbInt(1));
     expect(await slow).toMatchObject({ value: 1 });
@@ -221,9 +198,9 @@ describe('calls', () => {
   });
 
   it('is cancelled by a signal', async () => {
-    const opened = await session(() => undefined);
+    const opened = await testSession(() => undefined);
     const stop = new AbortController();
-    const running = codeOf(opened.run('x', { timeoutMs: 60_000, signal: stop.signal }));
+    const running = outcome(opened.run('x', { timeoutMs: 60_000, signal: stop.signal }));
     setImmediate(() => stop.abort());
     expect(await running).toBe('DDB-CANCELLED');
   });
@@ -236,32 +213,32 @@ describe('calls', () => {
     ['four thousand million nested items', [25, 1, 255, 255, 255, 255, 1, 0, 0, 0, 4, 0]],
     ['an unknown type', [99, 0, 1, 2, 3, 4]],
   ])('rejects %s at once and stays usable', async (_kind, bytes) => {
-    const opened = await session(({ number }) =>
+    const opened = await testSession(({ number }) =>
       number === 2 ? ok(Uint8Array.from(bytes)) : new DdbString('fine'),
     );
-    expect(await codeOf(opened.call('x', [], { timeoutMs: 2000 }))).toBe('DDB-ERROR');
+    expect(await outcome(opened.call('x', [], { timeoutMs: 2000 }))).toBe('DDB-ERROR');
     expect(await opened.call('x')).toMatchObject({ value: 'fine' });
   });
 
   it('never takes an extra answer for the answer of a later call', async () => {
-    const opened = await session(({ number }, socket) => {
+    const opened = await testSession(({ number }, socket) => {
       if (number === 2) socket.send(ok(new DdbString('first').pack()));
       return new DdbString(number === 2 ? 'extra' : 'second');
     });
     expect(await opened.call('a')).toMatchObject({ value: 'first' });
     await expect.poll(() => opened.open).toBe(false);
-    expect(await codeOf(opened.call('b'))).toBe('DDB-CLOSED');
+    expect(await outcome(opened.call('b'))).toBe('DDB-CLOSED');
   });
 
   it('says so when an answer is larger than the limit', async () => {
-    const opened = await session(() => Buffer.alloc(65 * 2 ** 20));
-    expect(await codeOf(opened.call('big'))).toBe('DDB-TOO-LARGE');
+    const opened = await testSession(() => Buffer.alloc(65 * 2 ** 20));
+    expect(await outcome(opened.call('big'))).toBe('DDB-TOO-LARGE');
   });
 });
 
 describe('errors', () => {
   const refusal = async (text: string, name = 'f', args: string[] = []) => {
-    const opened = await session(() => ({ error: text }));
+    const opened = await testSession(() => ({ error: text }));
     return opened.call(name, args).catch((e) => e);
   };
 
@@ -289,7 +266,7 @@ describe('errors', () => {
   });
 
   it('holds no argument and no password, in any property, message or stack', async () => {
-    const opened = await session(({ text, args }) => ({
+    const opened = await testSession(({ text, args }) => ({
       error: `${text}("${args.join('", "')}") => script: 'login("root", "Other#9")' The user name or password is incorrect.`,
     }));
     const secret = 'S3cret"pa)ss';

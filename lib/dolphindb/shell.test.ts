@@ -1,6 +1,6 @@
-import { afterEach, describe, expect, it } from 'vitest';
-import { DdbForm, DdbInt, DdbObj, DdbType } from './client';
-import { type FakeHandler, fakePeer, printed } from './fake-peer';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { DdbInt, DdbType } from './client';
+import { type FakeHandler, printed } from './fake-peer';
 import { runScript } from './script';
 import { openSession } from './session';
 import {
@@ -14,49 +14,25 @@ import {
   shellPage,
   shellVariablePage,
 } from './shell';
-
-const cleanups: (() => void)[] = [];
-afterEach(() => {
-  for (const clean of cleanups.splice(0)) clean();
-});
+import { tableAnswer, testPeer, testSession } from './testing/peers';
 
 const numbers = (count: number, from = 0) =>
-  new DdbObj({
-    form: DdbForm.table,
-    type: DdbType.void,
-    rows: count,
-    cols: 1,
-    name: '',
-    value: [
-      new DdbObj({
-        form: DdbForm.vector,
-        type: DdbType.int,
-        rows: count,
-        cols: 1,
-        name: 'n',
-        value: Int32Array.from({ length: count }, (_, i) => from + i),
-      }),
-    ],
-  });
+  tableAnswer([['n', DdbType.int, Array.from({ length: count }, (_, i) => from + i)]]);
 
 async function shellOn(handler: FakeHandler, owner = 'ann') {
-  const peer = await fakePeer(handler);
-  cleanups.push(peer.close);
+  const peer = await testPeer(handler);
   const connect = () => openSession(peer);
   const id = await openShell(owner, connect);
-  cleanups.push(() => closeShell(id, owner));
+  onTestFinished(() => closeShell(id, owner));
   return { id, connect };
 }
 
 describe('runScript', () => {
   it('gives prints, result and duration, and bounds the prints', async () => {
-    const peer = await fakePeer((_request, socket) => {
+    const session = await testSession((_request, socket) => {
       for (let i = 0; i < 1005; i++) socket.send(printed(i === 0 ? 'x'.repeat(30_000) : String(i)));
       return new DdbInt(1);
     });
-    cleanups.push(peer.close);
-    const session = await openSession(peer);
-    cleanups.push(() => session.close());
     const outcome = await runScript(session, 'x');
     expect(outcome).toMatchObject({ printsDropped: 5, result: { form: 'scalar', value: 1 } });
     expect(outcome.prints).toHaveLength(1000);
@@ -127,7 +103,7 @@ describe('shells', () => {
     });
     expect(sent).toEqual(['create', 'append']);
     const { shellId } = await run('count');
-    cleanups.push(() => closeShell(shellId, 'ann'));
+    onTestFinished(() => closeShell(shellId, 'ann'));
     expect(shellId).not.toBe(id);
     expect(sent).toEqual(['create', 'append', 'count']);
   });

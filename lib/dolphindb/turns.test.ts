@@ -1,18 +1,17 @@
-import { afterEach, expect, test } from 'vitest';
-import { encode } from '../../e2e/sandbox/standin/codec';
-import { T, table, vectorOf } from '../../e2e/sandbox/standin/script/values';
-import { fakePeer, ok } from './fake-peer';
+import { expect, test } from 'vitest';
+import { T } from '../../e2e/sandbox/standin/script/values';
 import { clusterPerf } from './perf';
 import { openSession } from './session';
+import { tableAnswer, testPeer } from './testing/peers';
 
-const answer = ok(encode(table([{ name: 'site', vector: vectorOf(T.STRING, ['10.0.0.80:8800:c1']) }])));
+const answer = tableAnswer([['site', T.STRING, ['10.0.0.80:8800:c1']]]);
 
 /** A controller that answers when it is let; `calls` are those that reached it, `most` how many were there at once. */
 async function controller() {
   const seen = { calls: 0, now: 0, most: 0 };
   let arrived = () => {};
   const waiting: (() => void)[] = [];
-  const peer = await fakePeer(async () => {
+  const peer = await testPeer(async () => {
     seen.calls++;
     seen.most = Math.max(seen.most, ++seen.now);
     await new Promise<void>((resolve) => {
@@ -31,14 +30,11 @@ async function controller() {
     return () => waiting.shift()?.();
   };
   const sessions = (count: number) => Promise.all(Array.from({ length: count }, () => openSession(peer)));
-  return { seen, call, sessions, close: () => peer.close() };
+  return { seen, call, sessions };
 }
 
-let peer: Awaited<ReturnType<typeof controller>>;
-afterEach(() => peer.close());
-
 test('of many who ask a controller for its nodes at once, one reaches it', async () => {
-  peer = await controller();
+  const peer = await controller();
   const answers = Promise.all((await peer.sessions(20)).map((session) => clusterPerf(session)));
   (await peer.call())();
   expect((await answers).map(([node]) => node?.alias)).toEqual(Array(20).fill('c1'));
@@ -46,7 +42,7 @@ test('of many who ask a controller for its nodes at once, one reaches it', async
 });
 
 test('who comes while it answers waits, and gets an answer that is younger than the question', async () => {
-  peer = await controller();
+  const peer = await controller();
   const [first, ...others] = await peer.sessions(10);
   const early = clusterPerf(first as never);
   const letGo = await peer.call();
@@ -59,7 +55,7 @@ test('who comes while it answers waits, and gets an answer that is younger than 
 });
 
 test('when the session that asked for all is closed, another one asks', async () => {
-  peer = await controller();
+  const peer = await controller();
   const [first, second] = await peer.sessions(2);
   const gone = clusterPerf(first as never).catch(({ code }) => code);
   const other = clusterPerf(second as never);
@@ -73,7 +69,7 @@ test('when the session that asked for all is closed, another one asks', async ()
 });
 
 test('who cannot wait any longer is told, and keeps the session', async () => {
-  peer = await controller();
+  const peer = await controller();
   const [first, second] = await peer.sessions(2);
   const early = clusterPerf(first as never);
   const letGo = await peer.call();

@@ -1,6 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import type { NodeArgs } from '@/lib/clusters/node';
-import { fakePeer, ok } from '@/lib/dolphindb/fake-peer';
+import { ok } from '@/lib/dolphindb/fake-peer';
+import { testPeer } from '@/lib/dolphindb/testing/peers';
 import { encode } from '../../e2e/sandbox/standin/codec';
 import { string } from '../../e2e/sandbox/standin/script/values';
 import { openNode } from './open-node';
@@ -8,19 +9,17 @@ import { setWitness, type Witness } from './witness';
 
 const DIR = '/opt/solo';
 const ours = `${DIR}/server/clusterDemo/data`;
-const closers: (() => void)[] = [];
 const looks: string[] = [];
 
 /** A node that says this of itself, and what Deck asked it. */
 async function peer(alias: string, home: string | undefined) {
   const asked: string[] = [];
-  const found = await fakePeer(({ text }) => {
+  const found = await testPeer(({ text }) => {
     asked.push(text);
     if (text === 'getNodeAlias') return ok(encode(string(alias)));
     if (text === 'getHomeDir' && home !== undefined) return ok(encode(string(home)));
     return { error: 'Login is required for script execution with client authentication enabled' };
   });
-  closers.push(() => found.close());
   const node: NodeArgs = {
     alias: 'controller1',
     role: 'controller',
@@ -44,7 +43,6 @@ function see(ownsPort: boolean | undefined, cluster?: string): void {
 }
 
 afterEach(() => {
-  for (const close of closers.splice(0)) close();
   looks.length = 0;
   see(undefined);
 });

@@ -4,6 +4,9 @@ import { belongingTo, findNode, parseScan } from './process-scan';
 import { isMarked } from './start-marker';
 
 const argv = (...words: string[]) => words.join('\0');
+const WORK = '/data/ddb/server/clusterDemo';
+const BINARY = '/data/ddb/server/dolphindb';
+const interpreted = argv('node', './../dolphindb', '-mode', 'agent');
 const controller = argv('./../dolphindb', '-console', '0', '-mode', 'controller', '-home', 'data');
 /** What a host shows of processes: pid, ticks at the start, cwd, exe and words of each. */
 const rows = (...processes: string[][]) =>
@@ -21,15 +24,9 @@ describe('processes', () => {
   test('belong to the installation of their executable, although all have the same command line', () => {
     const scan = parseScan(
       rows(
-        ['10', '500', '/data/ddb/server/clusterDemo', '/data/ddb/server/dolphindb', controller],
+        ['10', '500', WORK, BINARY, controller],
         ['11', '501', '/data/ddb_2/server/clusterDemo', '/data/ddb_2/server/dolphindb', controller],
-        [
-          '12',
-          '502',
-          '/data/ddb/server/clusterDemo',
-          '/usr/bin/tail',
-          argv('tail', '-f', '/data/ddb/server/dolphindb'),
-        ],
+        ['12', '502', WORK, '/usr/bin/tail', argv('tail', '-f', BINARY)],
       ),
     );
     expect(belongingTo(scan).map(({ pid }) => pid)).toEqual([10]);
@@ -43,21 +40,9 @@ describe('processes', () => {
   test('of an interpreted executable are known by their first words and working directory', () => {
     const scan = parseScan(
       rows(
-        [
-          '10',
-          '500',
-          '/data/ddb/server/clusterDemo',
-          '/usr/bin/node',
-          argv('node', './../dolphindb', '-mode', 'agent'),
-        ],
-        [
-          '11',
-          '500',
-          '/data/other/server/clusterDemo',
-          '/usr/bin/node',
-          argv('node', './../dolphindb', '-mode', 'agent'),
-        ],
-        ['12', '500', '', '', argv('node', './../dolphindb', '-mode', 'agent')],
+        ['10', '500', WORK, '/usr/bin/node', interpreted],
+        ['11', '500', '/data/other/server/clusterDemo', '/usr/bin/node', interpreted],
+        ['12', '500', '', '', interpreted],
       ),
     );
     expect(belongingTo(scan).map(({ pid }) => pid)).toEqual([10]);
@@ -68,19 +53,11 @@ describe('processes', () => {
       pid,
       '1',
       '/',
-      '/data/ddb/server/dolphindb',
+      BINARY,
       argv('dolphindb', '-mode', 'datanode', '-localSite', `10.0.0.80:8802:${alias}`),
     ];
     const found = belongingTo(
-      parseScan(
-        rows(node('20', 'node10'), node('21', 'node1'), [
-          '22',
-          '1',
-          '/',
-          '/data/ddb/server/dolphindb',
-          controller,
-        ]),
-      ),
+      parseScan(rows(node('20', 'node10'), node('21', 'node1'), ['22', '1', '/', BINARY, controller])),
     );
     expect(findNode(found, 'datanode', 'node1')?.pid).toBe(21);
     expect(findNode(found, 'controller', 'any')?.pid).toBe(22);

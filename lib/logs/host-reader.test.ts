@@ -2,10 +2,11 @@ import { appendFileSync, mkdtempSync, renameSync, rmSync, truncateSync, writeFil
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeEach, describe, expect, test } from 'vitest';
+import { localHost } from '@/lib/testing/local-host';
 import { Follower } from './follower';
 import { HostLogReader } from './host-reader';
 import { newer, older, searchNewer, searchOlder } from './search';
-import { localHost, longLog, MemoryLog } from './testing';
+import { longLog, MemoryLog } from './testing';
 import { findTime } from './time-search';
 import type { LogFilter } from './types';
 
@@ -68,10 +69,11 @@ describe('a log file on a host', () => {
 
 describe('search on the host', () => {
   const options = { kind: 'log' as const, limit: 20 };
+  const newest = (filter: LogFilter) => searchOlder(reader(), undefined, { ...options, filter });
 
   test('gives the newest matches and how many there are, and goes on from there', async () => {
     const filter = { ...none, levels: ['ERROR' as const] };
-    const first = await searchOlder(reader(), undefined, { ...options, filter });
+    const first = await newest(filter);
     expect(first.search.matches).toBe(2000);
     expect(first.entries.map(({ text }) => text.split(':').at(-1))).toEqual(
       Array.from({ length: 20 }, (_, n) => `line ${19_809 + n * 10}`),
@@ -100,10 +102,7 @@ describe('search on the host', () => {
     ];
     writeFileSync(file, odd.map((text, n) => line(n, text)).join(''));
     for (const text of odd) {
-      const { entries, search } = await searchOlder(reader(), undefined, {
-        ...options,
-        filter: { ...none, text },
-      });
+      const { entries, search } = await newest({ ...none, text });
       expect(entries.map((entry) => entry.text)).toContain(`${at(odd.indexOf(text))} <INFO> :${text}`);
       expect(search.matches).toBeLessThanOrEqual(3);
     }
@@ -116,19 +115,14 @@ describe('search on the host', () => {
   test('a match in a further line gives the whole entry, and the level is that of the entry', async () => {
     writeFileSync(file, `${line(1)}${at(2)} <ERROR> :failed\n  at needle\n  at b\n${line(3, 'needle')}`);
     const both = { ...none, text: 'NEEDLE', ignoreCase: true };
-    const found = await searchOlder(reader(), undefined, { ...options, filter: both });
+    const found = await newest(both);
     expect(found.entries.map(({ text }) => text)).toEqual([
       `${at(2)} <ERROR> :failed\n  at needle\n  at b`,
       `${at(3)} <INFO> :needle`,
     ]);
-    const errors = await searchOlder(reader(), undefined, {
-      ...options,
-      filter: { ...both, levels: ['ERROR'] },
-    });
+    const errors = await newest({ ...both, levels: ['ERROR'] });
     expect(errors.entries).toHaveLength(1);
-    expect(
-      (await searchOlder(reader(), undefined, { ...options, filter: { ...none, text: 'NEEDLE' } })).entries,
-    ).toEqual([]);
+    expect((await newest({ ...none, text: 'NEEDLE' })).entries).toEqual([]);
   });
 
   test('without a filter it pages', async () => {

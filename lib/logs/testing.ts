@@ -1,6 +1,3 @@
-import { spawn } from 'node:child_process';
-import { createInterface } from 'node:readline';
-import type { HostConnection } from '@/lib/ssh/types';
 import type { LogChunk, LogReader } from './reader';
 
 /** A log in memory, read as the server's functions read it (without names of files) or as the host does. */
@@ -28,37 +25,6 @@ export class MemoryLog implements LogReader {
   }
 
   close(): void {}
-}
-
-/** A host that is this machine: commands run by its shell. */
-export function localHost(): HostConnection {
-  const exec: HostConnection['exec'] = (command, { onLine }) =>
-    new Promise((resolve) => {
-      const child = spawn('sh', ['-c', command], { stdio: ['ignore', 'pipe', 'ignore'] });
-      const lines = createInterface({ input: child.stdout });
-      lines.on('line', (line) => onLine?.('out', line));
-      lines.on('close', () =>
-        resolve({
-          exitCode: 0,
-          signal: null,
-          stdout: '',
-          stderr: '',
-          timedOut: false,
-          cancelled: false,
-          durationMs: 0,
-        }),
-      );
-    });
-  const unused = () => Promise.reject(new Error('not part of this test'));
-  return {
-    address: 'here',
-    alive: true,
-    exec,
-    writeFile: unused,
-    readFile: unused,
-    upload: unused,
-    close: () => {},
-  };
 }
 
 /** A log with one line every `stepMs`, from 2024-01-05 00:00:00 on. */

@@ -1,6 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { HostConnection, SshTarget } from '@/lib/ssh/types';
 import { RunConnections } from './connections';
+import { gate } from './fixtures/plans';
 
 type Fake = HostConnection & { alive: boolean };
 let made: Fake[];
@@ -43,10 +44,7 @@ test('a failed connection is tried again by the next step', async () => {
 });
 
 test('a step that is told to stop does not wait for the connection, nor does it take it from the others', async () => {
-  let finish = () => {};
-  const slow = new Promise<void>((resolve) => {
-    finish = resolve;
-  });
+  const { open: finish, opened: slow } = gate();
   const run = connections(() => slow.then(dial));
   const stopped = new AbortController();
   const [first, second] = [run.get('h', stopped.signal), run.get('h', never)];
@@ -57,10 +55,7 @@ test('a step that is told to stop does not wait for the connection, nor does it 
 });
 
 test('the end of the run closes every connection, also one still being made', async () => {
-  let finish = () => {};
-  const slow = new Promise<void>((resolve) => {
-    finish = resolve;
-  });
+  const { open: finish, opened: slow } = gate();
   const run = connections(() => slow.then(dial));
   const late = run.get('h', never);
   await Promise.resolve();

@@ -1,7 +1,8 @@
 import type { NodeArgs } from '@/lib/clusters/node';
 import { fakePeer, ok } from '@/lib/dolphindb/fake-peer';
+import { type Column, tableAnswer } from '@/lib/dolphindb/testing/peers';
 import { encode } from '../../../e2e/sandbox/standin/codec';
-import { string, T, table, vectorOf } from '../../../e2e/sandbox/standin/script/values';
+import { string, T } from '../../../e2e/sandbox/standin/script/values';
 
 type Peer = Awaited<ReturnType<typeof fakePeer>>;
 
@@ -39,32 +40,14 @@ export class FakeControllers {
     if (name === 'getActiveMaster') return ok(encode(string(`c${this.leader}`)));
     if (name !== 'getClusterPerf') return { error: `Can't recognize function name ${name}` };
     const all = this.sites;
-    const columns = [
-      {
-        name: 'name',
-        vector: vectorOf(
-          T.STRING,
-          all.map(({ alias }) => alias),
-        ),
-      },
-      {
-        name: 'site',
-        vector: vectorOf(
-          T.STRING,
-          all.map((s) => `${s.host}:${s.port}:${s.alias}`),
-        ),
-      },
-      { name: 'mode', vector: vectorOf(T.INT, [2, 2, 2]) },
-      { name: 'state', vector: vectorOf(T.INT, [1, 2, 1]) },
+    const columns: Column[] = [
+      ['name', T.STRING, all.map(({ alias }) => alias)],
+      ['site', T.STRING, all.map((s) => `${s.host}:${s.port}:${s.alias}`)],
+      ['mode', T.INT, [2, 2, 2]],
+      ['state', T.INT, [1, 2, 1]],
     ];
-    const marks = {
-      name: 'isLeader',
-      vector: vectorOf(
-        T.BOOL,
-        [1, 2, 3].map((i) => i === this.leader),
-      ),
-    };
-    return ok(encode(table(this.marks ? [...columns, marks] : columns)));
+    if (this.marks) columns.push(['isLeader', T.BOOL, [1, 2, 3].map((i) => i === this.leader)]);
+    return tableAnswer(columns);
   }
 
   close(): void {

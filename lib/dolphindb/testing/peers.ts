@@ -1,0 +1,25 @@
+import { onTestFinished } from 'vitest';
+import { encode } from '../../../e2e/sandbox/standin/codec';
+import { table, vectorOf } from '../../../e2e/sandbox/standin/script/values';
+import { type FakeHandler, fakePeer, ok } from '../fake-peer';
+import { openSession } from '../session';
+
+export type Column = [name: string, type: number, cells: Parameters<typeof vectorOf>[1]];
+
+/** Gives the answer that is a table of these columns. */
+export const tableAnswer = (columns: Column[]) =>
+  ok(encode(table(columns.map(([name, type, cells]) => ({ name, vector: vectorOf(type, cells) })))));
+
+/** Gives a fake peer that ends with the test. */
+export async function testPeer(...given: Parameters<typeof fakePeer>) {
+  const peer = await fakePeer(...given);
+  onTestFinished(peer.close);
+  return peer;
+}
+
+/** Gives a session with such a peer. */
+export async function testSession(handler: FakeHandler) {
+  const session = await openSession(await testPeer(handler));
+  onTestFinished(() => session.close());
+  return session;
+}
