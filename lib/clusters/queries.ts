@@ -5,11 +5,10 @@ import { AppError } from '@/lib/errors';
 import { EVERYWHERE } from '@/lib/hosts/address-range';
 import { forNodes } from '@/lib/hosts/node-address';
 import { versionName } from '@/lib/packages/name';
+import { activeStatuses } from '@/lib/runs/transitions';
 import { ClusterSpec } from '@/lib/topology/spec';
 import { unconfirmed } from './console-account';
 import { ClusterProgress, type ClusterSummary, type ClusterView } from './schemas';
-
-const active = ['queued', 'running', 'cancelling'];
 
 const include = {
   hosts: {
@@ -17,14 +16,10 @@ const include = {
     orderBy: { position: 'asc' },
   },
   package: { select: { version: true, variant: true, image: true } },
-  runs: { where: { status: { in: active } }, select: { id: true } },
+  runs: { where: { status: { in: activeStatuses } }, select: { id: true } },
 } satisfies Prisma.ClusterInclude;
 
-type Stored = Awaited<ReturnType<typeof readAll>>[number];
-
-function readAll() {
-  return db().cluster.findMany({ include, orderBy: { name: 'asc' } });
-}
+type Stored = Prisma.ClusterGetPayload<{ include: typeof include }>;
 
 function summary(cluster: Stored): ClusterSummary {
   const spec = ClusterSpec.parse(cluster.spec);
@@ -45,7 +40,7 @@ function summary(cluster: Stored): ClusterSummary {
 
 /** Gives all clusters and drafts in order of names. */
 export async function listClusters(): Promise<ClusterSummary[]> {
-  return (await readAll()).map(summary);
+  return (await db().cluster.findMany({ include, orderBy: { name: 'asc' } })).map(summary);
 }
 
 /** Gives the deployed clusters with the aliases of their nodes, in order of names. */

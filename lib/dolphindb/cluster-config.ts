@@ -8,11 +8,8 @@ function lines(value: DdbValue): string[] {
 }
 
 /** Gives the lines `name=value` of this controller's controller.cfg (dolphindb-server-api.md 3.2). */
-export async function loadControllerConfigs(
-  session: DdbSession,
-  options: CallOptions = {},
-): Promise<string[]> {
-  return lines(await session.call('loadControllerConfigs', [], options));
+export async function loadControllerConfigs(session: DdbSession): Promise<string[]> {
+  return lines(await session.call('loadControllerConfigs', []));
 }
 
 /** Gives the lines `host:port:alias,mode[,group[,zone]]` of cluster.nodes, without a header line. */

@@ -1,3 +1,4 @@
+import { closeAfter } from '@/lib/closing';
 import { type DdbError, isDdbError, type Site } from './errors';
 import { type ControllerAnswer, decideLeader, isSelf } from './leader-decide';
 import { type ClusterNode, clusterPerf } from './perf';
@@ -42,13 +43,11 @@ async function askController(site: Site, options: FindLeaderOptions): Promise<As
   const deadline = performance.now() + timeoutMs;
   try {
     const session = await (options.open ?? openAnyone)(site, timeoutMs);
-    try {
-      const nodes = await clusterPerf(session, { timeoutMs: Math.max(1, deadline - performance.now()) });
-      const own = nodes.find((node) => node.port === site.port && node.host === site.host);
-      return { site: { ...site, alias: site.alias ?? own?.alias }, nodes };
-    } finally {
-      session.close();
-    }
+    const nodes = await closeAfter(session, () =>
+      clusterPerf(session, { timeoutMs: Math.max(1, deadline - performance.now()) }),
+    );
+    const own = nodes.find((node) => node.port === site.port && node.host === site.host);
+    return { site: { ...site, alias: site.alias ?? own?.alias }, nodes };
   } catch (error) {
     if (!isDdbError(error)) throw error;
     return { site, redirect: error.leader, error };

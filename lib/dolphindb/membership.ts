@@ -5,7 +5,7 @@ import {
   saveClusterNodesConfigs,
 } from './cluster-config';
 import { isDdbError } from './errors';
-import type { CallOptions, DdbSession } from './session';
+import type { DdbSession } from './session';
 
 const SAVE_MS = 20_000;
 
@@ -23,30 +23,21 @@ export interface JoiningNode {
 export async function addAgentToController(
   session: DdbSession,
   agent: { host: string; port: number; alias: string },
-  options: CallOptions = {},
 ): Promise<void> {
-  await session.call('addAgentToController', [agent.host, agent.port, agent.alias], options);
+  await session.call('addAgentToController', [agent.host, agent.port, agent.alias]);
 }
 
 /** Has the leader take a data or compute node into the cluster, stopped; the agent of its host must be known (dolphindb-server-api.md 3.2). Administrators only. */
-export async function addNode(
-  session: DdbSession,
-  node: JoiningNode,
-  options: CallOptions = {},
-): Promise<void> {
+export async function addNode(session: DdbSession, node: JoiningNode): Promise<void> {
   const { host, port, alias, role, computeGroup = '', zone } = node;
   // Versions without groups or zones take five arguments.
   const tail = zone ? [computeGroup, zone] : computeGroup ? [computeGroup] : [];
-  await session.call('addNode', [host, port, alias, true, role, ...tail], options);
+  await session.call('addNode', [host, port, alias, true, role, ...tail]);
 }
 
 /** Takes stopped compute nodes out of the running cluster (dolphindb-server-api.md 3.2). Administrators only. */
-export async function removeComputeNodes(
-  session: DdbSession,
-  aliases: string[],
-  options: CallOptions = {},
-): Promise<void> {
-  for (const alias of aliases) await session.call('removeNode', [alias], options);
+export async function removeComputeNodes(session: DdbSession, aliases: string[]): Promise<void> {
+  for (const alias of aliases) await session.call('removeNode', [alias]);
 }
 
 const siteIn = (row: string) => row.split(',', 1)[0]?.trim() ?? '';
@@ -66,12 +57,11 @@ const same = (a: string[], b: string[]) => a.length === b.length && a.every((row
 export async function saveNodeRows(
   session: DdbSession,
   change: { add: string[]; remove: string[] },
-  options: CallOptions = {},
 ): Promise<string[] | undefined> {
-  const rows = await getClusterNodesCfg(session, options);
+  const rows = await getClusterNodesCfg(session);
   const wanted = changedRows(rows, change);
-  if (!same(rows, wanted)) await saveClusterNodes(session, wanted, { timeoutMs: SAVE_MS, ...options });
-  const now = await getClusterNodesCfg(session, options);
+  if (!same(rows, wanted)) await saveClusterNodes(session, wanted, { timeoutMs: SAVE_MS });
+  const now = await getClusterNodesCfg(session);
   return same(now, changedRows(now, change)) ? now : undefined;
 }
 
@@ -79,17 +69,16 @@ export async function saveNodeRows(
 export async function saveSettingLines(
   session: DdbSession,
   change: { add: string[]; remove: string[] },
-  options: CallOptions = {},
 ): Promise<void> {
   if (change.add.length + change.remove.length === 0) return;
   const keyIn = (line: string) => line.split('=', 1)[0]?.trim() ?? '';
-  const lines = await loadClusterNodesConfigs(session, options);
+  const lines = await loadClusterNodesConfigs(session);
   const gone = new Set([...change.remove, ...change.add.map(keyIn)]);
   const wanted = [...lines.filter((line) => !gone.has(keyIn(line))), ...change.add];
   if (same([...lines].sort(), [...wanted].sort())) return;
-  await saveClusterNodesConfigs(session, wanted, { timeoutMs: SAVE_MS, ...options });
+  await saveClusterNodesConfigs(session, wanted, { timeoutMs: SAVE_MS });
   try {
-    await session.call('reloadClusterConfig', [], options);
+    await session.call('reloadClusterConfig', []);
   } catch (error) {
     // Older servers take the lines at the nodes' next start (dolphindb-server-api.md 3.7).
     if (!isDdbError(error, 'DDB-UNKNOWN-FUNCTION')) throw error;

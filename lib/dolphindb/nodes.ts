@@ -5,23 +5,13 @@ import { scalar } from './values';
 const START_TIMEOUT_MS = 60_000;
 
 /** Asks the leader to start data and compute nodes through their agents; returns when the order was sent, so watch `clusterPerf` for the outcome (dolphindb-server-api.md 2.3). */
-export async function startNodes(
-  session: DdbSession,
-  aliases: string[],
-  options: CallOptions = {},
-): Promise<void> {
-  if (aliases.length > 0)
-    await session.call('startDataNode', [aliases], { timeoutMs: START_TIMEOUT_MS, ...options });
+export async function startNodes(session: DdbSession, aliases: string[]): Promise<void> {
+  if (aliases.length > 0) await session.call('startDataNode', [aliases], { timeoutMs: START_TIMEOUT_MS });
 }
 
 /** Asks the leader to stop data and compute nodes; returns when the order was sent. */
-export async function stopNodes(
-  session: DdbSession,
-  aliases: string[],
-  options: CallOptions = {},
-): Promise<void> {
-  if (aliases.length > 0)
-    await session.call('stopDataNode', [aliases], { timeoutMs: START_TIMEOUT_MS, ...options });
+export async function stopNodes(session: DdbSession, aliases: string[]): Promise<void> {
+  if (aliases.length > 0) await session.call('stopDataNode', [aliases], { timeoutMs: START_TIMEOUT_MS });
 }
 
 export interface NodeIdentity {
@@ -32,8 +22,8 @@ export interface NodeIdentity {
 }
 
 /** Gives who answers at this address, as the node itself says (dolphindb-server-api.md 1.2). */
-export async function nodeIdentity(session: DdbSession, options: CallOptions = {}): Promise<NodeIdentity> {
-  const urgent = { urgent: true, ...options };
+export async function nodeIdentity(session: DdbSession): Promise<NodeIdentity> {
+  const urgent = { urgent: true };
   const alias = scalar(await session.call('getNodeAlias', [], urgent));
   const type = scalar(await session.call('getNodeType', [], urgent));
   const host = scalar(await session.call('getNodeHost', [], urgent));

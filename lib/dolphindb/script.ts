@@ -1,11 +1,13 @@
 import type { DdbObj } from './client';
 import type { DdbSession, RunOptions, Session } from './session';
 import type { DdbValue } from './value';
+import { toValue } from './values';
 
 const MAX_PRINTS = 1000;
 const MAX_PRINT_CHARS = 20_000;
 
-interface Printed {
+export interface ScriptOutcome<Result = DdbValue> {
+  result: Result;
   /** Printed texts in order; at most 1000, each of at most 20 000 characters. */
   prints: string[];
   /** Printed texts that were left out. */
@@ -13,14 +15,12 @@ interface Printed {
   durationMs: number;
 }
 
-export interface ScriptOutcome extends Printed {
-  result: DdbValue;
-}
-
-async function collect<T>(
+/** As `runScript`, with the client's own object as result; only for this folder. */
+export async function runScriptRaw(
+  session: Session,
+  script: string,
   options: RunOptions,
-  run: (options: RunOptions) => Promise<T>,
-): Promise<Printed & { result: T }> {
+): Promise<ScriptOutcome<DdbObj>> {
   const prints: string[] = [];
   let printsDropped = 0;
   const onPrint = (text: string) => {
@@ -29,7 +29,7 @@ async function collect<T>(
     options.onPrint?.(text);
   };
   const start = performance.now();
-  const result = await run({ ...options, onPrint });
+  const result = await session.runRaw(script, { ...options, onPrint });
   return { result, prints, printsDropped, durationMs: Math.round(performance.now() - start) };
 }
 
@@ -39,14 +39,6 @@ export async function runScript(
   script: string,
   options: RunOptions = {},
 ): Promise<ScriptOutcome> {
-  return collect(options, (all) => session.run(script, all));
-}
-
-/** The same with the client's own object as result; only for this folder. */
-export async function runScriptRaw(
-  session: Session,
-  script: string,
-  options: RunOptions,
-): Promise<Printed & { result: DdbObj }> {
-  return collect(options, (all) => session.runRaw(script, all));
+  const outcome = await runScriptRaw(session as Session, script, options);
+  return { ...outcome, result: toValue(outcome.result, options.page) };
 }

@@ -220,11 +220,6 @@ function address({ host, port, tls }: OpenOptions, dial: Dial): string {
 
 /** Opens a session as guest with whoever answers there; throws DDB-UNREACHABLE (nothing there, or no DolphinDB) or DDB-TIMEOUT (there, but silent) within the deadline. */
 export async function openSession(options: OpenOptions): Promise<DdbSession> {
-  return openRaw(options);
-}
-
-/** The same, with the folder's inner type. */
-export async function openRaw(options: OpenOptions): Promise<Session> {
   const timeoutMs = options.timeoutMs ?? 5000;
   const deadline = performance.now() + timeoutMs;
   const dial = newDial(typeof options.tls === 'object' ? options.tls.ca : undefined);

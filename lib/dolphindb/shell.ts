@@ -1,10 +1,11 @@
 import { randomUUID } from 'node:crypto';
+import { closeAfter } from '@/lib/closing';
 import { AppError, toAppError } from '@/lib/errors';
 import { singleton } from '@/lib/singleton';
 import type { DdbObj } from './client';
 import { DdbError, isDdbError } from './errors';
 import { runScriptRaw, type ScriptOutcome } from './script';
-import type { CallOptions, DdbSession, RunOptions, Session } from './session';
+import type { DdbSession, RunOptions, Session } from './session';
 import type { DdbValue } from './value';
 import { type Page, toValue } from './values';
 
@@ -46,10 +47,6 @@ function sweep(): void {
   }
 }
 
-function sweeper(): void {
-  singleton('dolphindb-shell-sweeper', () => setInterval(sweep, 60_000).unref());
-}
-
 function makeRoom(owner: string): void {
   sweep();
   const idle = (all: Shell[]) =>
@@ -79,7 +76,7 @@ export async function openShell(
   connect: () => Promise<DdbSession>,
   place = '',
 ): Promise<string> {
-  sweeper();
+  singleton('dolphindb-shell-sweeper', () => setInterval(sweep, 60_000).unref());
   makeRoom(owner);
   const session = (await connect()) as Session;
   const id = randomUUID();
@@ -206,13 +203,19 @@ export function shellPage(id: string, owner: string, page: Page): DdbValue {
   return shell.last ? toValue(shell.last, { limit: SHELL_PAGE, ...page }) : { form: 'void' };
 }
 
-/** Gives a page of a table variable without fetching the whole table; throws DDB-ERROR for anything but a plain variable name. */
-export async function variablePage(
-  session: DdbSession,
+/** Gives a page of a shell's table variable without fetching the whole table; throws DDB-ERROR for anything but a plain variable name. */
+export async function shellVariablePage(
+  id: string,
+  owner: string,
   name: string,
   page: Required<Page>,
-  options: CallOptions = {},
 ): Promise<DdbValue> {
+  const shell = find(id, owner);
+  return busy(shell, () => variablePage(shell.session, name, page));
+}
+
+async function variablePage(session: DdbSession, name: string, page: Required<Page>): Promise<DdbValue> {
+  const options = { timeoutMs: 60_000 };
   if (!/^[A-Za-z][A-Za-z0-9_]*$/.test(name)) {
     throw new DdbError('DDB-ERROR', { en: 'This is not a variable name.', zh: '变量名无效。' });
   }
@@ -227,17 +230,6 @@ export async function variablePage(
   return part.form === 'table' ? { ...part, offset, total: count } : part;
 }
 
-/** The same for a table variable of a shell. */
-export async function shellVariablePage(
-  id: string,
-  owner: string,
-  name: string,
-  page: Required<Page>,
-): Promise<DdbValue> {
-  const shell = find(id, owner);
-  return busy(shell, () => variablePage(shell.session, name, page, { timeoutMs: 60_000 }));
-}
-
 /** Gives the variables of a shell as the server's own table (`objs(true)`, dolphindb-server-api.md 7). */
 export async function shellVariables(id: string, owner: string): Promise<DdbValue> {
   const shell = find(id, owner);
@@ -248,13 +240,8 @@ export async function shellVariables(id: string, owner: string): Promise<DdbValu
 export async function cancelShell(id: string, owner: string, by: string): Promise<void> {
   const shell = find(id, owner);
   shell.stoppedBy = by;
-  const second = await shell.connect();
-  try {
-    const jobs = `jobs = exec rootJobId from getConsoleJobs() where sessionId = ${shell.session.id}\nif (size(jobs))\n    cancelConsoleJob(jobs)\n`;
-    await second.run(jobs, { urgent: true, timeoutMs: 10_000 });
-  } finally {
-    second.close();
-  }
+  const jobs = `jobs = exec rootJobId from getConsoleJobs() where sessionId = ${shell.session.id}\nif (size(jobs))\n    cancelConsoleJob(jobs)\n`;
+  await closeAfter(await shell.connect(), (second) => second.run(jobs, { urgent: true, timeoutMs: 10_000 }));
 }
 
 /** Ends all shells of somebody who may not go on, and cancels what they run, in the name of `by`. */

@@ -1,4 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
+import { closeAfter } from '@/lib/closing';
 import { DdbError, isDdbError, type Site } from './errors';
 import { type FindLeaderOptions, findLeader, type LeaderView, openAnyone } from './leader';
 import type { DdbSession } from './session';
@@ -43,22 +44,6 @@ function noLeader(view: LeaderView | undefined, electionMs: number): DdbError {
   );
 }
 
-async function attempt<T>(
-  leader: Site,
-  credentials: DdbCredentials | undefined,
-  work: (session: DdbSession, leader: Site) => Promise<T>,
-  options: WithLeaderOptions,
-): Promise<T> {
-  const session = await (options.open ?? openAnyone)(leader, options.timeoutMs ?? CONNECT_MS);
-  try {
-    if (credentials)
-      await session.login(credentials.user, credentials.password, { timeoutMs: options.timeoutMs });
-    return await work(session, leader);
-  } finally {
-    session.close();
-  }
-}
-
 /**
  * Runs `work` in a session on the leader, signed in when credentials are given, and closes the session. A refusal by a follower or a controller that
  * is not ready leads to another try (nothing was carried out then) until `electionMs` is over; every other error of `work` comes through unchanged.
@@ -70,7 +55,7 @@ export async function withLeader<T>(
   work: (session: DdbSession, leader: Site) => Promise<T>,
   options: WithLeaderOptions = {},
 ): Promise<T> {
-  const electionMs = options.electionMs ?? DEFAULT_ELECTION_MS;
+  const { electionMs = DEFAULT_ELECTION_MS, open = openAnyone, timeoutMs } = options;
   const deadline = performance.now() + electionMs;
   let hint: Site | undefined;
   let view: LeaderView | undefined;
@@ -82,7 +67,10 @@ export async function withLeader<T>(
     hint = undefined;
     if (leader) {
       try {
-        return await attempt(leader, credentials, work, options);
+        return await closeAfter(await open(leader, timeoutMs ?? CONNECT_MS), async (session) => {
+          if (credentials) await session.login(credentials.user, credentials.password, { timeoutMs });
+          return work(session, leader);
+        });
       } catch (error) {
         if (!isDdbError(error, 'DDB-NOT-LEADER', 'DDB-NOT-READY') || performance.now() >= deadline)
           throw error;

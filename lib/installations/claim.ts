@@ -4,7 +4,7 @@ import type { ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import { type DirectoryState, inspectDirectory, type Marker, writeMarker } from './marker';
 import { ownPathsOf } from './places';
-import { LOOK_MS, linesOf } from './remote';
+import { briefly, linesOf } from './remote';
 
 export interface Owner {
   clusterId: string;
@@ -51,7 +51,7 @@ export function ownMarker(
 async function makeDirectory(ctx: ActionContext, conn: HostConnection, dir: string): Promise<void> {
   const path = quote(dir);
   const usable = `[ -d ${path} ] && [ -w ${path} ] && [ -x ${path} ]`;
-  const options = { timeoutMs: LOOK_MS, signal: ctx.signal, label: `mkdir ${dir}` };
+  const options = briefly(ctx, `mkdir ${dir}`);
   const plain = await conn.exec(`mkdir -p ${path} 2>/dev/null; ${usable} || { id -u; id -g; exit 3; }`, {
     ...options,
     check: false,
@@ -98,6 +98,6 @@ export async function claim(
   if (!found) await makeDirectory(ctx, conn, dir);
   const marker = found ?? { cluster: { id: owner.clusterId, name: owner.clusterName } };
   if (!found) await writeMarker(ctx, conn, dir, marker);
-  await conn.exec(`mkdir -p ${quote(ownPathsOf(dir).staging)}`, { timeoutMs: LOOK_MS, signal: ctx.signal });
+  await conn.exec(`mkdir -p ${quote(ownPathsOf(dir).staging)}`, briefly(ctx));
   return marker;
 }

@@ -7,8 +7,7 @@ import { AppError, toAppError } from '@/lib/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import { collectEvidence, startError } from './evidence';
 import { askLeader, onProvenLeader } from './leader';
-import { findNode } from './process-scan';
-import { processesOf } from './processes';
+import { processOf } from './processes';
 
 const ASK_MS = 3000;
 /** A controller that has not answered for so long is looked at on its host. */
@@ -35,7 +34,7 @@ export async function onLeader<T>(
 async function evidenceOf(ctx: ActionContext, node: NodeArgs): Promise<{ running: boolean; seen: string }> {
   try {
     const conn = await ctx.connect(node.hostId);
-    const running = findNode(await processesOf(ctx, conn, node), node.role, node.alias);
+    const running = await processOf(ctx, conn, node);
     const error = startError(node, running ? 'silent' : 'gone', await collectEvidence(ctx, conn, node));
     return { running: running !== undefined, seen: error.detail.seen ?? '' };
   } catch (caught) {

@@ -7,8 +7,7 @@ import type { HostConnection } from '@/lib/ssh/types';
 import type { Text } from '@/lib/text';
 import { diagnose, diskFull } from './diagnosis';
 import { describeOwner } from './port-scan';
-import { findNode } from './process-scan';
-import { portOwners, processesOf } from './processes';
+import { portOwners, processOf } from './processes';
 import { look } from './remote';
 import { fullDisksCommand, outputFiles, parseFullDisks, startOutputCommand } from './start-output';
 
@@ -50,11 +49,6 @@ export interface Evidence {
   fullDisks: string[];
 }
 
-/** Ticks at which the node's process began; undefined when it has none. */
-async function startOf(ctx: ActionContext, conn: HostConnection, node: NodeArgs) {
-  return findNode(await processesOf(ctx, conn, node), node.role, node.alias)?.startedAt;
-}
-
 /** Collects what tells why a node is not there. */
 export async function collectEvidence(
   ctx: ActionContext,
@@ -62,7 +56,7 @@ export async function collectEvidence(
   node: NodeArgs,
   before?: Before,
 ): Promise<Evidence> {
-  const startedAt = before ? undefined : await startOf(ctx, conn, node);
+  const startedAt = before ? undefined : (await processOf(ctx, conn, node))?.startedAt;
   const since = before?.uptime ?? Math.floor(Number(startedAt ?? 0) / TICKS);
   const own = startOutputCommand(node, { offsets: before?.offsets, startedAt });
   const command = `${own}\n${kernelCommand(since)}`;
@@ -74,15 +68,8 @@ export async function collectEvidence(
 
 /** Gives the last lines, without those that the start script's output repeats. */
 function lastLines(output: string): string {
-  const lines = [
-    ...new Set(
-      output
-        .split('\n')
-        .map((line) => line.trim().slice(0, 300))
-        .filter(Boolean),
-    ),
-  ];
-  return lines.slice(-SHOWN_LINES).join('\n').slice(-SHOWN_CHARS);
+  const lines = output.split('\n').map((line) => line.trim().slice(0, 300));
+  return [...new Set(lines)].filter(Boolean).slice(-SHOWN_LINES).join('\n').slice(-SHOWN_CHARS);
 }
 
 export type Failure = 'gone' | 'silent' | 'not-started';

@@ -6,7 +6,7 @@ import type { ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import { openNode } from './open-node';
 import { describeOwner, type PortOwner } from './port-scan';
-import { LOOK_MS } from './remote';
+import { briefly } from './remote';
 
 const ASK_MS = 3000;
 
@@ -22,7 +22,6 @@ export interface QuickFacts {
 /** Prints what is asked for, one fact a line; the directory that exists is looked for from `dir` upwards. */
 function factsCommand(dir: string, tools: string[]): string {
   return [
-    'echo "NOW $(date +%s.%N)"',
     'echo "MACHINE $(uname -m)"',
     ...tools.map((tool) => `command -v ${quote(tool)} >/dev/null 2>&1 || echo "MISSING ${tool}"`),
     `d=${quote(dir)}; while [ ! -d "$d" ]; do d=$(dirname "$d"); done`,
@@ -44,17 +43,9 @@ export async function quickFacts(
   tools: string[],
 ): Promise<QuickFacts> {
   // A first answer opens the channel's path; the second one's round trip is short, so its clock reading is close.
-  const { stdout } = await conn.exec(factsCommand(dir, tools), {
-    timeoutMs: LOOK_MS,
-    signal: ctx.signal,
-    label: 'gather facts',
-  });
+  const { stdout } = await conn.exec(factsCommand(dir, tools), briefly(ctx, 'gather facts'));
   const before = Date.now();
-  const clock = await conn.exec('date +%s.%N', {
-    timeoutMs: LOOK_MS,
-    signal: ctx.signal,
-    label: 'read the clock',
-  });
+  const clock = await conn.exec('date +%s.%N', briefly(ctx, 'read the clock'));
   const middle = (before + Date.now()) / 2;
   return {
     missingTools: valuesOf(stdout, 'MISSING'),

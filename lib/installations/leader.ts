@@ -5,7 +5,8 @@ import type { DdbSession } from '@/lib/dolphindb/session';
 import { type DdbCredentials, type WithLeaderOptions, withLeader } from '@/lib/dolphindb/with-leader';
 import { openNode } from './open-node';
 
-const siteOf = ({ address, port, alias }: NodeArgs): Site => ({ host: address, port, alias });
+/** Gives where a node listens. */
+export const siteOf = ({ address, port, alias }: NodeArgs): Site => ({ host: address, port, alias });
 
 /**
  * Gives how sessions with these controllers are opened: each proves first that it is the one. A site that is not among them was named as the leader by one

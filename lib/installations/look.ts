@@ -1,4 +1,5 @@
 import 'server-only';
+import { closeAfter } from '@/lib/closing';
 import type { NodeArgs, Places } from '@/lib/clusters/node';
 import { db } from '@/lib/db/client';
 import { targetFor } from '@/lib/hosts/target';
@@ -21,7 +22,7 @@ async function ownsPort(node: NodeArgs): Promise<boolean | undefined> {
   const { hostId, port } = node;
   try {
     const conn = await pool().get(await targetFor(hostId), { timeoutMs: CONNECT_MS });
-    try {
+    return await closeAfter(conn, async () => {
       const look = async (command: string) => (await conn.exec(command, { timeoutMs: SCAN_MS })).stdout;
       const seen = await look(`${scanCommand(node)}\n${listenersCommand}`);
       const own = new Set(belongingTo(parseScan(seen)).map(({ pid }) => pid));
@@ -29,9 +30,7 @@ async function ownsPort(node: NodeArgs): Promise<boolean | undefined> {
       if (own.size === 0 || listeners.length === 0) return false;
       const owners = parseOwners(listeners, await look(ownersCommand(listeners)));
       return owners.some(({ pid }) => pid !== undefined && own.has(pid));
-    } finally {
-      conn.close();
-    }
+    });
   } catch {
     return undefined;
   }

@@ -4,7 +4,7 @@ import type { ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { PackageArgs } from './args';
 import { ownPathsOf } from './places';
-import { LOOK_MS, linesOf, look } from './remote';
+import { briefly, linesOf, look } from './remote';
 
 /** What Deck writes into an installation directory: whose it is, and what was unpacked there once that is complete. */
 export const Marker = z.object({
@@ -81,9 +81,5 @@ export async function writeMarker(
   marker: Marker,
 ): Promise<void> {
   const content = `${JSON.stringify(marker, null, 2)}\n`;
-  await conn.writeFile(ownPathsOf(dir).marker, content, {
-    timeoutMs: LOOK_MS,
-    mode: 0o644,
-    signal: ctx.signal,
-  });
+  await conn.writeFile(ownPathsOf(dir).marker, content, { ...briefly(ctx), mode: 0o644 });
 }

@@ -3,8 +3,8 @@ import type { ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import { openNode } from './open-node';
 import { logOf } from './places';
-import { findNode, type ScannedProcess } from './process-scan';
-import { processesOf } from './processes';
+import type { ScannedProcess } from './process-scan';
+import { processOf } from './processes';
 import { look } from './remote';
 import { isMarked, markerCommand } from './start-marker';
 
@@ -41,7 +41,7 @@ export async function sightNode(
   conn: HostConnection,
   node: NodeArgs,
 ): Promise<NodeSight> {
-  const process = findNode(await processesOf(ctx, conn, node), node.role, node.alias);
+  const process = await processOf(ctx, conn, node);
   if (!process) return { state: 'gone' };
   if (!(await answers(node))) return { state: 'silent', process };
   const command = markerCommand(logOf(node), node.role, process.startedAt);

@@ -1,3 +1,4 @@
+import { closeAfter } from '@/lib/closing';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { sources } from '@/lib/clusters/sources';
 import { databaseTree } from '@/lib/dolphindb/catalogue';
@@ -26,13 +27,10 @@ export async function onNode<T>(
   work: (session: DdbSession) => Promise<T>,
 ): Promise<T> {
   const { user, password } = await sources().consoleAccount(clusterId, [node]);
-  const session = await openNode(node, CONNECT_MS);
-  try {
+  return closeAfter(await openNode(node, CONNECT_MS), async (session) => {
     await session.login(user, password);
-    return await work(session);
-  } finally {
-    session.close();
-  }
+    return work(session);
+  });
 }
 
 /** Gives all tables but those of the database `except`, sorted. */

@@ -1,3 +1,4 @@
+import { closeOnError } from '@/lib/closing';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { DdbError, isDdbError, type Site } from '@/lib/dolphindb/errors';
 import { type DdbSession, openSession } from '@/lib/dolphindb/session';
@@ -95,11 +96,6 @@ async function prove(session: DdbSession, node: NodeArgs, timeoutMs: number): Pr
  */
 export async function openNode(node: NodeArgs, timeoutMs: number): Promise<DdbSession> {
   const session = await openSession({ host: node.address, port: node.port, timeoutMs });
-  try {
-    await prove(session, node, timeoutMs);
-    return session;
-  } catch (error) {
-    session.close();
-    throw error;
-  }
+  await closeOnError(session, () => prove(session, node, timeoutMs));
+  return session;
 }

@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import type { InstalledAt } from '@/lib/clusters/node';
 import {
   listProcesses,
@@ -48,14 +49,7 @@ export function parseScan(output: string): ProcessScan {
   return { binary: said('BINARY'), data: said('DATA'), processes };
 }
 
-function resolved(cwd: string, path: string): string {
-  const parts: string[] = [];
-  for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '' && part !== '.') parts.push(part);
-  }
-  return `/${parts.join('/')}`;
-}
+const resolved = (cwd: string, path: string) => posix.resolve('/', cwd, path);
 
 /**
  * Gives the processes of the installation: those whose executable is its own, seen in /proc or (for an interpreted executable) as the

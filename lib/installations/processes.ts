@@ -1,9 +1,9 @@
-import type { InstalledAt } from '@/lib/clusters/node';
+import type { InstalledAt, NodeArgs } from '@/lib/clusters/node';
 import { steadyNow } from '@/lib/db/steady-clock';
 import type { ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import { listenersCommand, ownersCommand, type PortOwner, parseListeners, parseOwners } from './port-scan';
-import { belongingTo, parseScan, type ScannedProcess, scanCommand } from './process-scan';
+import { belongingTo, findNode, parseScan, type ScannedProcess, scanCommand } from './process-scan';
 import { look } from './remote';
 
 export interface RunningProcess extends ScannedProcess {
@@ -20,6 +20,11 @@ export async function processesOf(
   const own = belongingTo(parseScan(await look(ctx, conn, scanCommand(at), 'list processes')));
   const now = steadyNow().getTime();
   return own.map((process) => ({ ...process, began: now - process.ageMs }));
+}
+
+/** Gives the process of one node; undefined when it has none. */
+export async function processOf(ctx: ActionContext, conn: HostConnection, node: NodeArgs) {
+  return findNode(await processesOf(ctx, conn, node), node.role, node.alias);
 }
 
 /** Gives who listens on these ports of the host; a free port has no entry. */

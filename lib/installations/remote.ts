@@ -1,9 +1,16 @@
-import { isAppError } from '@/lib/errors';
+import { type AppError, isAppError } from '@/lib/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import type { ExecOptions, ExecResult, HostConnection } from '@/lib/ssh/types';
 
 /** Deadline in ms for a look at a host that takes a moment at most. */
 export const LOOK_MS = 20_000;
+
+/** Gives the options of such a look by a step. */
+export const briefly = ({ signal }: ActionContext, label?: string) => ({ timeoutMs: LOOK_MS, signal, label });
+
+/** Says whether a command failed because the credential does not let it become root. */
+export const isNoRoot = (error: unknown): error is AppError =>
+  isAppError(error) && /^SSH-(NO-SUDO|SUDO-PASSWORD)$/.test(error.code);
 
 const withoutRoot = new WeakSet<HostConnection>();
 
@@ -14,12 +21,12 @@ export async function look(
   command: string,
   label: string,
 ): Promise<string> {
-  const options: ExecOptions = { timeoutMs: LOOK_MS, signal: ctx.signal, label };
+  const options = briefly(ctx, label);
   if (!withoutRoot.has(conn)) {
     try {
       return (await conn.exec(command, { ...options, root: true })).stdout;
     } catch (error) {
-      if (!isAppError(error) || !/^SSH-(NO-SUDO|SUDO-PASSWORD)$/.test(error.code)) throw error;
+      if (!isNoRoot(error)) throw error;
       withoutRoot.add(conn);
     }
   }

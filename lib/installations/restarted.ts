@@ -1,7 +1,6 @@
 import type { NodeArgs } from '@/lib/clusters/node';
 import type { ActionContext } from '@/lib/runs/action';
-import { findNode } from './process-scan';
-import { processesOf, type RunningProcess } from './processes';
+import { processOf, type RunningProcess } from './processes';
 
 /** Two clocks of the kernel are compared, each good to 10 ms; the way to the host takes longer. */
 const MARGIN_MS = 500;
@@ -12,8 +11,7 @@ export const startedSince = ({ began }: RunningProcess, since: string): boolean 
 
 /** True when this node runs as a process that began after `since`. */
 export async function restarted(ctx: ActionContext, node: NodeArgs, since: string): Promise<boolean> {
-  const conn = await ctx.connect(node.hostId);
-  const process = findNode(await processesOf(ctx, conn, node), node.role, node.alias);
+  const process = await processOf(ctx, await ctx.connect(node.hostId), node);
   return process !== undefined && startedSince(process, since);
 }
 

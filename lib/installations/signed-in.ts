@@ -1,3 +1,4 @@
+import { closeAfter, closeOnError } from '@/lib/closing';
 import type { NodeArgs } from '@/lib/clusters/node';
 import type { DdbSession } from '@/lib/dolphindb/session';
 import type { DdbCredentials } from '@/lib/dolphindb/with-leader';
@@ -8,15 +9,11 @@ export async function openSignedIn(
   node: NodeArgs,
   { user, password }: DdbCredentials,
   timeoutMs: number,
+  signal?: AbortSignal,
 ): Promise<DdbSession> {
   const session = await openNode(node, timeoutMs);
-  try {
-    await session.login(user, password, { timeoutMs });
-    return session;
-  } catch (error) {
-    session.close();
-    throw error;
-  }
+  await closeOnError(session, () => session.login(user, password, { timeoutMs, signal }));
+  return session;
 }
 
 /** Runs `work` in such a session and closes it. */
@@ -26,10 +23,5 @@ export async function onNode<T>(
   timeoutMs: number,
   work: (session: DdbSession) => Promise<T>,
 ): Promise<T> {
-  const session = await openSignedIn(node, account, timeoutMs);
-  try {
-    return await work(session);
-  } finally {
-    session.close();
-  }
+  return closeAfter(await openSignedIn(node, account, timeoutMs), work);
 }

@@ -1,9 +1,9 @@
 import type { NodeArgs } from '@/lib/clusters/node';
 import { quote } from '@/lib/commands/quote';
-import { AppError, isAppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
-import { LOOK_MS, look } from './remote';
+import { briefly, isNoRoot, look } from './remote';
 import { parseUnitState, parseUnits, type UnitSight, unitStateCommand, unitsCommand } from './systemd-scan';
 
 /** Gives the error for a change that only root may make. */
@@ -29,19 +29,13 @@ export async function asRoot(ctx: ActionContext, conn: HostConnection, command: 
   try {
     await conn.exec(command, { timeoutMs: 60_000, signal: ctx.signal, root: true, label: command });
   } catch (error) {
-    if (isAppError(error) && /^SSH-(NO-SUDO|SUDO-PASSWORD)$/.test(error.code))
-      throw needsRoot(conn.address, error.detail.seen);
-    throw error;
+    throw isNoRoot(error) ? needsRoot(conn.address, error.detail.seen) : error;
   }
 }
 
 /** Gives what systemd says of a unit; a host without systemd has no unit. */
 export async function unitState(ctx: ActionContext, conn: HostConnection, unit: string): Promise<UnitSight> {
-  const { stdout } = await conn.exec(unitStateCommand(unit), {
-    timeoutMs: LOOK_MS,
-    signal: ctx.signal,
-    check: false,
-  });
+  const { stdout } = await conn.exec(unitStateCommand(unit), { ...briefly(ctx), check: false });
   return parseUnitState(stdout);
 }
 

@@ -3,7 +3,7 @@ import { type ServerProcess, terminateProcesses } from '@/lib/commands/processes
 import { AppError } from '@/lib/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
-import { LOOK_MS } from './remote';
+import { briefly } from './remote';
 
 /** Asks processes to end with SIGTERM; a number that meanwhile belongs to another process is left alone. Never SIGKILL: it would cost a redo of transactions (dolphindb-operations.md 8). */
 export async function terminate(
@@ -12,11 +12,7 @@ export async function terminate(
   processes: ServerProcess[],
 ): Promise<void> {
   const command = terminateProcesses(processes);
-  const options = {
-    timeoutMs: LOOK_MS,
-    signal: ctx.signal,
-    label: `kill -s TERM ${processes.map(({ pid }) => pid).join(' ')}`,
-  };
+  const options = briefly(ctx, `kill -s TERM ${processes.map(({ pid }) => pid).join(' ')}`);
   const plain = await conn.exec(command, { ...options, check: false });
   // Processes of another user, started by hand as root.
   if (plain.exitCode !== 0) await conn.exec(command, { ...options, root: true });

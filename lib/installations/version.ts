@@ -1,3 +1,4 @@
+import { closeAfter } from '@/lib/closing';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { version } from '@/lib/dolphindb/nodes';
 import { AppError } from '@/lib/errors';
@@ -9,11 +10,7 @@ const ASK_MS = 5000;
 /** Asks a node for the number of its version; throws what the connection throws. */
 export async function versionOf(node: NodeArgs, timeoutMs = ASK_MS): Promise<string> {
   const session = await openNode(node, timeoutMs);
-  try {
-    return (await version(session, { timeoutMs })).number;
-  } finally {
-    session.close();
-  }
+  return (await closeAfter(session, () => version(session, { timeoutMs }))).number;
 }
 
 /** Asks every node for its version; throws VERIFY-VERSION with those that run another one. */

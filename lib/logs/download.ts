@@ -1,6 +1,7 @@
 import 'server-only';
 import { Readable } from 'node:stream';
 import { createGzip } from 'node:zlib';
+import { closeOnError } from '@/lib/closing';
 import { byteCleaner } from './clean';
 import { nodesByAlias } from './nodes';
 import { openLog } from './open';
@@ -72,7 +73,7 @@ export async function logDownload(
   const clean = await byteCleaner(clusterId);
   const options = { clusterId, kind, way: via, searching: true, signal };
   const { reader } = await openLog(node as NonNullable<typeof node>, options);
-  try {
+  return closeOnError(reader, async () => {
     const { size, file } = await reader.read(0, 0, '');
     const from = Math.max(0, size - MOST_BYTES);
     const lines = Readable.from(closing(reader, cleanedLines(reader, file, from, size, clean)));
@@ -83,8 +84,5 @@ export async function logDownload(
       fileName: `${alias}${kind === 'log' ? '' : `_${kind}`}.log${gzip ? '.gz' : ''}`,
       type: gzip ? 'application/gzip' : 'text/plain; charset=utf-8',
     };
-  } catch (error) {
-    reader.close();
-    throw error;
-  }
+  });
 }

@@ -1,5 +1,4 @@
 import { AppError } from '@/lib/errors';
-import type { Text } from '@/lib/text';
 
 /** Gives LOG-ROTATED: the file that was being read is no longer there. */
 export function rotated(place: string): AppError {
@@ -63,16 +62,5 @@ export function noServerLog(alias: string): AppError {
   return new AppError('LOG-NO-FILE', {
     en: `The server knows no log file of ${alias}.`,
     zh: `服务器没有 ${alias} 的日志文件信息。`,
-  });
-}
-
-/** Gives LOG-UNREAD: neither the server nor the host gave the log; `seen` has both reasons. */
-export function unread(alias: string, reasons: Text, remedy: Text | undefined, seen: string): AppError {
-  return new AppError('LOG-UNREAD', reasons, {
-    remedy: remedy ?? {
-      en: `Start the agent of ${alias}, or make its host reachable over SSH.`,
-      zh: `请启动 ${alias} 所属的代理节点，或确保其主机可通过 SSH 连接。`,
-    },
-    seen,
   });
 }

@@ -1,7 +1,7 @@
 import { gunzipSync } from 'node:zlib';
 import { type LogFileState, parseHits, parseLogState, readLogParts, searchLog } from '@/lib/commands/logs';
 import { AppError, isAppError } from '@/lib/errors';
-import type { ExecOptions, HostConnection } from '@/lib/ssh/types';
+import type { HostConnection } from '@/lib/ssh/types';
 import { denied, missing, rotated, searchSlow } from './errors';
 import type { LogChunk, LogReader, SearchHits, SearchRange } from './reader';
 import { type LogFilter, logLevels } from './types';
@@ -29,9 +29,8 @@ export class HostLogReader implements LogReader {
   }
 
   async readMany(ranges: { from: number; length: number }[], file: string): Promise<LogChunk[]> {
-    const { found, lines } = await this.ask(readLogParts({ path: this.path, identity: file }, ranges), {
-      timeoutMs: READ_MS,
-    });
+    const command = readLogParts({ path: this.path, identity: file }, ranges);
+    const { found, lines } = await this.ask(command, READ_MS);
     const [packing, ...data] = lines;
     const packed = Buffer.from(data.join(''), 'base64');
     const bytes = packing === 'gzip' ? gunzipSync(packed) : packed;
@@ -44,7 +43,7 @@ export class HostLogReader implements LogReader {
     const otherLevels = logLevels.filter((level) => !levels.includes(level));
     const order = { ...filter, otherLevels, from, to, keep, limit };
     const command = searchLog({ path: this.path, identity: range.file }, order);
-    const { found, lines } = await this.ask(command, { timeoutMs: SEARCH_MS });
+    const { found, lines } = await this.ask(command, SEARCH_MS);
     const hits = parseHits(lines, Math.min(from, found.size));
     if (!hits) throw noGrep(this.conn.address);
     const { count, bytes, offsets } = hits;
@@ -56,21 +55,18 @@ export class HostLogReader implements LogReader {
   }
 
   /** The first line says which file it is; what follows belongs to the question. */
-  private async ask(
-    command: string,
-    options: Pick<ExecOptions, 'timeoutMs'>,
-  ): Promise<{ found: Found; lines: string[] }> {
+  private async ask(command: string, timeoutMs: number): Promise<{ found: Found; lines: string[] }> {
     const lines: string[] = [];
     const started = Date.now();
     await this.conn
       .exec(command, {
-        ...options,
-        ...(this.signal && { signal: this.signal }),
+        timeoutMs,
+        signal: this.signal,
         label: `read ${this.path}`,
         onLine: (stream, line) => stream === 'out' && lines.push(line),
       })
       .catch((error) => {
-        const slow = options.timeoutMs === SEARCH_MS && isAppError(error) && error.code === 'SSH-TIMEOUT';
+        const slow = timeoutMs === SEARCH_MS && isAppError(error) && error.code === 'SSH-TIMEOUT';
         throw slow ? searchSlow(this.conn.address, SEARCH_SECONDS) : error;
       });
     const state = parseLogState(lines.shift() ?? '');

@@ -1,5 +1,5 @@
 import 'server-only';
-import { locate } from '@/lib/clusters/layout';
+import { locate, nodesIn } from '@/lib/clusters/layout';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { hostsOf, rowsOf, whereItLies } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
@@ -19,12 +19,10 @@ export async function placedNodes(clusterId: string): Promise<PlacedNode[]> {
   const cluster = await db().cluster.findUnique({ where: { id: clusterId }, include: whereItLies });
   if (!cluster) throw new AppError('NOT-FOUND', { en: 'There is no such cluster.', zh: '集群不存在。' });
   const installations = locate(rowsOf(cluster), ClusterSpec.parse(cluster.spec), hostsOf(cluster));
-  return installations.flatMap(({ controller, agent, nodes }) =>
-    [controller, agent, ...nodes].flatMap((node) => {
-      if (!node) return [];
-      const own = node.role === 'controller' || node.role === 'agent';
-      const by = own ? node : agent;
-      return [{ ...node, ...(by && { teller: by }) }];
+  return installations.flatMap((at) =>
+    nodesIn(at).map((node) => {
+      const teller = node.role === 'controller' ? node : at.agent;
+      return { ...node, ...(teller && { teller }) };
     }),
   );
 }

@@ -1,13 +1,13 @@
 import 'server-only';
+import { closeOnError } from '@/lib/closing';
 import { consoleAccount } from '@/lib/clusters/console-account';
 import type { DdbSession } from '@/lib/dolphindb/session';
 import { AppError, toAppError } from '@/lib/errors';
 import { targetFor } from '@/lib/hosts/target';
-import { openNode } from '@/lib/installations/open-node';
+import { openSignedIn } from '@/lib/installations/signed-in';
 import { singleton } from '@/lib/singleton';
 import { SshPool } from '@/lib/ssh/pool';
 import type { Text } from '@/lib/text';
-import { noServerLog, unread } from './errors';
 import { HostLogReader } from './host-reader';
 import { logPath, type PlacedNode } from './nodes';
 import type { LogReader } from './reader';
@@ -52,7 +52,6 @@ const reasons = {
     zh: '由主机直接检索文件，比传回后检索更快。',
   },
   noTeller: { en: 'No agent is responsible for this node.', zh: '该节点没有所属的代理节点。' },
-  noFile: { en: 'The server knows no log file.', zh: '服务器没有日志文件信息。' },
   instead: ({ text }: AppError): Text => ({
     en: `The server does not give it: ${text.en}`,
     zh: `服务器无法提供：${text.zh}`,
@@ -74,32 +73,21 @@ export async function signedIn(
 ): Promise<DdbSession> {
   const { teller } = node;
   if (!teller) throw new AppError('LOG-NO-AGENT', reasons.noTeller);
-  const { user, password } = await consoleAccount(clusterId, [teller]);
-  const session = await openNode(teller, SERVER_MS);
-  try {
-    await session.login(user, password, { timeoutMs: SERVER_MS, ...(signal && { signal }) });
-    return session;
-  } catch (error) {
-    session.close();
-    throw error;
-  }
+  return openSignedIn(teller, await consoleAccount(clusterId, [teller]), SERVER_MS, signal);
 }
 
 async function throughServer(node: PlacedNode, options: OpenLogOptions, why?: Text): Promise<OpenedLog> {
   if (options.kind !== 'log') throw new AppError('LOG-NOT-SERVED', reasons.kind);
   const session = await signedIn(node, options);
   const reader = new ServerLogReader(session, node.alias, options.signal);
-  try {
-    const [chunk, clock] = [await reader.read(0, 0), await reader.clock()];
-    if (chunk.size < 0) throw noServerLog(node.alias);
+  return closeOnError(reader, async () => {
+    await reader.read(0, 0);
+    const clock = await reader.clock();
     const teller = node.teller?.alias ?? node.alias;
     const reason = why ?? (teller === node.alias ? reasons.runs(teller) : reasons.agent(teller));
     const source = { via: 'server' as const, place: teller, host: node.address, why: reason };
     return { reader, source: { ...source, ...(clock && { clock }) } };
-  } catch (error) {
-    reader.close();
-    throw error;
-  }
+  });
 }
 
 function noSuchKind(node: PlacedNode): AppError {
@@ -116,15 +104,12 @@ async function fromHost(node: PlacedNode, options: OpenLogOptions, why: Text): P
   const target = await targetFor(node.hostId);
   const conn = await pool().get(target, { timeoutMs: SSH_MS, ...(signal && { signal }) });
   const reader = new HostLogReader(conn, path, signal);
-  try {
+  return closeOnError(reader, async () => {
     await reader.read(0, 0, '');
     const { clock } = reader;
     const source = { via: 'ssh' as const, place: path, host: node.address, why };
     return { reader, source: { ...source, ...(clock && { clock }) } };
-  } catch (error) {
-    reader.close();
-    throw error;
-  }
+  });
 }
 
 /** Names both failures; the remedy is that of the host's, which is the last resort. */
@@ -134,12 +119,13 @@ function neither(node: PlacedNode, server: unknown, host: unknown): AppError {
     en: `The log of ${node.alias} cannot be read. Over SSH: ${second.text.en}`,
     zh: `无法读取 ${node.alias} 的日志。SSH：${second.text.zh}`,
   };
-  return unread(
-    node.alias,
-    text,
-    second.detail.remedy,
-    `${readable(first)}\n${second.code}: ${readable(second)}`,
-  );
+  return new AppError('LOG-UNREAD', text, {
+    remedy: second.detail.remedy ?? {
+      en: `Start the agent of ${node.alias}, or make its host reachable over SSH.`,
+      zh: `请启动 ${node.alias} 所属的代理节点，或确保其主机可通过 SSH 连接。`,
+    },
+    seen: `${readable(first)}\n${second.code}: ${readable(second)}`,
+  });
 }
 
 async function byFirstThatWorks(node: PlacedNode, options: OpenLogOptions): Promise<OpenedLog> {

@@ -1,4 +1,5 @@
 import 'server-only';
+import { closeAfter } from '@/lib/closing';
 import { publicError } from '@/lib/http';
 import { type Clean, lineCleaner } from './clean';
 import { isFiltering, passes } from './filter';
@@ -77,7 +78,7 @@ async function partOf(
       searching,
       signal,
     });
-    try {
+    return await closeAfter(reader, async () => {
       const stamp = query.at ? wallTime(query.at, source.clock) : '';
       const { size, entries, search, ...found } = await look(reader, node, query, stamp);
       const shown = cleaned(entries, filter, clean);
@@ -85,9 +86,7 @@ async function partOf(
       const matches = shown.length < entries.length ? shown.length : search?.matches;
       const counted = search && matches !== undefined && { search: { ...search, matches } };
       return { part: { alias, ...found, entries: shown, sizeBytes: size, source, ...counted }, stamp };
-    } finally {
-      reader.close();
-    }
+    });
   } catch (error) {
     return {
       part: { alias, entries: [], atStart: true, atEnd: true, problem: publicError(error) },

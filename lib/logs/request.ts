@@ -11,23 +11,23 @@ const list = z.string().transform((text) => text.split(',').filter(Boolean));
 const nodes = list.pipe(z.array(z.string().max(200)).min(1).max(MOST_NODES));
 const flag = z.enum(['0', '1']).transform((value) => value === '1');
 
-const filterFields = {
+const whichLog = { kind: z.enum(logKinds).default('log'), via: z.enum(logWays).default('auto') };
+
+/** What following is asked for with. */
+export const FollowQuery = z.object({
+  nodes,
+  ...whichLog,
   levels: list.pipe(z.array(z.enum(logLevels))).default([]),
   text: z.string().max(500).default(''),
   case: flag.default(false),
-};
-
-const cursors = z.string().max(4000).transform(readCursors);
+  cursors: z.string().max(4000).transform(readCursors).optional(),
+});
+export type FollowQuery = z.output<typeof FollowQuery>;
 
 /** What a page of a log is asked for with. */
-export const PageQuery = z.object({
-  nodes,
-  kind: z.enum(logKinds).default('log'),
-  via: z.enum(logWays).default('auto'),
-  ...filterFields,
+export const PageQuery = FollowQuery.extend({
   /** Where to go on: `older` and `newer` need cursors, `at` a time; otherwise the newest. */
   to: z.enum(['newest', 'older', 'newer', 'at']).default('newest'),
-  cursors: cursors.optional(),
   at: z
     .string()
     .max(40)
@@ -36,22 +36,8 @@ export const PageQuery = z.object({
 });
 export type PageQuery = z.output<typeof PageQuery>;
 
-/** What following is asked for with. */
-export const FollowQuery = z.object({
-  nodes,
-  kind: z.enum(logKinds).default('log'),
-  via: z.enum(logWays).default('auto'),
-  ...filterFields,
-  cursors: cursors.optional(),
-});
-export type FollowQuery = z.output<typeof FollowQuery>;
-
 /** What a download is asked for with. */
-export const DownloadQuery = z.object({
-  node: z.string().max(200),
-  kind: z.enum(logKinds).default('log'),
-  via: z.enum(logWays).default('auto'),
-});
+export const DownloadQuery = z.object({ node: z.string().max(200), ...whichLog });
 export type DownloadQuery = z.output<typeof DownloadQuery>;
 
 /** Gives the filter of a query; text with a line end or NUL cannot be found in one line and is refused with LOG-TEXT. */

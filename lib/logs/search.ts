@@ -29,17 +29,12 @@ export async function searchOlder(
   options: SearchOptions,
 ): Promise<FoundWindow> {
   if (!reader.search) return scan(reader, before, options, 'older');
-  const range = {
-    from: 0,
-    to: before?.offset ?? Number.MAX_SAFE_INTEGER,
-    keep: 'newest' as const,
-    limit: options.limit,
-    file: before?.file ?? '',
-  };
-  const hits = await reader.search(options.filter, range);
+  const { offset: to, file } = before ?? { offset: Number.MAX_SAFE_INTEGER, file: '' };
+  const rest = { from: 0, to, file };
+  const hits = await reader.search(options.filter, { ...rest, keep: 'newest', limit: options.limit });
   const { entries, from } = await entriesAt(reader, hits, options);
   const start = hits.matches > hits.offsets.length ? from : 0;
-  return found(hits, entries, start, Math.min(range.to, hits.size));
+  return found(hits, entries, start, Math.min(to, hits.size));
 }
 
 /** Gives the oldest entries from `after` on that pass the filter. */
@@ -49,14 +44,8 @@ export async function searchNewer(
   options: SearchOptions,
 ): Promise<FoundWindow> {
   if (!reader.search) return scan(reader, after, options, 'newer');
-  const range = {
-    from: after.offset,
-    to: Number.MAX_SAFE_INTEGER,
-    keep: 'oldest' as const,
-    limit: options.limit,
-    file: after.file,
-  };
-  const hits = await reader.search(options.filter, range);
+  const rest = { from: after.offset, to: Number.MAX_SAFE_INTEGER, file: after.file };
+  const hits = await reader.search(options.filter, { ...rest, keep: 'oldest', limit: options.limit });
   const { entries, to } = await entriesAt(reader, hits, options);
   const end = hits.matches > hits.offsets.length ? to : hits.size;
   return found(hits, entries, after.offset, end);

@@ -1,5 +1,6 @@
 import 'server-only';
 import { db } from '@/lib/db/client';
+import type { Prisma } from '@/lib/db/generated/client';
 import { lastSteps, stoppingSteps } from '@/lib/rollout/planned';
 import type { Plan } from '@/lib/runs/plan';
 import { isDone } from '@/lib/runs/transitions';
@@ -12,18 +13,19 @@ const RUNS = 10;
 /** What a run did last to a node that it left out of service. */
 export type RunOutage = Omit<Outage, 'lines'>;
 
+async function lastRuns(where: Prisma.RunWhereInput) {
+  const select = { id: true, plan: true, requestedBy: true, steps: true } as const;
+  const runs = await db().run.findMany({ where, orderBy: { createdAt: 'desc' }, take: RUNS, select });
+  return runs.map(({ id, plan, requestedBy: by, steps }) => {
+    const byKey = new Map(steps.map((step) => [step.key, step]));
+    return { id, plan: plan as unknown as Plan, by, byKey };
+  });
+}
+
 /** Gives, by alias, the nodes whose last run stopped them or did not bring them back. */
 export async function stoppedByRuns(clusterId: string): Promise<Map<string, RunOutage>> {
-  const runs = await db().run.findMany({
-    where: { clusterId },
-    orderBy: { createdAt: 'desc' },
-    take: RUNS,
-    select: { id: true, plan: true, requestedBy: true, steps: true },
-  });
   const decided = new Map<string, RunOutage | undefined>();
-  for (const { id, plan: stored, requestedBy: by, steps } of runs) {
-    const plan = stored as unknown as Plan;
-    const byKey = new Map(steps.map((step) => [step.key, step]));
+  for (const { id, plan, by, byKey } of await lastRuns({ clusterId })) {
     const last = lastSteps(plan, (key) => (byKey.get(key)?.attempt ?? 0) > 0);
     for (const [alias, { key, starts }] of last) {
       const step = byKey.get(key);
@@ -46,20 +48,13 @@ function notBack(error: RunError | null): Pick<Outage, 'why' | 'remedy'> {
 
 /** Gives when the last runs of a cluster have stopped nodes, so that a shutdown in a log can be put down to one. */
 export async function stopsByRuns(clusterId: string): Promise<KnownStop[]> {
-  const runs = await db().run.findMany({
-    where: { clusterId, steps: { some: { key: { startsWith: 'stop-' }, attempt: { gt: 0 } } } },
-    orderBy: { createdAt: 'desc' },
-    take: RUNS,
-    select: { id: true, plan: true, requestedBy: true, steps: true },
-  });
-  return runs.flatMap(({ id, plan: stored, requestedBy: by, steps }) => {
-    const plan = stored as unknown as Plan;
-    const byKey = new Map(steps.map((step) => [step.key, step]));
-    return stoppingSteps(plan).flatMap(({ key, aliases }) => {
+  const steps = { some: { key: { startsWith: 'stop-' }, attempt: { gt: 0 } } };
+  return (await lastRuns({ clusterId, steps })).flatMap(({ id, plan, by, byKey }) =>
+    stoppingSteps(plan).flatMap(({ key, aliases }) => {
       const step = byKey.get(key);
       if (!step?.startedAt) return [];
       const [from, to] = [step.startedAt.getTime(), (step.endedAt ?? new Date()).getTime()];
       return [{ aliases, from, to, by, run: { id, title: plan.title } }];
-    });
-  });
+    }),
+  );
 }

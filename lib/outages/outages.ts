@@ -1,6 +1,8 @@
 import 'server-only';
-import { isAppError, toAppError } from '@/lib/errors';
+import { toAppError } from '@/lib/errors';
+import { groupBy } from '@/lib/group-by';
 import { targetFor } from '@/lib/hosts/target';
+import { isNoRoot } from '@/lib/installations/remote';
 import { lineCleaner } from '@/lib/logs/clean';
 import { type PlacedNode, placedNodes } from '@/lib/logs/nodes';
 import { singleton } from '@/lib/singleton';
@@ -35,7 +37,7 @@ async function ask({ hostId }: PlacedNode, command: string): Promise<string> {
     // Only root may see everybody's processes, and on many systems the kernel's log.
     return (await connection.exec(command, { ...options, root: true })).stdout;
   } catch (error) {
-    if (!isAppError(error) || !/^SSH-(NO-SUDO|SUDO-PASSWORD)$/.test(error.code)) throw error;
+    if (!isNoRoot(error)) throw error;
     return (await connection.exec(command, options)).stdout;
   } finally {
     connection.close();
@@ -91,15 +93,13 @@ async function lookedAt(clusterId: string, away: Away[]): Promise<Found[]> {
   const before = memory.get(clusterId);
   const keyOf = ({ status }: Away) => `${status.alias} ${status.since} ${status.health}`;
   const now = new Map<string, Kept>();
-  const byHost = new Map<string, [Away, ...Away[]]>();
+  const due: Away[] = [];
   for (const each of away) {
     const kept = before?.get(keyOf(each));
-    const there = byHost.get(each.place.hostId);
     if (kept && kept.until > performance.now()) now.set(keyOf(each), kept);
-    else if (there) there.push(each);
-    else byHost.set(each.place.hostId, [each]);
+    else due.push(each);
   }
-  for (const group of byHost.values()) {
+  for (const group of groupBy(due, ({ place }) => place.hostId).values()) {
     const look = lookAt(clusterId, group);
     for (const each of group) {
       const own = look.then((all) => all.find(({ alias }) => alias === each.status.alias));

@@ -18,12 +18,9 @@ function requireKnown({ nodes }: CheckOperationArgs, view: LeaderView): void {
 function requireMajority({ away, controllers, ha }: CheckOperationArgs, view: LeaderView): void {
   const leaving = new Set(away.filter(({ role }) => role === 'controller').map(({ alias }) => alias));
   if (!ha || leaving.size === 0) return;
-  const left = controllers.filter(
-    ({ alias }, at) => view.controllers[at]?.reachable && !leaving.has(alias),
-  ).length;
-  const running = controllers.filter(
-    ({ alias }, at) => view.controllers[at]?.reachable && leaving.has(alias),
-  );
+  const up = controllers.filter((_, at) => view.controllers[at]?.reachable);
+  const running = up.filter(({ alias }) => leaving.has(alias));
+  const left = up.length - running.length;
   if (running.length > 0 && left * 2 <= controllers.length)
     throw refused(majorityRefusal(running, left, controllers.length));
 }

@@ -1,3 +1,4 @@
+import { closeAfter } from '@/lib/closing';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { isDdbError } from '@/lib/dolphindb/errors';
 import { isDataNodeReady } from '@/lib/dolphindb/nodes';
@@ -13,12 +14,10 @@ const ASK_MS = 5000;
 async function ready(node: NodeArgs): Promise<boolean> {
   if (!isWorker(node)) return true;
   try {
-    const session = await openNode(node, ASK_MS);
-    try {
-      return node.role === 'computenode' || (await isDataNodeReady(session, { timeoutMs: ASK_MS }));
-    } finally {
-      session.close();
-    }
+    return await closeAfter(
+      await openNode(node, ASK_MS),
+      async (session) => node.role === 'computenode' || isDataNodeReady(session, { timeoutMs: ASK_MS }),
+    );
   } catch (error) {
     return isDdbError(error, 'DDB-UNKNOWN-FUNCTION', 'DDB-NO-PRIVILEGE');
   }

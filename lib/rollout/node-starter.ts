@@ -2,6 +2,7 @@ import type { NodeArgs } from '@/lib/clusters/node';
 import { isDdbError } from '@/lib/dolphindb/errors';
 import type { LeaderView } from '@/lib/dolphindb/leader';
 import { startNodes } from '@/lib/dolphindb/nodes';
+import { groupBy } from '@/lib/group-by';
 import type { LedNodesArgs } from '@/lib/installations/args';
 import { onLeader } from '@/lib/installations/controllers';
 import { diagnose } from '@/lib/installations/diagnosis';
@@ -15,7 +16,7 @@ import {
 import { portTaken } from '@/lib/installations/host-facts';
 import { oneOfEach } from '@/lib/installations/places';
 import { findNode } from '@/lib/installations/process-scan';
-import { portOwners, processesOf } from '@/lib/installations/processes';
+import { portOwners, processesOf, processOf } from '@/lib/installations/processes';
 import type { ActionContext } from '@/lib/runs/action';
 import { calledOn, errorLine } from '@/lib/runs/log-words';
 
@@ -36,11 +37,7 @@ interface Watched {
   misses: number;
 }
 
-function groupByHost(watched: Watched[]): Map<string, Watched[]> {
-  const groups = new Map<string, Watched[]>();
-  for (const each of watched) groups.set(each.node.hostId, [...(groups.get(each.node.hostId) ?? []), each]);
-  return groups;
-}
+const groupByHost = (watched: Watched[]) => groupBy(watched, ({ node }) => node.hostId);
 
 /** Orders nodes from the leader, each only while it has no process, and notices when one ends again. */
 export class NodeStarter {
@@ -78,16 +75,9 @@ export class NodeStarter {
 
   private async lookAt(hostId: string, group: Watched[]): Promise<void> {
     const conn = await this.ctx.connect(hostId);
-    if (!this.before.has(hostId))
-      this.before.set(
-        hostId,
-        await markOutputs(
-          this.ctx,
-          conn,
-          group.map(({ node }) => node),
-        ),
-      );
-    for (const at of oneOfEach(group.map(({ node }) => node))) {
+    const nodes = group.map(({ node }) => node);
+    if (!this.before.has(hostId)) this.before.set(hostId, await markOutputs(this.ctx, conn, nodes));
+    for (const at of oneOfEach(nodes)) {
       const processes = await processesOf(this.ctx, conn, at);
       for (const each of group)
         if (each.node.dir === at.dir)
@@ -107,7 +97,7 @@ export class NodeStarter {
     if (each.seen || waited < QUICK_END_MS) return;
     // A process that ended between two looks is known by what it has written.
     if (waited > NO_PROCESS_MS) await this.fail(each, 'not-started');
-    else if (each.misses > 0 && (await this.hasTold(each))) await this.fail(each, 'gone');
+    else if (each.misses > 0 && diagnose((await this.evidence(each)).output)) await this.fail(each, 'gone');
   }
 
   private async order(due: Watched[], leader: string): Promise<void> {
@@ -128,30 +118,20 @@ export class NodeStarter {
 
   private async requireFreePorts(hostId: string, group: Watched[]): Promise<void> {
     const conn = await this.ctx.connect(hostId);
-    const [owner] = await portOwners(
-      this.ctx,
-      conn,
-      group.map(({ node }) => node.port),
-    );
+    const ports = group.map(({ node }) => node.port);
+    const [owner] = await portOwners(this.ctx, conn, ports);
     const taken = group.find(({ node }) => node.port === owner?.port)?.node;
     if (!owner || !taken) return;
     // The node may have been started a moment ago by somebody else, such as datanodeRestartInterval.
-    if (findNode(await processesOf(this.ctx, conn, taken), taken.role, taken.alias)) return;
+    if (await processOf(this.ctx, conn, taken)) return;
     throw await portTaken(taken, owner);
   }
 
-  private async hasTold({ node }: Watched): Promise<boolean> {
-    const conn = await this.ctx.connect(node.hostId);
-    const { output } = await collectEvidence(this.ctx, conn, node, this.before.get(node.hostId));
-    return diagnose(output) !== undefined;
+  private async evidence({ node }: Watched) {
+    return collectEvidence(this.ctx, await this.ctx.connect(node.hostId), node, this.before.get(node.hostId));
   }
 
-  private async fail({ node }: Watched, failure: Failure): Promise<never> {
-    const conn = await this.ctx.connect(node.hostId);
-    throw startError(
-      node,
-      failure,
-      await collectEvidence(this.ctx, conn, node, this.before.get(node.hostId)),
-    );
+  private async fail(each: Watched, failure: Failure): Promise<never> {
+    throw startError(each.node, failure, await this.evidence(each));
   }
 }

@@ -6,25 +6,19 @@ import type { OperateFacts, Operation } from './operate-facts';
 
 const are = (nodes: NodeArgs[], role: NodeArgs['role']) => nodes.filter((node) => node.role === role);
 
-const notice = (rule: string, message: Text): Finding => ({
-  rule,
-  severity: 'warning',
-  accept: 'read',
-  message,
-});
+/** Gives the notice where it applies. */
+const notice = (applies: boolean, rule: string, message: Text): Finding[] =>
+  applies ? [{ rule, severity: 'warning', accept: 'read', message }] : [];
 
 function restartNotice({ restart }: OperateFacts): Finding[] {
   if (!restart || restart.seconds <= 0) return [];
   const { seconds, level } = restart;
-  if (level === 'OFFLINE')
-    return [
-      notice('OPERATE-INTERVAL', {
-        en: `datanodeRestartInterval is in force with level OFFLINE: the leader starts a stopped node again after ${seconds} s. Set it to 0 for maintenance.`,
-        zh: `datanodeRestartInterval 已生效（级别 OFFLINE）：节点停止 ${seconds} 秒后 leader 会自动重新启动它。维护期间请将其设为 0。`,
-      }),
-    ];
   return [
-    notice('OPERATE-INTERVAL', {
+    ...notice(level === 'OFFLINE', 'OPERATE-INTERVAL', {
+      en: `datanodeRestartInterval is in force with level OFFLINE: the leader starts a stopped node again after ${seconds} s. Set it to 0 for maintenance.`,
+      zh: `datanodeRestartInterval 已生效（级别 OFFLINE）：节点停止 ${seconds} 秒后 leader 会自动重新启动它。维护期间请将其设为 0。`,
+    }),
+    ...notice(level !== 'OFFLINE', 'OPERATE-INTERVAL', {
       en: `datanodeRestartInterval is in force (${seconds} s, level CRASH): the leader leaves nodes alone that are stopped through it, and starts those again that end in another way.`,
       zh: `datanodeRestartInterval 已生效（${seconds} 秒，级别 CRASH）：通过 leader 停止的节点不会被自动启动，以其他方式退出的节点会被重新启动。`,
     }),
@@ -32,13 +26,11 @@ function restartNotice({ restart }: OperateFacts): Finding[] {
 }
 
 function leaderNotice(away: NodeArgs[], { leader }: OperateFacts): Finding[] {
-  if (!away.some(({ alias }) => alias === leader)) return [];
-  return [
-    notice('OPERATE-LEADER', {
-      en: `${leader} leads now: without it the others elect a new leader, which takes 8 to 16 s; until then nobody can write and no node can be started.`,
-      zh: `${leader} 是当前 leader：停止后其余控制节点需 8～16 秒重新选举，期间无法写入，也无法启动节点。`,
-    }),
-  ];
+  const leaves = away.some(({ alias }) => alias === leader);
+  return notice(leaves, 'OPERATE-LEADER', {
+    en: `${leader} leads now: without it the others elect a new leader, which takes 8 to 16 s; until then nobody can write and no node can be started.`,
+    zh: `${leader} 是当前 leader：停止后其余控制节点需 8～16 秒重新选举，期间无法写入，也无法启动节点。`,
+  });
 }
 
 function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
@@ -47,30 +39,18 @@ function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
   const agents = are(away, 'agent');
   const long = operation === 'stop';
   return [
-    ...(data.length > 0
-      ? [
-          notice('OPERATE-AWAY', {
-            en: `Clients connected to ${namesOf(data)} lose their connection; new partitions need as many online data nodes as dfsReplicationFactor says.`,
-            zh: `连接到 ${namesOf(data)} 的客户端会断开；在线数据节点数不少于 dfsReplicationFactor 时才能写入新分区。`,
-          }),
-        ]
-      : []),
-    ...(compute.length > 0
-      ? [
-          notice('OPERATE-AWAY', {
-            en: `Queries running on ${namesOf(compute)} end with an error.`,
-            zh: `正在 ${namesOf(compute)} 上执行的查询会报错终止。`,
-          }),
-        ]
-      : []),
-    ...(agents.length > 0
-      ? [
-          notice('OPERATE-AWAY', {
-            en: `${long ? 'Without' : 'Meanwhile, without'} ${namesOf(agents)} the leader cannot start or stop the nodes of these hosts; the nodes themselves go on.`,
-            zh: `${namesOf(agents)} ${long ? '停止后' : '重启期间'}，leader 无法启停这些主机上的节点；节点本身继续运行。`,
-          }),
-        ]
-      : []),
+    ...notice(data.length > 0, 'OPERATE-AWAY', {
+      en: `Clients connected to ${namesOf(data)} lose their connection; new partitions need as many online data nodes as dfsReplicationFactor says.`,
+      zh: `连接到 ${namesOf(data)} 的客户端会断开；在线数据节点数不少于 dfsReplicationFactor 时才能写入新分区。`,
+    }),
+    ...notice(compute.length > 0, 'OPERATE-AWAY', {
+      en: `Queries running on ${namesOf(compute)} end with an error.`,
+      zh: `正在 ${namesOf(compute)} 上执行的查询会报错终止。`,
+    }),
+    ...notice(agents.length > 0, 'OPERATE-AWAY', {
+      en: `${long ? 'Without' : 'Meanwhile, without'} ${namesOf(agents)} the leader cannot start or stop the nodes of these hosts; the nodes themselves go on.`,
+      zh: `${namesOf(agents)} ${long ? '停止后' : '重启期间'}，leader 无法启停这些主机上的节点；节点本身继续运行。`,
+    }),
   ];
 }
 
@@ -80,9 +60,6 @@ const loneUnknown: Text = {
   zh: '无法向 leader 确认其他节点是否持有数据副本。',
 };
 
-const unknownNotice = (away: NodeArgs[], { lone }: OperateFacts): Finding[] =>
-  lone || are(away, 'datanode').length === 0 ? [] : [notice('OPERATE-REPLICAS', loneUnknown)];
-
 /** Gives what has to be read before the operation: what will be unavailable, and what may undo it. `away` are the nodes that stop. */
 export function operateNotices(operation: Operation, away: NodeArgs[], facts: OperateFacts): Finding[] {
   if (away.length === 0) return [];
@@ -90,7 +67,7 @@ export function operateNotices(operation: Operation, away: NodeArgs[], facts: Op
   return [
     ...lossNotices(operation, away),
     ...leaderNotice(away, facts),
-    ...unknownNotice(away, facts),
+    ...notice(!facts.lone && are(away, 'datanode').length > 0, 'OPERATE-REPLICAS', loneUnknown),
     ...(led ? restartNotice(facts) : []),
   ];
 }

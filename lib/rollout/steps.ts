@@ -2,7 +2,7 @@ import { agentsOf, type ClusterContext, controllersOf, ledOf, nodesIn } from '@/
 import type { NodeArgs } from '@/lib/clusters/node';
 import type { ControllersArgs } from '@/lib/installations/args';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
-import { clusterStage, MINUTE } from '@/lib/runs/steps';
+import { clusterStage, MINUTE, stepOn } from '@/lib/runs/steps';
 import type { Text } from '@/lib/text';
 import type { CheckOperationArgs } from './args';
 
@@ -17,15 +17,7 @@ export function nodeStep(
   args: object,
   timeoutMs: number,
 ): PlanStep {
-  return {
-    key: `${action}@${node.alias}`,
-    title,
-    hostId: node.hostId,
-    host: node.address,
-    action,
-    args: { ...args },
-    timeoutMs,
-  };
+  return { ...stepOn(node, action, title, args, timeoutMs), key: `${action}@${node.alias}` };
 }
 
 /** Gives all nodes of the cluster: controllers, agents, then data and compute nodes. */

@@ -3,6 +3,7 @@ import { hideSecrets, secretsIn } from '@/lib/config/secret-values';
 import { AppError } from '@/lib/errors';
 import { makeRedactor } from '@/lib/ssh/redact';
 import type { HostConnection, SshTarget } from '@/lib/ssh/types';
+import { untilAborted } from '@/lib/until-aborted';
 import type { RunDeps } from './deps';
 import type { Redact } from './error-view';
 import type { Plan } from './plan';
@@ -69,14 +70,6 @@ export class RunConnections {
     if (!target) throw unknownHost(hostId);
     return this.deps.connectHost(target, { timeoutMs: CONNECT_MS, signal: this.runSignal });
   }
-}
-
-function untilAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const stop = () => reject(signal.reason);
-    signal.addEventListener('abort', stop, { once: true });
-    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', stop));
-  });
 }
 
 function unknownHost(hostId: string): AppError {

@@ -31,11 +31,6 @@ export async function createRun(input: CreateRunInput): Promise<string> {
   try {
     await requireNotHeld(input.clusterId, input.kind, plan);
     await requireOwnFiles(input.clusterId, input.kind, plan);
-  } catch (error) {
-    if (isAppError(error)) await auditRefused(input, cluster.name, error);
-    throw error;
-  }
-  try {
     const runId = await insert(input, plan, cluster.name);
     emitRunEvent({ runId, what: 'changed' });
     nudgeEngine();

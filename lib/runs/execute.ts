@@ -35,31 +35,18 @@ export async function executeRun(runId: string, signal: AbortSignal, deps: RunDe
     ]);
     redact = runRedactor(targets.values(), secrets, plan);
     const connections = new RunConnections(targets, deps, signal);
-    end = await withLog(
-      run,
-      plan,
-      { signal, redact, connections, stopGraceMs: deps.stopGraceMs },
-      deps.logCapLines,
-    );
+    const log = await RunLog.open({ runId, redact, capLines: deps.logCapLines });
+    const scope = { runId, clusterId: run.clusterId, signal, log, connections, redact };
+    try {
+      end = await runPlan({ ...scope, stopGraceMs: deps.stopGraceMs }, plan, run);
+    } finally {
+      connections.close();
+      await log.close();
+    }
   } catch (error) {
     end = { end: 'failed', error: runError(error, redact) };
   }
   await stored(() => finishRun(runId, end.end, end.error));
-}
-
-async function withLog(
-  run: ClaimedRun,
-  plan: Plan,
-  shared: Omit<RunScope, 'runId' | 'clusterId' | 'log'>,
-  capLines: number,
-): Promise<End> {
-  const log = await RunLog.open({ runId: run.id, redact: shared.redact, capLines });
-  try {
-    return await runPlan({ ...shared, runId: run.id, clusterId: run.clusterId, log }, plan, run);
-  } finally {
-    shared.connections.close();
-    await log.close();
-  }
 }
 
 async function runPlan(scope: RunScope, plan: Plan, run: ClaimedRun): Promise<End> {

@@ -9,8 +9,8 @@ const HARMLESS = [
   'restore-replicas',
 ];
 
-/** Kinds of runs that start and stop nodes, and change nothing else of a cluster. */
-const STARTS_AND_STOPS = [
+/** Kinds of runs that start and stop nodes, and change nothing else of a cluster: after them nodes may run that an older run had stopped, or the other way round. */
+export const STARTS_AND_STOPS = [
   'start',
   'stop',
   'restart',
@@ -31,5 +31,8 @@ export function harmlessAfter(kind: string): string[] {
   return kind === 'backup' || HARMLESS.includes(kind) ? [] : HARMLESS;
 }
 
-/** Kinds of runs after which nodes may run that an older run had stopped, or the other way round. */
-export const startsAndStops: readonly string[] = STARTS_AND_STOPS;
+/** Gives the condition for the runs after which this one cannot be resumed. */
+export function superseding(run: { id: string; clusterId: string; createdAt: Date; kind: string }) {
+  const { id, clusterId, createdAt, kind } = run;
+  return { clusterId, id: { not: id }, createdAt: { gt: createdAt }, kind: { notIn: harmlessAfter(kind) } };
+}

@@ -1,42 +1,17 @@
 import { z } from 'zod';
 import { AppError } from '@/lib/errors';
-import type { Plan, PlanStep } from './plan';
-
-const Sentence = z.object({ en: z.string(), zh: z.string() });
-const Step = z.object({
-  key: z.string().min(1),
-  title: Sentence,
-  hostId: z.string().optional(),
-  host: z.string().optional(),
-  action: z.string(),
-  args: z.record(z.string(), z.unknown()),
-  timeoutMs: z.number().int().positive(),
-});
-const Stage = z.object({
-  key: z.string().min(1),
-  title: Sentence,
-  parallelism: z.number().int().positive(),
-  steps: z.array(Step),
-  pauseAfter: z.boolean().optional(),
-});
-const StoredPlan = z.object({
-  version: z.literal(1),
-  kind: z.string(),
-  title: Sentence,
-  stages: z.array(Stage),
-  complete: z.boolean().optional(),
-});
+import { Plan, type PlanStep } from './plan';
 
 /** Gives a plan read from the database or made by a planner; throws RUN-PLAN when its form is wrong or a step key is used twice. */
 export function parsePlan(value: unknown): Plan {
-  const parsed = StoredPlan.safeParse(value);
+  const parsed = Plan.safeParse(value);
   if (!parsed.success) throw badPlan(z.prettifyError(parsed.error));
   const seen = new Set<string>();
-  for (const { key } of planSteps(parsed.data as Plan)) {
+  for (const { key } of planSteps(parsed.data)) {
     if (seen.has(key)) throw badPlan(`step key used twice: ${key}`);
     seen.add(key);
   }
-  return parsed.data as Plan;
+  return parsed.data;
 }
 
 /** Gives all steps of a plan in order. */

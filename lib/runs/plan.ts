@@ -1,37 +1,42 @@
-import type { Text } from '@/lib/text';
+import { z } from 'zod';
+
+const Sentence = z.object({ en: z.string(), zh: z.string() });
 
 /** What one step does, on one host (or on Deck's own machine when `host` is absent); plain JSON, so that a plan can be stored, shown and resumed. */
-export interface PlanStep {
+const PlanStep = z.object({
   /** Unique in the plan and stable between plans of the same intent, e.g. `start-controller@10.0.0.80`. */
-  key: string;
-  title: Text;
+  key: z.string().min(1),
+  title: Sentence,
   /** Id of the host in the inventory. */
-  hostId?: string;
+  hostId: z.string().optional(),
   /** Address of the host, for people. */
-  host?: string;
+  host: z.string().optional(),
   /** Name in the action registry. */
-  action: string;
+  action: z.string(),
   /** Arguments of the action; never a login. Configuration files in them are stored with their secrets sealed. */
-  args: Record<string, unknown>;
+  args: z.record(z.string(), z.unknown()),
   /** Deadline in ms after which the step fails. */
-  timeoutMs: number;
-}
+  timeoutMs: z.number().int().positive(),
+});
+export type PlanStep = z.infer<typeof PlanStep>;
 
-export interface PlanStage {
-  key: string;
-  title: Text;
+const PlanStage = z.object({
+  key: z.string().min(1),
+  title: Sentence,
   /** Most steps at once; 1 = one after the other. */
-  parallelism: number;
-  steps: PlanStep[];
+  parallelism: z.number().int().positive(),
+  steps: z.array(PlanStep),
   /** The cluster is whole after this stage: a run may be paused or ended here. */
-  pauseAfter?: boolean;
-}
+  pauseAfter: z.boolean().optional(),
+});
+export type PlanStage = z.infer<typeof PlanStage>;
 
-export interface Plan {
-  version: 1;
-  kind: string;
-  title: Text;
-  stages: PlanStage[];
+export const Plan = z.object({
+  version: z.literal(1),
+  kind: z.string(),
+  title: Sentence,
+  stages: z.array(PlanStage),
   /** True when the plan contains every stage of its operation, not only those of one wizard step. */
-  complete?: boolean;
-}
+  complete: z.boolean().optional(),
+});
+export type Plan = z.infer<typeof Plan>;

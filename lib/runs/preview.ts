@@ -1,6 +1,7 @@
 import 'server-only';
 import { setMaxListeners } from 'node:events';
 import { isAppError } from '@/lib/errors';
+import { turns } from '@/lib/in-turn';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { ActionContext, StepPreview } from './action';
 import { RunConnections, runRedactor } from './connections';
@@ -19,47 +20,30 @@ const GRACE_MS = 1000;
 export interface PreviewInput {
   clusterId: string;
   plan: Plan;
-  signal?: AbortSignal;
   /** Called as soon as a step's forecast is known. */
   onStep?: (forecast: StepForecast) => void;
   deps?: Partial<RunDeps>;
 }
 
 /** Dry run: for each step its commands, its files compared with what is on the host now, and whether it is already so; changes nothing. A host that cannot be reached leaves its steps unknown. */
-export async function previewPlan({
-  clusterId,
-  plan,
-  signal = new AbortController().signal,
-  onStep,
-  deps,
-}: PreviewInput): Promise<PlanForecast> {
+export async function previewPlan({ clusterId, plan, onStep, deps }: PreviewInput): Promise<PlanForecast> {
+  const { signal } = new AbortController();
   // One listener a step on the same signal is meant, not a leak.
   setMaxListeners(0, signal);
   const all = { ...productDeps(), ...deps };
   const hosts = new PreviewHosts(all, signal);
   const clusterRedact = runRedactor([], await all.clusterSecrets(clusterId), plan);
   const staged = parsePlan(plan).stages.flatMap((stage) => stage.steps.map((step) => ({ stage, step })));
-  const lanes = new Map<string, Promise<StepForecast[]>>();
+  const inTurn = turns();
   try {
-    for (const { stage, step } of staged) {
-      const lane = step.hostId ?? '';
-      const before = lanes.get(lane) ?? Promise.resolve([]);
-      lanes.set(
-        lane,
-        before.then(async (done) => {
-          const forecast = await forecastStep({ clusterId, stage, step, hosts, signal, clusterRedact });
-          onStep?.(forecast);
-          return [...done, forecast];
-        }),
-      );
-    }
-    const steps = new Map(
-      (await Promise.all(lanes.values())).flat().map((forecast) => [forecast.key, forecast]),
+    const steps = staged.map(({ stage, step }) =>
+      inTurn(step.hostId ?? '', async () => {
+        const forecast = await forecastStep({ clusterId, stage, step, hosts, signal, clusterRedact });
+        onStep?.(forecast);
+        return forecast;
+      }),
     );
-    return {
-      steps: staged.map(({ step }) => steps.get(step.key) as StepForecast),
-      madeAt: new Date().toISOString(),
-    };
+    return { steps: await Promise.all(steps), madeAt: new Date().toISOString() };
   } finally {
     hosts.close();
   }

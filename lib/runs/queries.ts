@@ -3,7 +3,7 @@ import { db } from '@/lib/db/client';
 import type { Prisma, Run, RunStep } from '@/lib/db/generated/client';
 import { hasBoundaryAhead } from './boundary';
 import { runNotFound } from './conflict';
-import { harmlessAfter } from './harmless';
+import { superseding } from './harmless';
 import { goesOn } from './held';
 import { liveStep } from './live';
 import { type LogQuery, readLog } from './log-reader';
@@ -95,11 +95,7 @@ export async function getRunPlan(runId: string): Promise<Plan> {
   return parsePlan(run.plan);
 }
 
-async function hasNewer(run: StoredRun): Promise<boolean> {
-  const { clusterId, createdAt, kind } = run;
-  const newer = { id: { not: run.id }, createdAt: { gt: createdAt }, kind: { notIn: harmlessAfter(kind) } };
-  return (await db().run.count({ where: { clusterId, ...newer } })) > 0;
-}
+const hasNewer = async (run: StoredRun) => (await db().run.count({ where: superseding(run) })) > 0;
 
 function summary(run: StoredRun, plan: Plan): RunSummary {
   return {

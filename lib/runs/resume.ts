@@ -1,6 +1,6 @@
 import 'server-only';
 import type { Actor } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
+import { db, type Tx } from '@/lib/db/client';
 import { Prisma } from '@/lib/db/generated/client';
 import { steadyNow } from '@/lib/db/steady-clock';
 import { AppError } from '@/lib/errors';
@@ -8,7 +8,7 @@ import { requireUnclaimed } from './claimed';
 import { activeError, isUniqueViolation, runNotFound } from './conflict';
 import { nudgeEngine } from './engine';
 import { emitRunEvent } from './events';
-import { harmlessAfter, startsAndStops } from './harmless';
+import { STARTS_AND_STOPS, superseding } from './harmless';
 import { requireGoesOn } from './held';
 import type { Plan } from './plan';
 import { auditRun, json, moveRun, moveSteps } from './store';
@@ -19,10 +19,10 @@ import type { StepStatus } from './view';
 export async function resumeRun({ runId, actor }: { runId: string; actor: Actor }): Promise<void> {
   const run = await db().run.findUnique({
     where: { id: runId },
-    select: { clusterId: true, createdAt: true, kind: true },
+    select: { id: true, clusterId: true, createdAt: true, kind: true },
   });
   if (!run) throw runNotFound();
-  await refuseSuperseded(runId, run);
+  await refuseSuperseded(run);
   try {
     await db().$transaction((tx) => requeue(tx, runId, actor));
   } catch (error) {
@@ -32,7 +32,7 @@ export async function resumeRun({ runId, actor }: { runId: string; actor: Actor 
   nudgeEngine();
 }
 
-async function requeue(tx: Prisma.TransactionClient, runId: string, actor: Actor): Promise<void> {
+async function requeue(tx: Tx, runId: string, actor: Actor): Promise<void> {
   const fresh = { endedAt: null, error: Prisma.DbNull, cancelRequestedAt: null, cancelRequestedBy: null };
   await requireGoesOn(tx, runId);
   const run = await tx.run.findUniqueOrThrow({ where: { id: runId }, include: { steps: true } });
@@ -59,14 +59,14 @@ type Resumed = Prisma.RunGetPayload<{ include: { steps: true } }>;
 
 /** What a change has stopped for itself may run again when somebody has started the cluster since, so that its steps that were done are not. */
 async function mustLookAgain(
-  tx: Prisma.TransactionClient,
+  tx: Tx,
   { id, clusterId, endedAt, steps }: Resumed,
   { stages }: Plan,
 ): Promise<boolean> {
   const records = stages.flatMap((stage) => stage.steps).filter(({ action }) => RECORDS.has(action));
   const isOpen = records.some(({ key }) => !steps.some((step) => step.key === key && isDone(step.status)));
   if (!isOpen || !endedAt) return false;
-  const since = { id: { not: id }, clusterId, kind: { in: [...startsAndStops] }, createdAt: { gt: endedAt } };
+  const since = { id: { not: id }, clusterId, kind: { in: STARTS_AND_STOPS }, createdAt: { gt: endedAt } };
   return (await tx.run.count({ where: since })) > 0;
 }
 
@@ -75,29 +75,21 @@ const from = (plan: Plan, since: string): Plan =>
   JSON.parse(JSON.stringify(plan), (key, value) => (key === 'since' ? since : value));
 
 /** A wish that has come true is over; one that an interruption came before is still to be honoured. */
-async function forgetWish(tx: Prisma.TransactionClient, runId: string): Promise<void> {
+async function forgetWish(tx: Tx, runId: string): Promise<void> {
   const where = { id: runId, status: { in: ['paused', 'cancelled'] } };
   await tx.run.updateMany({ where, data: { wish: null, wishBy: null } });
 }
 
 /** An old plan applied after a newer one would undo it. */
-async function refuseSuperseded(
-  runId: string,
-  { clusterId, createdAt, kind }: { clusterId: string; createdAt: Date; kind: string },
-): Promise<void> {
+async function refuseSuperseded(run: Parameters<typeof superseding>[0]): Promise<void> {
   const newer = await db().run.findFirst({
-    where: {
-      clusterId,
-      id: { not: runId },
-      createdAt: { gt: createdAt },
-      kind: { notIn: harmlessAfter(kind) },
-    },
+    where: superseding(run),
     select: { id: true, status: true },
     orderBy: { createdAt: 'desc' },
   });
   if (!newer) return;
   if (['queued', 'running', 'cancelling'].includes(newer.status))
-    throw await activeError(clusterId, undefined);
+    throw await activeError(run.clusterId, undefined);
   throw new AppError(
     'RUN-SUPERSEDED',
     {

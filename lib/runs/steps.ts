@@ -15,15 +15,8 @@ export function stepOn(
   timeoutMs: number,
 ): PlanStep {
   const place = at.number && at.number > 1 ? `${at.address}/${at.number}` : at.address;
-  return {
-    key: `${action}@${place}`,
-    title,
-    hostId: at.hostId,
-    host: at.address,
-    action,
-    args: { ...args },
-    timeoutMs,
-  };
+  const step = clusterStep(action, title, args, timeoutMs);
+  return { ...step, key: `${action}@${place}`, hostId: at.hostId, host: at.address };
 }
 
 /** Gives a step that concerns the whole cluster. */

@@ -69,7 +69,9 @@ export async function finishRun(runId: string, end: RunEnd, error?: RunError): P
   const result = await db().$transaction(async (tx) => {
     const reached = await reach(tx, runId, end, data);
     if (!reached) return undefined;
-    await closeSteps(tx, runId, reached);
+    await moveSteps(tx, { runId }, reached === 'cancelled' ? reached : 'interrupted', {
+      endedAt: new Date(),
+    });
     if (reached === 'succeeded') await noteDeployed(tx, runId);
     await auditRun(tx, runId, {
       action: `run.${reached}`,
@@ -94,12 +96,6 @@ async function noteDeployed(tx: Tx, runId: string): Promise<void> {
     where: { deployedAt: null, runs: { some: complete } },
     data: { deployedAt: new Date() },
   });
-}
-
-async function closeSteps(tx: Tx, runId: string, end: RunEnd): Promise<void> {
-  const endedAt = new Date();
-  if (end === 'cancelled') await moveSteps(tx, { runId }, 'cancelled', { endedAt });
-  else await moveSteps(tx, { runId }, 'interrupted', { endedAt });
 }
 
 /** Gives who asked for a run. */

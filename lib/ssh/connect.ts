@@ -1,12 +1,37 @@
-import { Connection } from './connection';
 import { dial } from './dial';
-import { endOrphans } from './kill';
+import { runRemote } from './exec';
+import { readRemote, writeRemote } from './files';
+import { endOrphans, endRemote } from './kill';
 import { Link } from './link';
+import { SftpSessions } from './sftp';
 import type { ConnectOptions, HostConnection, SshTarget } from './types';
+import { uploadFile } from './upload';
 
 /** Opens one connection to a host whose key is pinned; throws SSH-UNREACHABLE, SSH-TIMEOUT, SSH-AUTH, SSH-HOST-KEY-CHANGED, SSH-HOST-KEY-UNKNOWN or SSH-CANCELLED. */
 export async function connectHost(target: SshTarget, options: ConnectOptions): Promise<HostConnection> {
   const link = new Link(await dial(target, options), target);
   await endOrphans(link);
-  return new Connection(link);
+  const sftp = new SftpSessions(link);
+  return {
+    address: link.address,
+    get alive() {
+      return !link.gone;
+    },
+    exec: (command, how) => runRemote(link, command, how),
+    writeFile: (path, content, how) => writeRemote(link, sftp, path, Buffer.from(content), how),
+    readFile: (path, how) => readRemote(link, sftp, path, how),
+    upload: (localPath, remotePath, how) => uploadFile(link, localPath, remotePath, how),
+    close: () => void endRunning(link).finally(() => link.end()),
+  };
+}
+
+/** What still runs is ended while the connection can carry the order. */
+async function endRunning(link: Link): Promise<void> {
+  await Promise.all(
+    [...link.running].map(async ([run, root]) => {
+      if (!run.process || link.gone) return;
+      await endRemote(link, run.process, root);
+      link.running.delete(run);
+    }),
+  );
 }

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client } from 'ssh2';
 import { type AppError, toAppError } from '@/lib/errors';
 import { singleton } from '@/lib/singleton';
+import { untilAborted } from '@/lib/until-aborted';
 import { Carriers } from './carriers';
 import { streamOf } from './channel-stream';
 import { cancelled, handshakeTimeout, unreachable } from './errors';
@@ -106,11 +107,5 @@ function forward(
   });
 }
 
-function unlessOver<T>(work: Promise<T>, over: AbortSignal): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const stop = () => reject(new Error('timed out'));
-    if (over.aborted) stop();
-    over.addEventListener('abort', stop, { once: true });
-    work.then(resolve, reject).finally(() => over.removeEventListener('abort', stop));
-  });
-}
+const unlessOver = <T>(work: Promise<T>, over: AbortSignal) =>
+  untilAborted(work, over, () => new Error('timed out'));

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { untilAborted } from '@/lib/until-aborted';
 import { cancelled, commandFailed, noSudo, notBegun, sudoPassword, timedOut } from './errors';
 import type { Ending, ExecChannel } from './exec-channel';
 import { endRemote } from './kill';
@@ -15,7 +16,6 @@ const TAIL_CHARS = 2000;
 
 /** Runs one command on the link and gives how it ended; throws as `HostConnection.exec` says. */
 export async function runRemote(link: Link, command: string, options: FeedOptions): Promise<ExecResult> {
-  const startedAt = performance.now();
   const label = link.redact(options.label ?? shorten(command));
   const stop = new Stop(options.timeoutMs, options.signal);
   try {
@@ -25,19 +25,33 @@ export async function runRemote(link: Link, command: string, options: FeedOption
     const line = wrap(command, { nonce, ...how, watch: options.timeoutMs > WATCH_FROM_MS });
     const { channel, release } = await openChannel(link, line, options, stop);
     const run = new RemoteRun(link, channel, nonce, as, options);
-    const ending = await waitForEnd(link, run, stop, options.root === true).finally(release);
-    const result = resultOf(run, ending, stop, startedAt);
+    const { code, signal } = await waitForEnd(link, run, stop, options.root === true).finally(release);
+    const result = {
+      ...emptyResult(stop),
+      exitCode: code,
+      signal,
+      stdout: run.out.text(),
+      stderr: run.err.text(),
+    };
     if (!run.process && !stop.reason) throw notStarted(link, run, as, label, result);
     check(link, label, options, result);
     return result;
   } catch (error) {
     if (!stop.reason || error !== stop.signal.reason) throw error;
-    const result = emptyResult(stop, startedAt);
+    const result = emptyResult(stop);
     check(link, label, options, result);
     return result;
   } finally {
     stop.clear();
   }
+}
+
+/** Runs a command that takes a file, whose exit code is the caller's to read; throws SSH-CANCELLED and SSH-TIMEOUT. */
+export async function runReceiver(link: Link, command: string, options: FeedOptions & { label: string }) {
+  const result = await runRemote(link, command, { ...options, check: false });
+  if (result.cancelled) throw cancelled(link.address, options.label);
+  if (result.timedOut) throw timedOut(link.address, options.label, options.timeoutMs);
+  return result;
 }
 
 async function openChannel(
@@ -65,14 +79,9 @@ export function isChannelLimit(error: unknown): boolean {
 
 /** A channel that opens after the caller gave up is closed at once. */
 function unlessStopped(opening: Promise<ExecChannel>, stop: Stop): Promise<ExecChannel> {
-  return new Promise((resolve, reject) => {
-    const onStop = () => {
-      opening.then((channel) => channel.stream.close()).catch(() => {});
-      reject(stop.signal.reason);
-    };
-    if (stop.reason) return onStop();
-    stop.signal.addEventListener('abort', onStop, { once: true });
-    opening.then(resolve, reject).finally(() => stop.signal.removeEventListener('abort', onStop));
+  return untilAborted(opening, stop.signal).catch((error) => {
+    opening.then((channel) => channel.stream.close()).catch(() => {});
+    throw error;
   });
 }
 
@@ -107,17 +116,7 @@ async function endAndLeave(link: Link, run: RemoteRun, root: boolean): Promise<v
   run.abandon();
 }
 
-function resultOf(run: RemoteRun, { code, signal }: Ending, stop: Stop, startedAt: number): ExecResult {
-  return {
-    ...emptyResult(stop, startedAt),
-    exitCode: code,
-    signal,
-    stdout: run.out.text(),
-    stderr: run.err.text(),
-  };
-}
-
-function emptyResult(stop: Stop, startedAt: number): ExecResult {
+function emptyResult(stop: Stop): ExecResult {
   return {
     exitCode: null,
     signal: null,
@@ -125,7 +124,6 @@ function emptyResult(stop: Stop, startedAt: number): ExecResult {
     stderr: '',
     timedOut: stop.reason === 'timedOut',
     cancelled: stop.reason === 'cancelled',
-    durationMs: Math.round(performance.now() - startedAt),
   };
 }
 

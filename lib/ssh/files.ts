@@ -4,12 +4,13 @@ import ssh2, { type SFTPWrapper } from 'ssh2';
 import { freeKilobytes, readAsBase64, receiveFile } from '@/lib/commands/files';
 import { isAppError } from '@/lib/errors';
 import { sha256 } from '@/lib/sha256';
+import { untilAborted } from '@/lib/until-aborted';
 import { cancelled, fileFailed, hashMismatch, noSpace, timedOut } from './errors';
-import { runRemote } from './exec';
+import { runReceiver, runRemote } from './exec';
 import type { Link } from './link';
 import { NoSftp, type SftpSessions } from './sftp';
 import { Stop } from './stop';
-import type { ReadFileOptions, WriteFileOptions } from './types';
+import type { FileOptions, ReadFileOptions, WriteFileOptions } from './types';
 
 const { OPEN_MODE } = ssh2.utils.sftp;
 /** Read and write a file that must not exist yet (`wx+`). */
@@ -33,15 +34,11 @@ export async function writeRemote(
   content: Buffer,
   options: WriteFileOptions,
 ): Promise<void> {
-  if (options.root || link.target.workAs) return writeByShell(link, file, content, options);
-  try {
-    await withStop(link, `write ${file}`, options, (stop) =>
-      sessions.use(stop, (sftp) => writeBySftp(link, sftp, stop, file, content, options.mode ?? 0o644)),
-    );
-  } catch (error) {
-    if (!(error instanceof NoSftp)) throw error;
-    await writeByShell(link, file, content, options);
-  }
+  const how = { ...options, label: `write ${file}` };
+  return transfer(link, sessions, how, {
+    bySftp: (session) => writeBySftp(session, file, content, options.mode ?? 0o644),
+    byShell: () => writeByShell(link, file, content, options),
+  });
 }
 
 /** Reads a file as `HostConnection.readFile` says. */
@@ -52,27 +49,34 @@ export async function readRemote(
   options: ReadFileOptions,
 ): Promise<Buffer | undefined> {
   const maxBytes = options.maxBytes ?? READ_MAX_BYTES;
-  if (options.root || link.target.workAs) return readByShell(link, file, maxBytes, options);
-  try {
-    return await withStop(link, `read ${file}`, options, (stop) =>
-      sessions.use(stop, (sftp) => readBySftp(link, sftp, stop, file, maxBytes)),
-    );
-  } catch (error) {
-    if (!(error instanceof NoSftp)) throw error;
-    return readByShell(link, file, maxBytes, options);
-  }
+  const how = { ...options, label: `read ${file}` };
+  return transfer(link, sessions, how, {
+    bySftp: (session) => readBySftp(session, file, maxBytes),
+    byShell: () => readByShell(link, file, maxBytes, options),
+  });
 }
 
-async function withStop<T>(
+/** An SFTP session for one transfer; `ask` makes a call that ends with the transfer's deadline or cancel. */
+interface Session {
+  link: Link;
+  sftp: SFTPWrapper;
+  ask: Ask;
+}
+
+async function transfer<T>(
   link: Link,
-  label: string,
-  { timeoutMs, signal }: { timeoutMs: number; signal?: AbortSignal },
-  work: (stop: Stop) => Promise<T>,
+  sessions: SftpSessions,
+  { timeoutMs, signal, root, label }: FileOptions & { label: string },
+  ways: { bySftp(session: Session): Promise<T>; byShell(): Promise<T> },
 ): Promise<T> {
+  if (root || link.target.workAs) return ways.byShell();
   const stop = new Stop(timeoutMs, signal);
+  const ask: Ask = (start) =>
+    stop.reason ? Promise.reject(stop.reason) : untilAborted(link.call(start), stop.signal);
   try {
-    return await work(stop);
+    return await sessions.use(stop, (sftp) => ways.bySftp({ link, sftp, ask }));
   } catch (error) {
+    if (error instanceof NoSftp) return ways.byShell();
     if (stop.reason && error === stop.reason) {
       throw stop.reason === 'cancelled'
         ? cancelled(link.address, label)
@@ -86,14 +90,11 @@ async function withStop<T>(
 
 /** SFTP answers in order, so what belongs together is sent together: three round trips for one file. */
 async function writeBySftp(
-  link: Link,
-  sftp: SFTPWrapper,
-  stop: Stop,
+  { link, sftp, ask }: Session,
   file: string,
   content: Buffer,
   mode: number,
 ): Promise<void> {
-  const ask = asker(link, stop);
   const temporary = temporaryName(file);
   let handle: Buffer | undefined;
   try {
@@ -122,20 +123,6 @@ async function writeBySftp(
 }
 
 type Ask = <T>(start: (done: (error: Error | null | undefined, value: T) => void) => void) => Promise<T>;
-
-function asker(link: Link, stop: Stop): Ask {
-  return (start) => {
-    if (stop.reason) return Promise.reject(stop.reason);
-    return new Promise((resolve, reject) => {
-      const onStop = () => reject(stop.reason);
-      stop.signal.addEventListener('abort', onStop, { once: true });
-      link
-        .call(start)
-        .then(resolve, reject)
-        .finally(() => stop.signal.removeEventListener('abort', onStop));
-    });
-  };
-}
 
 /** ssh2 throws at once when the server does not announce an extension. */
 function ignoreUnsupported(error: unknown): void {
@@ -188,13 +175,10 @@ function zeroAtEnd(error: unknown): number {
 }
 
 async function readBySftp(
-  link: Link,
-  sftp: SFTPWrapper,
-  stop: Stop,
+  { link, sftp, ask }: Session,
   file: string,
   maxBytes: number,
 ): Promise<Buffer | undefined> {
-  const ask = asker(link, stop);
   try {
     const handle = await ask<Buffer>((done) => sftp.open(file, 'r', done));
     try {
@@ -219,16 +203,8 @@ async function writeByShell(
 ): Promise<void> {
   const { timeoutMs, signal, root, mode = 0o644 } = options;
   const command = receiveFile({ file, temporary: temporaryName(file), sha256: sha256(content), mode });
-  const result = await runRemote(link, command, {
-    timeoutMs,
-    signal,
-    root,
-    stdin: content,
-    check: false,
-    label: `write ${file}`,
-  });
-  if (result.cancelled) throw cancelled(link.address, `write ${file}`);
-  if (result.timedOut) throw timedOut(link.address, `write ${file}`, timeoutMs);
+  const label = `write ${file}`;
+  const result = await runReceiver(link, command, { timeoutMs, signal, root, label, stdin: content });
   if (result.exitCode === 0) return;
   const seen = /^deck-hash (\S*)/m.exec(result.stdout)?.[1];
   if (seen !== undefined) throw hashMismatch(link.address, file, sha256(content), seen);

@@ -8,17 +8,17 @@ export interface End {
   stdin?: string;
 }
 
+export type PipeOptions = Pick<ExecOptions, 'timeoutMs' | 'signal' | 'label'> & {
+  onBytes(sent: number): void;
+};
+
 const AHEAD_BYTES = 4 * 1024 * 1024;
 
 /** Gives what a command on one host prints to the input of a command on another, by way of Deck; `onBytes` hears how many have gone. Throws as `exec`, what failed first. */
 export async function pipe(
   from: End,
   to: Omit<End, 'stdin'>,
-  {
-    onBytes,
-    signal,
-    ...options
-  }: Pick<ExecOptions, 'timeoutMs' | 'signal' | 'label'> & { onBytes(sent: number): void },
+  { onBytes, signal, ...options }: PipeOptions,
 ): Promise<void> {
   const between = new PassThrough({ highWaterMark: AHEAD_BYTES });
   let sent = 0;
@@ -36,13 +36,7 @@ export async function pipe(
       failed.abort();
     });
   await Promise.all([
-    until(
-      from.conn.exec(from.command, {
-        ...both,
-        ...(from.stdin !== undefined && { stdin: from.stdin }),
-        into: between,
-      }),
-    ),
+    until(from.conn.exec(from.command, { ...both, stdin: from.stdin, into: between })),
     until(to.conn.exec(to.command, { ...both, stdin: between })),
   ]);
   if (first) throw first;

@@ -1,13 +1,5 @@
 import { connectHost } from './connect';
-import type {
-  ConnectOptions,
-  ExecOptions,
-  HostConnection,
-  ReadFileOptions,
-  SshTarget,
-  UploadOptions,
-  WriteFileOptions,
-} from './types';
+import type { ConnectOptions, HostConnection, SshTarget } from './types';
 
 interface Entry {
   connection: Promise<HostConnection>;
@@ -34,7 +26,7 @@ export class SshPool {
     entry.users++;
     try {
       const connection = await entry.connection;
-      if (connection.alive) return new Lease(connection, () => this.release(key, entry));
+      if (connection.alive) return lease(connection, () => this.release(key, entry));
     } catch (error) {
       this.release(key, entry);
       throw error;
@@ -94,41 +86,17 @@ function closeQuietly({ connection }: Entry): void {
 }
 
 /** One use of a shared connection. */
-class Lease implements HostConnection {
-  private returned = false;
-
-  constructor(
-    private readonly connection: HostConnection,
-    private readonly giveBack: () => void,
-  ) {}
-
-  get address(): string {
-    return this.connection.address;
-  }
-
-  get alive(): boolean {
-    return !this.returned && this.connection.alive;
-  }
-
-  exec(command: string, options: ExecOptions) {
-    return this.connection.exec(command, options);
-  }
-
-  writeFile(path: string, content: string | Buffer, options: WriteFileOptions) {
-    return this.connection.writeFile(path, content, options);
-  }
-
-  readFile(path: string, options: ReadFileOptions) {
-    return this.connection.readFile(path, options);
-  }
-
-  upload(localPath: string, remotePath: string, options: UploadOptions) {
-    return this.connection.upload(localPath, remotePath, options);
-  }
-
-  close(): void {
-    if (this.returned) return;
-    this.returned = true;
-    this.giveBack();
-  }
+function lease(connection: HostConnection, giveBack: () => void): HostConnection {
+  let returned = false;
+  return {
+    ...connection,
+    get alive() {
+      return !returned && connection.alive;
+    },
+    close() {
+      if (returned) return;
+      returned = true;
+      giveBack();
+    },
+  };
 }

@@ -1,7 +1,7 @@
 import ssh2 from 'ssh2';
 import { quote, shell } from '@/lib/commands/quote';
-import type { End } from './pipe';
-import type { ExecOptions, HostConnection } from './types';
+import type { End, PipeOptions } from './pipe';
+import type { ConnectOptions, HostConnection } from './types';
 
 /** Below it the way through Deck is faster than preparing another. */
 export const WORTH_BYTES = 64 * 1024 * 1024;
@@ -48,8 +48,6 @@ interface Way {
   ssh: string;
 }
 
-type Options = Pick<ExecOptions, 'timeoutMs' | 'signal' | 'label'>;
-
 const sshOf = (dir: string, [, address = '', port = '', user = '']: string[]) => {
   const settings = {
     ...{ BatchMode: 'yes', IdentitiesOnly: 'yes', StrictHostKeyChecking: 'yes', HostKeyAlias: 'deck' },
@@ -64,7 +62,7 @@ async function prepare(
   source: HostConnection,
   target: HostConnection,
   command: string,
-  { timeoutMs, signal }: Options,
+  { timeoutMs, signal }: ConnectOptions,
 ): Promise<Way | undefined> {
   const options = { timeoutMs: LOOK_MS, check: false, ...(signal && { signal }), label: 'copy straight' };
   const pair = ssh2.utils.generateKeyPairSync('ed25519');
@@ -111,7 +109,7 @@ const sending = (command: string, { source, ssh }: Way) =>
 export async function pipeStraight(
   from: End,
   to: Omit<End, 'stdin'>,
-  { onBytes, ...options }: Options & { onBytes(sent: number): void },
+  { onBytes, ...options }: PipeOptions,
 ): Promise<boolean> {
   const way = await prepare(from.conn, to.conn, to.command, options);
   if (!way) return false;

@@ -53,34 +53,26 @@ export interface ExecResult {
   stderr: string;
   timedOut: boolean;
   cancelled: boolean;
-  durationMs: number;
 }
 
-export interface WriteFileOptions {
-  timeoutMs: number;
-  mode?: number;
-  signal?: AbortSignal;
-  /** Write as root, for a directory that the user may not write. */
+export interface FileOptions extends ConnectOptions {
+  /** As root, for a place that is closed to the user. */
   root?: boolean;
 }
 
-export interface ReadFileOptions {
-  timeoutMs: number;
+export interface WriteFileOptions extends FileOptions {
+  mode?: number;
+}
+
+export interface ReadFileOptions extends FileOptions {
   maxBytes?: number;
-  signal?: AbortSignal;
-  root?: boolean;
 }
 
-export interface UploadOptions {
-  timeoutMs: number;
-  mode?: number;
-  signal?: AbortSignal;
+export interface UploadOptions extends WriteFileOptions {
   /** Hex SHA-256 of the content, compared with what the host computes. */
   sha256: string;
   sizeBytes: number;
   onProgress?: (sentBytes: number) => void;
-  /** Write as root, for a directory that the user may not write. */
-  root?: boolean;
 }
 
 /** One pooled connection to one host; every call has a deadline and rejects when the connection is lost. */

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { open } from 'node:fs/promises';
 import type { ClientChannel } from 'ssh2';
 import { receiveUpload } from '@/lib/commands/files';
-import { cancelled, fileFailed, hashMismatch, noSpace, timedOut } from './errors';
-import { runRemote } from './exec';
+import { fileFailed, hashMismatch, noSpace } from './errors';
+import { runReceiver } from './exec';
 import { temporaryName } from './files';
 import type { Link } from './link';
 import type { UploadOptions } from './types';
@@ -42,17 +42,7 @@ export async function uploadFile(
   const feed = (channel: ClientChannel) => {
     stdin = channel;
   };
-  const result = await runRemote(link, command, {
-    timeoutMs,
-    signal,
-    root,
-    check: false,
-    label,
-    onLine,
-    feed,
-  });
-  if (result.cancelled) throw cancelled(link.address, label);
-  if (result.timedOut) throw timedOut(link.address, label, timeoutMs);
+  const result = await runReceiver(link, command, { timeoutMs, signal, root, label, onLine, feed });
   if (localError) throw localError;
   if (result.exitCode === 0) return;
   const [word, value = ''] = said.split(' ');

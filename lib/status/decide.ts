@@ -57,71 +57,56 @@ export const OWN_EYES_MS = 15_000;
 /** One lost packet is no reason to call a host gone, nor one slow answer to call a node dead that the leader trusts. */
 const SILENT_TIMES = 2;
 
+const because = (health: NodeHealth, en: string, zh: string): Decision => ({ health, evidence: { en, zh } });
+
 function isSilent(call: CallSeen | undefined, times: number): boolean {
   return call?.result === 'silent' && call.times >= times;
 }
 
 function contradicted(seen: string, seenZh: string): Decision {
-  return {
-    health: 'running',
-    evidence: {
-      en: `The leader counts it as online, but Deck’s own connection ${seen}: look for a firewall between Deck and the node.`,
-      zh: `Leader 认为该节点在线，但 Deck 直接连接时${seenZh}：请检查 Deck 与该节点之间的防火墙。`,
-    },
-  };
+  return because(
+    'running',
+    `The leader counts it as online, but Deck’s own connection ${seen}: look for a firewall between Deck and the node.`,
+    `Leader 认为该节点在线，但 Deck 直接连接时${seenZh}：请检查 Deck 与该节点之间的防火墙。`,
+  );
 }
 
-const frozen: Decision = {
-  health: 'unresponsive',
-  evidence: { en: 'Its process is halted (SIGSTOP).', zh: '进程已被挂起（SIGSTOP）。' },
-};
+const frozen = because('unresponsive', 'Its process is halted (SIGSTOP).', '进程已被挂起（SIGSTOP）。');
 
 function noAnswer(row: Evidence['row']): Decision {
   const leader =
     row?.state === 1
       ? { en: ' The leader still counts it as online.', zh: 'Leader 仍认为其在线。' }
       : { en: '', zh: '' };
-  return {
-    health: 'unresponsive',
-    evidence: {
-      en: `Its port accepts connections, but a call was not answered.${leader.en}`,
-      zh: `端口可以连接，但调用没有应答。${leader.zh}`,
-    },
-  };
+  return because(
+    'unresponsive',
+    `Its port accepts connections, but a call was not answered.${leader.en}`,
+    `端口可以连接，但调用没有应答。${leader.zh}`,
+  );
 }
 
 function silentPort({ hostAnswers, process }: Evidence): Decision {
   if (process?.state === 'running') {
-    return {
-      health: 'unresponsive',
-      evidence: {
-        en: 'Its process runs, but its port is silent: look for a firewall between Deck and the host.',
-        zh: '进程正在运行，但端口无响应：请检查 Deck 与主机之间的防火墙。',
-      },
-    };
+    return because(
+      'unresponsive',
+      'Its process runs, but its port is silent: look for a firewall between Deck and the host.',
+      '进程正在运行，但端口无响应：请检查 Deck 与主机之间的防火墙。',
+    );
   }
   if (hostAnswers) {
-    return {
-      health: 'unresponsive',
-      evidence: {
-        en: 'Its host answers, but its port is silent.',
-        zh: '主机有应答，但该端口无响应。',
-      },
-    };
+    return because(
+      'unresponsive',
+      'Its host answers, but its port is silent.',
+      '主机有应答，但该端口无响应。',
+    );
   }
-  return {
-    health: 'unreachable',
-    evidence: { en: 'Its host does not answer.', zh: '主机没有应答。' },
-  };
+  return because('unreachable', 'Its host does not answer.', '主机没有应答。');
 }
 
 function refusedPort(row: Evidence['row']): Decision {
   const en = row?.state === 1 ? ' The leader has not noticed yet.' : '';
   const zh = row?.state === 1 ? 'Leader 尚未察觉。' : '';
-  return {
-    health: 'stopped',
-    evidence: { en: `Its port refuses connections.${en}`, zh: `端口拒绝连接。${zh}` },
-  };
+  return because('stopped', `Its port refuses connections.${en}`, `端口拒绝连接。${zh}`);
 }
 
 /** Nothing of what a stranger at the node's address says is taken for the node's. */
@@ -151,13 +136,11 @@ function accepting(all: Evidence): Decision {
   if (process?.state === 'frozen') return frozen;
   if (isSilent(call, 1)) return noAnswer(row);
   if (call?.result === 'other') return takenBy(call.who, all);
-  const notListed: Decision = {
-    health: 'starting',
-    evidence: {
-      en: 'It answers, but the leader does not count it as online yet.',
-      zh: '节点有应答，但 Leader 尚未将其计为在线。',
-    },
-  };
+  const notListed = because(
+    'starting',
+    'It answers, but the leader does not count it as online yet.',
+    '节点有应答，但 Leader 尚未将其计为在线。',
+  );
   if (row) {
     if (call) return notListed;
     return before === 'running' || before === 'unresponsive' ? { health: before } : notListed;
@@ -166,10 +149,7 @@ function accepting(all: Evidence): Decision {
   return { health: call || process?.state === 'running' ? 'running' : (before ?? 'unknown') };
 }
 
-const noProcess: Decision = {
-  health: 'stopped',
-  evidence: { en: 'The host has no process of it.', zh: '主机上没有该节点的进程。' },
-};
+const noProcess = because('stopped', 'The host has no process of it.', '主机上没有该节点的进程。');
 
 /** No table says that the node is online. */
 function notOnline(all: Evidence): Decision {
@@ -178,13 +158,11 @@ function notOnline(all: Evidence): Decision {
   if (process?.state === 'none') return noProcess;
   if (process?.state === 'frozen') return frozen;
   if (process?.state === 'running' && port?.result === 'refuses') {
-    return {
-      health: 'starting',
-      evidence: {
-        en: 'Its process runs, but its port is not open yet.',
-        zh: '进程正在运行，但端口尚未打开。',
-      },
-    };
+    return because(
+      'starting',
+      'Its process runs, but its port is not open yet.',
+      '进程正在运行，但端口尚未打开。',
+    );
   }
   if (port?.result === 'refuses') return refusedPort(row);
   if (port?.result === 'silent') {
@@ -192,10 +170,7 @@ function notOnline(all: Evidence): Decision {
     return first && all.before ? { health: all.before } : silentPort(all);
   }
   if (!row) return { health: 'unknown' };
-  return {
-    health: 'stopped',
-    evidence: { en: 'The leader counts it as offline.', zh: 'Leader 认为其离线。' },
-  };
+  return because('stopped', 'The leader counts it as offline.', 'Leader 认为其离线。');
 }
 
 /**
@@ -206,10 +181,7 @@ export function decide(all: Evidence): Decision {
   const row = all.row?.from === 'controller' && all.row.state === 0 ? undefined : all.row;
   const known = { ...all, row };
   if (row?.state === 2) {
-    return {
-      health: 'paused',
-      evidence: { en: 'The server reports state 2.', zh: '服务器报告的状态为 2。' },
-    };
+    return because('paused', 'The server reports state 2.', '服务器报告的状态为 2。');
   }
   const decision = row?.state === 1 ? online(known) : notOnline(known);
   const why = all.port?.result === 'silent' ? all.port.why : undefined;

@@ -2,6 +2,7 @@ import 'server-only';
 import { db } from '@/lib/db/client';
 import { hasRoom } from '@/lib/db/room';
 import { isEngineOpen } from '@/lib/runs/engine';
+import { untilAborted } from '@/lib/until-aborted';
 import { statusHub } from './hub';
 
 const DATABASE_MS = 2000;
@@ -17,17 +18,10 @@ export interface Healthz {
 }
 
 async function databaseAnswers(): Promise<boolean> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<boolean>((resolve) => {
-    timer = setTimeout(() => resolve(false), DATABASE_MS);
-  });
-  const asked = db()
-    .setting.count()
-    .then(
-      () => true,
-      () => false,
-    );
-  return Promise.race([asked, late]).finally(() => clearTimeout(timer));
+  return untilAborted(db().setting.count(), AbortSignal.timeout(DATABASE_MS)).then(
+    () => true,
+    () => false,
+  );
 }
 
 /** Says whether this process does its work; nothing about clusters, so that anybody may see it. */

@@ -1,6 +1,7 @@
 import 'server-only';
 import { db } from '@/lib/db/client';
 import type { NodeMetric } from '@/lib/dolphindb/perf-columns';
+import { groupBy } from '@/lib/group-by';
 import { logger } from '@/lib/logger';
 import { statusSettings } from '@/lib/settings/status';
 import { singleton } from '@/lib/singleton';
@@ -43,19 +44,14 @@ export async function keepMinutes(): Promise<void> {
 async function thinSlot(start: number): Promise<void> {
   const where = { resolutionS: MINUTE_S, at: { gte: start, lt: start + COARSE_S } };
   const rows = await db().nodeSample.findMany({ where });
-  const byNode = new Map<string, typeof rows>();
-  for (const row of rows) {
-    const key = JSON.stringify([row.clusterId, row.alias]);
-    byNode.set(key, [...(byNode.get(key) ?? []), row]);
-  }
+  const byNode = groupBy(rows, ({ clusterId, alias }) => JSON.stringify([clusterId, alias]));
   const coarse = [...byNode.values()].flatMap((own) => {
-    const [first] = own;
+    const [{ clusterId, alias }] = own;
     const [mean] = thinned(
       own.map(({ at, figures }) => ({ at, figures: figures as Sample['figures'] })),
       COARSE_S,
     );
-    if (!first || !mean) return [];
-    const { clusterId, alias } = first;
+    if (!mean) return [];
     return { clusterId, alias, resolutionS: COARSE_S, at: start, figures: mean.figures };
   });
   await db().$transaction([

@@ -3,17 +3,9 @@ import { EventEmitter } from 'node:events';
 import { singleton } from '@/lib/singleton';
 import type { ClusterPoller } from './poller';
 import type { ClusterGlance, ClusterStatus } from './types';
+import type { LiveEvents } from './wire';
 
-export interface RunNudge {
-  clusterId: string;
-  runId: string;
-  status: string;
-}
-
-export interface AlertCounts {
-  open: number;
-  byCluster: Record<string, number>;
-}
+export type AlertCounts = LiveEvents['alerts'];
 
 interface HubEvents {
   /** A picture changed. */
@@ -22,7 +14,7 @@ interface HubEvents {
   confirmed: [status: ClusterStatus];
   glances: [changed: ClusterGlance[], gone: string[]];
   alerts: [counts: AlertCounts];
-  run: [nudge: RunNudge];
+  run: [nudge: LiveEvents['run']];
 }
 
 /** The one place of this process where the live state of all clusters is. */

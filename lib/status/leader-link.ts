@@ -1,4 +1,5 @@
 import 'server-only';
+import { closeAfter } from '@/lib/closing';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { isDdbError, type Site } from '@/lib/dolphindb/errors';
 import { loadedLicence } from '@/lib/dolphindb/licence';
@@ -6,7 +7,7 @@ import { version } from '@/lib/dolphindb/nodes';
 import { type ClusterNode, clusterPerf } from '@/lib/dolphindb/perf';
 import type { DdbSession } from '@/lib/dolphindb/session';
 import { scalar } from '@/lib/dolphindb/values';
-import { askLeader, opener } from '@/lib/installations/leader';
+import { askLeader, opener, siteOf } from '@/lib/installations/leader';
 import { ANSWERS, type Answer, answerOf } from './calls';
 
 /** One look at a cluster through its controllers. */
@@ -32,7 +33,8 @@ const FACTS_MS = 5000;
 /** Gives `host:port`. */
 export const siteKey = ({ host, port }: Site): string => `${host}:${port}`;
 
-const siteOf = ({ address, port, alias }: NodeArgs): Site => ({ host: address, port, alias });
+const activeMasterOf = async (session: DdbSession, timeoutMs: number) =>
+  scalar(await session.call('getActiveMaster', [], { urgent: true, timeoutMs }));
 
 const controllersIn = (nodes: ClusterNode[]) => nodes.filter(({ role }) => role === 'controller');
 
@@ -63,14 +65,8 @@ export class LeaderLink {
     const { session } = this;
     if (!session?.open) return {};
     const options = { timeoutMs: FACTS_MS };
-    const number = await version(session, options).then(
-      (v) => v.number,
-      () => undefined,
-    );
-    const expires = await loadedLicence(session, options).then(
-      (l) => l.expiration,
-      () => undefined,
-    );
+    const number = (await version(session, options).catch(() => undefined))?.number;
+    const expires = (await loadedLicence(session, options).catch(() => undefined))?.expiration;
     return { ...(number && { version: number }), ...(expires && { licenceExpires: expires }) };
   }
 
@@ -101,7 +97,7 @@ export class LeaderLink {
     const controllers = controllersIn(nodes);
     if (!unmarked(nodes)) return controllers.some((row) => row.isLeader === true && isSame(row, site));
     if (this.controllers.length <= 1) return true;
-    const active = scalar(await session.call('getActiveMaster', [], { urgent: true, timeoutMs: ASK_MS }));
+    const active = await activeMasterOf(session, ASK_MS);
     return active !== '' && active === (site.alias ?? controllers.find((row) => isSame(row, site))?.alias);
   }
 
@@ -127,15 +123,9 @@ export class LeaderLink {
     for (const site of reachable) {
       try {
         const session = await opener(this.controllers)(site, DISCOVER_MS);
-        try {
-          const alias = scalar(
-            await session.call('getActiveMaster', [], { urgent: true, timeoutMs: DISCOVER_MS }),
-          );
-          const found = this.controllers.find((controller) => controller.alias === alias);
-          if (found) return siteOf(found);
-        } finally {
-          session.close();
-        }
+        const alias = await closeAfter(session, () => activeMasterOf(session, DISCOVER_MS));
+        const found = this.controllers.find((controller) => controller.alias === alias);
+        if (found) return siteOf(found);
       } catch (error) {
         if (!isDdbError(error)) throw error;
       }
@@ -148,11 +138,8 @@ export class LeaderLink {
     this.close();
     try {
       this.session = await opener(this.controllers)(leader, DISCOVER_MS);
-      this.site = {
-        ...known,
-        ...leader,
-        ...((leader.alias ?? known?.alias) ? { alias: leader.alias ?? known?.alias } : {}),
-      };
+      const alias = leader.alias ?? known?.alias;
+      this.site = { ...leader, ...(alias && { alias }) };
       return true;
     } catch (error) {
       if (!isDdbError(error)) throw error;

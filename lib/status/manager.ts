@@ -98,19 +98,6 @@ function quietly(work: () => Promise<void>): Promise<void> {
   return work().catch((err: unknown) => logger().error({ err }, 'reading for the live status failed'));
 }
 
-/** Gives a function that does `work` once for everything that calls it within a moment. */
-function together(work: () => Promise<void>): () => void {
-  let waiting = false;
-  return () => {
-    if (waiting) return;
-    waiting = true;
-    setTimeout(() => {
-      waiting = false;
-      void quietly(work);
-    }, NUDGE_MS);
-  };
-}
-
 async function tellRun(runId: string): Promise<void> {
   const run = await db().run.findUnique({ where: { id: runId }, select: { clusterId: true, status: true } });
   if (!run) return;
@@ -119,18 +106,16 @@ async function tellRun(runId: string): Promise<void> {
   if (!activeStatuses.some((status) => status === run.status)) await readClusters();
 }
 
+/** Tells of a run once for all of its changes within a moment. */
 function followRuns(): () => void {
-  const waiting = new Map<string, () => void>();
+  const waiting = new Set<string>();
   return onRunEvent('*', ({ runId, what }) => {
-    if (what !== 'changed') return;
-    const tell =
-      waiting.get(runId) ??
-      together(async () => {
-        waiting.delete(runId);
-        await tellRun(runId);
-      });
-    waiting.set(runId, tell);
-    tell();
+    if (what !== 'changed' || waiting.has(runId)) return;
+    waiting.add(runId);
+    setTimeout(() => {
+      waiting.delete(runId);
+      void quietly(() => tellRun(runId));
+    }, NUDGE_MS);
   });
 }
 

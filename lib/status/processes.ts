@@ -2,6 +2,7 @@ import 'server-only';
 import pMap from 'p-map';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { toAppError } from '@/lib/errors';
+import { groupBy } from '@/lib/group-by';
 import { targetFor } from '@/lib/hosts/target';
 import type { Text } from '@/lib/text';
 import type { NodeSpec } from '@/lib/topology/spec';
@@ -25,15 +26,11 @@ export class ProcessWatch {
     if (this.busy || performance.now() - this.startedAt < EVERY_MS) return;
     this.busy = true;
     this.startedAt = performance.now();
-    const hosts = new Map<string, NodeArgs[]>();
-    for (const node of nodes) {
-      const place = places.get(node.alias);
-      if (place) hosts.set(place.hostId, [...(hosts.get(place.hostId) ?? []), place]);
-    }
+    const placed = nodes.flatMap(({ alias }) => places.get(alias) ?? []);
     await pMap(
-      [...hosts],
+      groupBy(placed, ({ hostId }) => hostId),
       async ([hostId, there]) => {
-        const address = there[0]?.address ?? hostId;
+        const address = there[0].address;
         try {
           for (const [alias, seen] of await processesOn(await targetFor(hostId), there))
             this.seen.set(alias, seen);

@@ -1,4 +1,5 @@
 import { metricNames, type NodeMetric } from '@/lib/dolphindb/perf-columns';
+import { groupBy } from '@/lib/group-by';
 
 /** Figures over one interval: mean values by the vendor's column names; a figure that was never known is absent. */
 export interface Sample {
@@ -30,11 +31,7 @@ export function meanOf(samples: Sample[], at: number): Sample {
 
 /** Gives the samples' means over intervals of `seconds`, in order of time; intervals without a sample are left out. */
 export function thinned(samples: Sample[], seconds: number): Sample[] {
-  const slots = new Map<number, Sample[]>();
-  for (const sample of samples) {
-    const start = Math.floor(sample.at / seconds) * seconds;
-    slots.set(start, [...(slots.get(start) ?? []), sample]);
-  }
+  const slots = groupBy(samples, ({ at }) => Math.floor(at / seconds) * seconds);
   return [...slots].sort(([a], [b]) => a - b).map(([start, own]) => meanOf(own, start));
 }
 
