@@ -4,11 +4,11 @@ import { AppError } from './errors';
 const MOST_JSON_BYTES = 4_000_000;
 
 const tooLarge = (most: number) =>
-  new AppError(
-    'TOO-LARGE',
-    { en: 'More was sent than is accepted here.', zh: '发送的内容超出此处允许的大小。' },
-    { seen: `> ${most} bytes` },
-  );
+  new AppError('TOO-LARGE', {
+    en: 'More was sent than is accepted here.',
+    zh: '发送的内容超出此处允许的大小。',
+    seen: `> ${most} bytes`,
+  });
 
 /** Passes a body on until it has more than `most` bytes, and throws TOO-LARGE then: what a sender says about its length may be missing. */
 export function limited(body: ReadableStream<Uint8Array>, most: number): ReadableStream<Uint8Array> {

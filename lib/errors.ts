@@ -6,12 +6,15 @@ export class AppError extends Error {
   override name = 'AppError';
   /** Recognises the class across Next's module graphs, where `instanceof` fails. */
   readonly isDeckError = true;
+  readonly text: Text;
+  readonly detail: { remedy?: Text; seen?: string; fields?: Record<string, Text>; cause?: unknown };
   constructor(
     readonly code: string,
-    readonly text: Text,
-    readonly detail: { remedy?: Text; seen?: string; fields?: Record<string, Text>; cause?: unknown } = {},
+    { en, zh, ...detail }: Text & AppError['detail'],
   ) {
-    super(`${code}: ${text.en}`, { cause: detail.cause });
+    super(`${code}: ${en}`, { cause: detail.cause });
+    this.text = { en, zh };
+    this.detail = detail;
   }
 }
 
@@ -29,17 +32,15 @@ export function isAppError(error: unknown): error is AppError {
 const lateCodes: unknown[] = ['P1008', 'P2028'];
 
 const databaseBusy = (cause: unknown) =>
-  new AppError(
-    'DATABASE-BUSY',
-    { en: 'Deck could not write to its database in time.', zh: 'Deck 未能及时写入自身数据库。' },
-    {
-      remedy: {
-        en: 'If a backup or a shell has deck.db locked, end it. Then try again.',
-        zh: '如有备份任务或命令行工具锁定了 deck.db，请先结束，然后重试。',
-      },
-      cause,
+  new AppError('DATABASE-BUSY', {
+    en: 'Deck could not write to its database in time.',
+    zh: 'Deck 未能及时写入自身数据库。',
+    remedy: {
+      en: 'If a backup or a shell has deck.db locked, end it. Then try again.',
+      zh: '如有备份任务或命令行工具锁定了 deck.db，请先结束，然后重试。',
     },
-  );
+    cause,
+  });
 
 /** What the console shows while Deck's own disk is full. */
 export const diskFull = {
@@ -64,16 +65,13 @@ export function toAppError(error: unknown): AppError {
   if (isAppError(error)) return error;
   if (lateCodes.includes((error as { code?: unknown } | null)?.code)) return databaseBusy(error);
   if (isDiskFull(error))
-    return new AppError(diskFull.code, diskFull.text, { remedy: diskFull.remedy, cause: error });
+    return new AppError(diskFull.code, { ...diskFull.text, remedy: diskFull.remedy, cause: error });
   const id = Math.random().toString(36).slice(2, 8);
-  return new AppError(
-    `UNEXPECTED-${id}`,
-    {
-      en: `Unexpected error ${id}. The server log has the details.`,
-      zh: `发生意外错误 ${id}，详情见服务器日志。`,
-    },
-    { cause: error },
-  );
+  return new AppError(`UNEXPECTED-${id}`, {
+    en: `Unexpected error ${id}. The server log has the details.`,
+    zh: `发生意外错误 ${id}，详情见服务器日志。`,
+    cause: error,
+  });
 }
 
 /** Gives anything thrown as a finding. */

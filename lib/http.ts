@@ -33,17 +33,19 @@ function ofDatabase(error: unknown): AppError | undefined {
   const code = error instanceof Error ? (error as NodeJS.ErrnoException).code : undefined;
   const remedy = { en: 'Load the page again.', zh: '请刷新页面。' };
   if (code === 'P2025')
-    return new AppError(
-      'NOT-FOUND',
-      { en: 'This is not there any more.', zh: '该对象已不存在。' },
-      { remedy, cause: error },
-    );
+    return new AppError('NOT-FOUND', {
+      en: 'This is not there any more.',
+      zh: '该对象已不存在。',
+      remedy,
+      cause: error,
+    });
   if (code !== 'P2003') return undefined;
-  return new AppError(
-    'REFERENCE',
-    { en: 'What this refers to is gone, or still used elsewhere.', zh: '所引用的对象已不存在，或仍被使用。' },
-    { remedy, cause: error },
-  );
+  return new AppError('REFERENCE', {
+    en: 'What this refers to is gone, or still used elsewhere.',
+    zh: '所引用的对象已不存在，或仍被使用。',
+    remedy,
+    cause: error,
+  });
 }
 
 /** A browser that went away while its request was being read: nothing to look into. */
@@ -59,11 +61,13 @@ function invalidInput(error: ZodError): AppError {
   const fields = Object.fromEntries(
     error.issues.map((i) => [i.path.join('.'), { en: i.message, zh: i.message }]),
   );
-  return new AppError(
-    'INVALID',
-    { en: 'Some entries are not valid.', zh: '部分输入无效。' },
-    { fields, seen: error.issues.map((i) => `${i.path.join('.')}: ${i.message}`).join('\n'), cause: error },
-  );
+  return new AppError('INVALID', {
+    en: 'Some entries are not valid.',
+    zh: '部分输入无效。',
+    fields,
+    seen: error.issues.map((i) => `${i.path.join('.')}: ${i.message}`).join('\n'),
+    cause: error,
+  });
 }
 
 /** Gives the HTTP answer for anything thrown in a route handler. */

@@ -47,16 +47,14 @@ export function accountsOf(clusterId: string): Promise<ClusterAccounts> {
 /** Refuses to touch the account that Deck uses: it could lock itself out. */
 function requireOther(names: string[], own: string): void {
   if (!names.includes(own)) return;
-  throw new AppError(
-    'ACCOUNT-OWN',
-    { en: `Deck signs in to the cluster as ${own}.`, zh: `Deck 使用 ${own} 登录该集群。` },
-    {
-      remedy: {
-        en: 'Store another account under “Account on the cluster” in step 4 of the wizard first.',
-        zh: '请先在向导第 4 步的“集群账户”中改用其他账户。',
-      },
+  throw new AppError('ACCOUNT-OWN', {
+    en: `Deck signs in to the cluster as ${own}.`,
+    zh: `Deck 使用 ${own} 登录该集群。`,
+    remedy: {
+      en: 'Store another account under “Account on the cluster” in step 4 of the wizard first.',
+      zh: '请先在向导第 4 步的“集群账户”中改用其他账户。',
     },
-  );
+  });
 }
 
 /** Carries a change out on the leader; what came of it is in the audit either way. */

@@ -60,14 +60,11 @@ function requireUsable(pattern: PatternInput): void {
   try {
     firstMatch(pattern, trial);
   } catch (error) {
-    throw new AppError(
-      'ALERT-PATTERN',
-      {
-        en: 'This regular expression cannot be used: it is not valid, or takes too long.',
-        zh: '该正则表达式无法使用：语法有误或耗时过长。',
-      },
-      { seen: error instanceof Error ? error.message : String(error) },
-    );
+    throw new AppError('ALERT-PATTERN', {
+      en: 'This regular expression cannot be used: it is not valid, or takes too long.',
+      zh: '该正则表达式无法使用：语法有误或耗时过长。',
+      seen: error instanceof Error ? error.message : String(error),
+    });
   }
 }
 

@@ -56,11 +56,11 @@ function checkLimit({ kind, threshold }: Rule): void {
     : threshold === null;
   if (inRange) return;
   const range = limit ? `${limit.min} – ${limit.max}` : '–';
-  throw new AppError(
-    'ALERT-LIMIT',
-    { en: `The limit must be in the range ${range}.`, zh: `阈值必须在 ${range} 范围内。` },
-    { seen: String(threshold) },
-  );
+  throw new AppError('ALERT-LIMIT', {
+    en: `The limit must be in the range ${range}.`,
+    zh: `阈值必须在 ${range} 范围内。`,
+    seen: String(threshold),
+  });
 }
 
 /** Stores how a kind is judged from now on; throws ALERT-LIMIT when the limit is out of range. */

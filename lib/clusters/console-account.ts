@@ -34,14 +34,11 @@ export function notConfirmed(
   addresses: string[],
   remedy = whereConfirmed,
 ): AppError {
-  return new AppError(
-    'CLUSTER-ACCOUNT-ADDRESS',
-    {
-      en: `The stored password of ${consoleUser} has not been confirmed for ${addresses.join(', ')}, so it is not sent there.`,
-      zh: `${consoleUser} 的已存密码尚未确认可用于 ${addresses.join('、')}，因此不会发送。`,
-    },
-    { remedy },
-  );
+  return new AppError('CLUSTER-ACCOUNT-ADDRESS', {
+    en: `The stored password of ${consoleUser} has not been confirmed for ${addresses.join(', ')}, so it is not sent there.`,
+    zh: `${consoleUser} 的已存密码尚未确认可用于 ${addresses.join('、')}，因此不会发送。`,
+    remedy,
+  });
 }
 
 /** Gives the account for sessions with these of the cluster's nodes; throws CLUSTER-NO-ACCOUNT when none is stored and CLUSTER-ACCOUNT-ADDRESS when its password may not be sent to one of them. */
@@ -51,16 +48,14 @@ export async function consoleAccount(
 ): Promise<{ user: string; password: string }> {
   const cluster = await db().cluster.findUniqueOrThrow({ where: { id: clusterId } });
   if (!cluster.consolePasswordSealed) {
-    throw new AppError(
-      'CLUSTER-NO-ACCOUNT',
-      { en: 'No account is stored for this cluster.', zh: '该集群未保存账户。' },
-      {
-        remedy: {
-          en: 'Type one under “Account on the cluster” in step 4 of the wizard.',
-          zh: '请在向导第 4 步的“集群账户”中填写。',
-        },
+    throw new AppError('CLUSTER-NO-ACCOUNT', {
+      en: 'No account is stored for this cluster.',
+      zh: '该集群未保存账户。',
+      remedy: {
+        en: 'Type one under “Account on the cluster” in step 4 of the wizard.',
+        zh: '请在向导第 4 步的“集群账户”中填写。',
       },
-    );
+    });
   }
   const addresses = outside(
     cluster.consoleAddresses,

@@ -38,34 +38,27 @@ export const canBeOwn = (dir: string): boolean => DIRECTORY.test(dir) && !SYSTEM
 export function installDirectory(text: string): string {
   const dir = text.replace(/\/+$/, '');
   if (canBeOwn(dir)) return dir;
-  throw new AppError(
-    'PLAN-DIRECTORY',
-    { en: `"${text}" cannot be the installation directory.`, zh: `“${text}”不能作为安装目录。` },
-    {
-      remedy: {
-        en: 'Use an absolute path of a directory of its own, without blanks and with ASCII characters only, for example /opt/dolphindb.',
-        zh: '请使用独立目录的绝对路径，不含空格和非 ASCII 字符，例如 /opt/dolphindb。',
-      },
+  throw new AppError('PLAN-DIRECTORY', {
+    en: `"${text}" cannot be the installation directory.`,
+    zh: `“${text}”不能作为安装目录。`,
+    remedy: {
+      en: 'Use an absolute path of a directory of its own, without blanks and with ASCII characters only, for example /opt/dolphindb.',
+      zh: '请使用独立目录的绝对路径，不含空格和非 ASCII 字符，例如 /opt/dolphindb。',
     },
-  );
+  });
 }
 
 function hostIdOf(hosts: { id: string; address: string }[], address: string): string {
   const found = hosts.find((host) => host.address === address);
   if (found) return found.id;
-  throw new AppError(
-    'PLAN-HOST-MISSING',
-    {
-      en: `The cluster uses ${address}, which is not among its hosts.`,
-      zh: `集群使用了 ${address}，但该主机不在集群的主机列表中。`,
+  throw new AppError('PLAN-HOST-MISSING', {
+    en: `The cluster uses ${address}, which is not among its hosts.`,
+    zh: `集群使用了 ${address}，但该主机不在集群的主机列表中。`,
+    remedy: {
+      en: 'Add the host, or move its nodes to another one.',
+      zh: '请添加该主机，或将其节点移到其他主机。',
     },
-    {
-      remedy: {
-        en: 'Add the host, or move its nodes to another one.',
-        zh: '请添加该主机，或将其节点移到其他主机。',
-      },
-    },
-  );
+  });
 }
 
 /** One set of programs of a cluster on a host, as it is stored: where it lies, and by their aliases who runs from it. */

@@ -13,12 +13,10 @@ export async function licenceBytes({
   const content = await sources().licenceContent(licenceId);
   const found = hashOf(content);
   if (found === sha256) return content;
-  throw new AppError(
-    'LICENCE-CHANGED',
-    { en: 'The stored licence is not the one that was planned.', zh: '已存储的授权许可与计划中的不一致。' },
-    {
-      seen: `expected ${sha256}, seen ${found}`,
-      remedy: { en: 'Make a new plan.', zh: '请重新生成计划。' },
-    },
-  );
+  throw new AppError('LICENCE-CHANGED', {
+    en: 'The stored licence is not the one that was planned.',
+    zh: '已存储的授权许可与计划中的不一致。',
+    seen: `expected ${sha256}, seen ${found}`,
+    remedy: { en: 'Make a new plan.', zh: '请重新生成计划。' },
+  });
 }

@@ -15,5 +15,5 @@ export const typeName = (name: string): Text => ({
 
 /** Throws `code` unless the cluster's name was typed: whatever a page asks for, the server looks at. */
 export function requireName(code: string, name: string, typed: string | undefined): void {
-  if (typed !== name) throw new AppError(code, typeName(name), { remedy: lookAgain });
+  if (typed !== name) throw new AppError(code, { ...typeName(name), remedy: lookAgain });
 }

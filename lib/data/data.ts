@@ -49,11 +49,11 @@ async function dataNodes(clusterId: string): Promise<Asked> {
 async function onData<T>({ nodes, account }: Asked, work: (session: DdbSession) => Promise<T>): Promise<T> {
   const [first] = nodes;
   if (first) return onNode(first, account, ASK_MS, work);
-  throw new AppError(
-    'DATA-NO-NODE',
-    { en: 'No data node runs now.', zh: '当前没有运行中的数据节点。' },
-    { remedy: { en: 'Start one on the Overview tab.', zh: '请在“概览”页启动数据节点。' } },
-  );
+  throw new AppError('DATA-NO-NODE', {
+    en: 'No data node runs now.',
+    zh: '当前没有运行中的数据节点。',
+    remedy: { en: 'Start one on the Overview tab.', zh: '请在“概览”页启动数据节点。' },
+  });
 }
 
 /** What each data node holds of all tables, or of one; nodes that do not tell are named. */

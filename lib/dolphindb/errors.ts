@@ -32,12 +32,11 @@ export class DdbError extends AppError {
 
   constructor(
     override readonly code: DdbErrorCode,
-    text: Text,
-    detail: { remedy?: Text; seen?: string; leader?: Site; refId?: string } = {},
+    { leader, refId, ...said }: Text & { remedy?: Text; seen?: string; leader?: Site; refId?: string },
   ) {
-    super(code, text, { remedy: detail.remedy, seen: detail.seen });
-    this.leader = detail.leader;
-    this.refId = detail.refId;
+    super(code, said);
+    this.leader = leader;
+    this.refId = refId;
   }
 }
 
@@ -111,7 +110,8 @@ export function fromServerText(message: string, secrets: Iterable<string>): DdbE
   const rule = rules.find(({ when }) => when.test(message)) ?? plain;
   const seen = redact(message, secrets);
   const text = rule === plain ? { en: `The server answered: ${seen}`, zh: `服务器返回：${seen}` } : rule.text;
-  return new DdbError(rule.code, text, {
+  return new DdbError(rule.code, {
+    ...text,
     remedy: rule.remedy,
     seen,
     refId: /RefId:\s*(\w+)/.exec(message)?.[1],

@@ -60,11 +60,11 @@ function makeRoom(owner: string): void {
     end(victim);
     return;
   }
-  throw new AppError(
-    'SHELL-LIMIT',
-    { en: 'All shells are busy.', zh: '所有交互窗口都在运行脚本。' },
-    { remedy: { en: 'Wait for one to finish, or cancel it.', zh: '请等待其中一个完成，或取消它。' } },
-  );
+  throw new AppError('SHELL-LIMIT', {
+    en: 'All shells are busy.',
+    zh: '所有交互窗口都在运行脚本。',
+    remedy: { en: 'Wait for one to finish, or cancel it.', zh: '请等待其中一个完成，或取消它。' },
+  });
 }
 
 /**
@@ -85,11 +85,11 @@ export async function openShell(
 }
 
 const gone = () =>
-  new AppError(
-    'SHELL-GONE',
-    { en: 'This shell has ended; its variables are gone.', zh: '该交互窗口已结束，其中的变量已失效。' },
-    { remedy: { en: 'Open a new shell.', zh: '请打开新的交互窗口。' } },
-  );
+  new AppError('SHELL-GONE', {
+    en: 'This shell has ended; its variables are gone.',
+    zh: '该交互窗口已结束，其中的变量已失效。',
+    remedy: { en: 'Open a new shell.', zh: '请打开新的交互窗口。' },
+  });
 
 function find(id: string, owner: string): Shell {
   sweep();
@@ -116,15 +116,15 @@ function withDoubt(error: unknown): unknown {
     en: 'The script may have run, in whole or in part: look at the data before you run it again.',
     zh: '脚本可能已全部或部分执行，再次运行前请先检查数据。',
   };
-  return new DdbError(error.code, error.text, { ...error.detail, remedy });
+  return new DdbError(error.code, { ...error.text, ...error.detail, remedy });
 }
 
 const stopped = (by: string, error: unknown) =>
-  new DdbError(
-    'DDB-CANCELLED',
-    { en: `Cancelled by ${by}.`, zh: `已由 ${by} 取消。` },
-    { seen: toAppError(error).detail.seen },
-  );
+  new DdbError('DDB-CANCELLED', {
+    en: `Cancelled by ${by}.`,
+    zh: `已由 ${by} 取消。`,
+    seen: toAppError(error).detail.seen,
+  });
 
 /** Runs a script in a shell; the result's first page comes back and the rest stays for `shellPage`. Throws SHELL-GONE for an ended shell, and DDB-CANCELLED with the name of who has ended it. */
 export async function runInShell(

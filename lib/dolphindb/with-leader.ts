@@ -28,20 +28,15 @@ function noLeader(view: LeaderView | undefined, electionMs: number): DdbError {
   const all = view?.controllers ?? [];
   const down = all.filter((controller) => !controller.reachable).map(({ host, port }) => `${host}:${port}`);
   const up = all.length - down.length;
-  return new DdbError(
-    'DDB-NOT-LEADER',
-    {
-      en: `The cluster had no leader for ${electionMs / 1000} s: ${up} of ${all.length} controllers answer.`,
-      zh: `集群在 ${electionMs / 1000} 秒内没有 Leader：${all.length} 个控制节点中有 ${up} 个应答。`,
+  return new DdbError('DDB-NOT-LEADER', {
+    en: `The cluster had no leader for ${electionMs / 1000} s: ${up} of ${all.length} controllers answer.`,
+    zh: `集群在 ${electionMs / 1000} 秒内没有 Leader：${all.length} 个控制节点中有 ${up} 个应答。`,
+    seen: down.length > 0 ? `no answer: ${down.join(', ')}` : undefined,
+    remedy: {
+      en: 'Start the missing controllers: more than half of them must run.',
+      zh: '请启动缺失的控制节点：须有半数以上的控制节点在运行。',
     },
-    {
-      seen: down.length > 0 ? `no answer: ${down.join(', ')}` : undefined,
-      remedy: {
-        en: 'Start the missing controllers: more than half of them must run.',
-        zh: '请启动缺失的控制节点：须有半数以上的控制节点在运行。',
-      },
-    },
-  );
+  });
 }
 
 /**

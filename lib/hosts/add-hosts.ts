@@ -58,19 +58,14 @@ export async function deleteHost(id: string, actor: Actor): Promise<void> {
     }
     if (host.behind.length > 0) {
       const names = host.behind.map(({ name }) => name).join(', ');
-      throw new AppError(
-        'HOST-IN-USE',
-        {
-          en: `Deck reaches ${names} through ${host.name}.`,
-          zh: `Deck 须经 ${host.name} 连接 ${names}。`,
+      throw new AppError('HOST-IN-USE', {
+        en: `Deck reaches ${names} through ${host.name}.`,
+        zh: `Deck 须经 ${host.name} 连接 ${names}。`,
+        remedy: {
+          en: 'Choose another way under “Connect through” of those hosts first.',
+          zh: '请先修改这些主机的“跳板机”设置。',
         },
-        {
-          remedy: {
-            en: 'Choose another way under “Connect through” of those hosts first.',
-            zh: '请先修改这些主机的“跳板机”设置。',
-          },
-        },
-      );
+      });
     }
     await tx.host.delete({ where: { id } });
     await writeAudit(tx, actor, { action: 'host.delete', ...about('host', id, host.name) });

@@ -36,14 +36,11 @@ export async function acceptHostKey(
 ): Promise<void> {
   const offered = await offeredKey(input.hostId);
   if (offered.fingerprint !== input.fingerprint) {
-    throw new AppError(
-      'HOST-KEY-MOVED',
-      {
-        en: `${offered.address} shows another key than the one on the page.`,
-        zh: `${offered.address} 提供的密钥与页面所示不一致。`,
-      },
-      { seen: offered.fingerprint },
-    );
+    throw new AppError('HOST-KEY-MOVED', {
+      en: `${offered.address} shows another key than the one on the page.`,
+      zh: `${offered.address} 提供的密钥与页面所示不一致。`,
+      seen: offered.fingerprint,
+    });
   }
   await db().$transaction(async (tx) => {
     const before = await tx.host.findUniqueOrThrow({ where: { id: input.hostId } });

@@ -46,19 +46,14 @@ export async function targetFor(hostId: string): Promise<SshTarget> {
       zh: '该主机已不在清单中。',
     });
   if (!host.hostKey) {
-    throw new AppError(
-      'HOST-KEY-MISSING',
-      {
-        en: `The host key of ${host.address} has not been accepted yet.`,
-        zh: `尚未接受 ${host.address} 的主机密钥。`,
+    throw new AppError('HOST-KEY-MISSING', {
+      en: `The host key of ${host.address} has not been accepted yet.`,
+      zh: `尚未接受 ${host.address} 的主机密钥。`,
+      remedy: {
+        en: 'Open Hosts, compare the fingerprint and accept it.',
+        zh: '请在“主机”页核对指纹后接受。',
       },
-      {
-        remedy: {
-          en: 'Open Hosts, compare the fingerprint and accept it.',
-          zh: '请在“主机”页核对指纹后接受。',
-        },
-      },
-    );
+    });
   }
   return targetOf(host, await viaOf(host));
 }

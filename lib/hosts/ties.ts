@@ -23,19 +23,14 @@ const mayChoose = (credential: Owned, person: Person) =>
 export function requireTied(credential: Pick<Credential, 'name' | 'addresses'>, hosts: Place[]): void {
   const places = outside(credential.addresses, hosts.map(placeOf));
   if (places.length === 0) return;
-  throw new AppError(
-    'CREDENTIAL-ADDRESS',
-    {
-      en: `The credential ${credential.name} may not be sent to ${places.join(', ')}.`,
-      zh: `凭据 ${credential.name} 不允许用于 ${places.join('、')}。`,
+  throw new AppError('CREDENTIAL-ADDRESS', {
+    en: `The credential ${credential.name} may not be sent to ${places.join(', ')}.`,
+    zh: `凭据 ${credential.name} 不允许用于 ${places.join('、')}。`,
+    remedy: {
+      en: 'Have an administrator add the address to the credential under Settings, or use a new credential whose password or key you type yourself.',
+      zh: '请管理员在“设置”中将该地址加入此凭据，或新建凭据并自行输入密码或私钥。',
     },
-    {
-      remedy: {
-        en: 'Have an administrator add the address to the credential under Settings, or use a new credential whose password or key you type yourself.',
-        zh: '请管理员在“设置”中将该地址加入此凭据，或新建凭据并自行输入密码或私钥。',
-      },
-    },
-  );
+  });
 }
 
 /** Makes a credential the one for these hosts: it is tied to them where this person may do so, which leaves an audit row. Gives its name; throws CREDENTIAL-ADDRESS and CREDENTIAL-PRIVATE. */
@@ -85,19 +80,14 @@ export async function savePlaces(raw: SavePlacesInput, actor: Actor): Promise<vo
     });
     const cutOff = outside(addresses, credential.hosts.map(placeOf));
     if (cutOff.length > 0) {
-      throw new AppError(
-        'CREDENTIAL-IN-USE',
-        {
-          en: `Hosts still use this credential: ${cutOff.join(', ')}.`,
-          zh: `仍有主机在使用此凭据：${cutOff.join('、')}。`,
+      throw new AppError('CREDENTIAL-IN-USE', {
+        en: `Hosts still use this credential: ${cutOff.join(', ')}.`,
+        zh: `仍有主机在使用此凭据：${cutOff.join('、')}。`,
+        remedy: {
+          en: 'Keep their addresses, or give those hosts another credential first.',
+          zh: '请保留这些地址，或先为这些主机更换凭据。',
         },
-        {
-          remedy: {
-            en: 'Keep their addresses, or give those hosts another credential first.',
-            zh: '请保留这些地址，或先为这些主机更换凭据。',
-          },
-        },
-      );
+      });
     }
     await tx.credential.update({ where: { id: input.id }, data: { addresses } });
     await auditTie(tx, credential, { addresses, before: credential.addresses }, actor);

@@ -43,14 +43,11 @@ export async function changedWay(
   const circle = way.findIndex(({ id }) => id === host.id);
   if (circle !== -1) {
     const names = way.slice(0, circle).map(({ name }) => name);
-    throw new AppError(
-      'HOST-WAY',
-      {
-        en: `${names.join(', ')} is itself reached through ${host.name}.`,
-        zh: `${names.join('、')} 本身须经 ${host.name} 连接。`,
-      },
-      { remedy: { en: 'Choose another host.', zh: '请选择其他主机。' } },
-    );
+    throw new AppError('HOST-WAY', {
+      en: `${names.join(', ')} is itself reached through ${host.name}.`,
+      zh: `${names.join('、')} 本身须经 ${host.name} 连接。`,
+      remedy: { en: 'Choose another host.', zh: '请选择其他主机。' },
+    });
   }
   return { via: way[0]?.name ?? null, nodePorts };
 }

@@ -13,20 +13,15 @@ export interface Owner {
 
 /** Gives the error for a directory that holds something else than this cluster. */
 export function occupied(address: string, dir: string, seen: string): AppError {
-  return new AppError(
-    'DEPLOY-OCCUPIED',
-    {
-      en: `${dir} on ${address} is already in use, and not by this cluster. Nothing was changed there.`,
-      zh: `${address} 上的目录 ${dir} 已被占用，且不属于本集群。未做任何改动。`,
+  return new AppError('DEPLOY-OCCUPIED', {
+    en: `${dir} on ${address} is already in use, and not by this cluster. Nothing was changed there.`,
+    zh: `${address} 上的目录 ${dir} 已被占用，且不属于本集群。未做任何改动。`,
+    seen,
+    remedy: {
+      en: 'Choose another installation directory, or empty this one yourself when it is no longer needed. A cluster that runs there can be taken over, on the page Clusters.',
+      zh: '请更换安装目录；若该目录已不再使用，请自行清空后重试。若其中有运行中的集群，可在“集群”页接管。',
     },
-    {
-      seen,
-      remedy: {
-        en: 'Choose another installation directory, or empty this one yourself when it is no longer needed. A cluster that runs there can be taken over, on the page Clusters.',
-        zh: '请更换安装目录；若该目录已不再使用，请自行清空后重试。若其中有运行中的集群，可在“集群”页接管。',
-      },
-    },
-  );
+  });
 }
 
 /** Gives the marker of a directory that is ours, undefined for one that is still free; throws DEPLOY-OCCUPIED. */
@@ -70,20 +65,15 @@ async function makeDirectory(ctx: ActionContext, conn: HostConnection, dir: stri
 }
 
 function notWritable(address: string, dir: string, seen?: string): AppError {
-  return new AppError(
-    'DEPLOY-NOT-WRITABLE',
-    {
-      en: `The user that signs in to ${address} cannot create or write ${dir}.`,
-      zh: `登录 ${address} 的用户无法创建或写入目录 ${dir}。`,
+  return new AppError('DEPLOY-NOT-WRITABLE', {
+    en: `The user that signs in to ${address} cannot create or write ${dir}.`,
+    zh: `登录 ${address} 的用户无法创建或写入目录 ${dir}。`,
+    seen,
+    remedy: {
+      en: 'Have the directory made for this user (mkdir, chown), choose one below its home, or use a credential with sudo.',
+      zh: '请为该用户创建目录并授权（mkdir、chown），或改用其主目录下的路径，或使用具有 sudo 权限的凭据。',
     },
-    {
-      seen,
-      remedy: {
-        en: 'Have the directory made for this user (mkdir, chown), choose one below its home, or use a credential with sudo.',
-        zh: '请为该用户创建目录并授权（mkdir、chown），或改用其主目录下的路径，或使用具有 sudo 权限的凭据。',
-      },
-    },
-  );
+  });
 }
 
 /** Makes the installation directory ours, with its marker before anything else; throws DEPLOY-OCCUPIED or DEPLOY-NOT-WRITABLE. */

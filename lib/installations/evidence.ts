@@ -103,12 +103,10 @@ export function startError(node: NodeArgs, failure: Failure, evidence: Evidence)
   const seen = [...full, ...evidence.owners, ...(told && !last.includes(told) ? [told] : []), last].join(
     '\n',
   );
-  return new AppError(
-    found?.code ?? code,
-    {
-      en: `${node.alias} on ${node.address} did not start: ${text.en}.${cause ? ` ${cause.en}` : ''}`,
-      zh: `${node.address} 上的 ${node.alias} 启动失败：${text.zh}。${cause?.zh ?? ''}`,
-    },
-    { seen, remedy: found?.remedy ?? generalRemedy },
-  );
+  return new AppError(found?.code ?? code, {
+    en: `${node.alias} on ${node.address} did not start: ${text.en}.${cause ? ` ${cause.en}` : ''}`,
+    zh: `${node.address} 上的 ${node.alias} 启动失败：${text.zh}。${cause?.zh ?? ''}`,
+    seen,
+    remedy: found?.remedy ?? generalRemedy,
+  });
 }

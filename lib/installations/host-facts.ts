@@ -58,70 +58,53 @@ export async function quickFacts(
 /** Gives the error for tools that the steps need and the host does not have. */
 export function toolsMissing(address: string, tools: string[]): AppError {
   const list = tools.join(', ');
-  return new AppError(
-    'DEPLOY-TOOL-MISSING',
-    { en: `${address} lacks ${list}.`, zh: `${address} 缺少工具：${list}。` },
-    {
-      seen: list,
-      remedy: {
-        en: 'Install the tools with the package manager of the host.',
-        zh: '请用主机的软件包管理器安装。',
-      },
+  return new AppError('DEPLOY-TOOL-MISSING', {
+    en: `${address} lacks ${list}.`,
+    zh: `${address} 缺少工具：${list}。`,
+    seen: list,
+    remedy: {
+      en: 'Install the tools with the package manager of the host.',
+      zh: '请用主机的软件包管理器安装。',
     },
-  );
+  });
 }
 
 /** Gives the error for a package built for another processor. */
 export function wrongArchitecture(address: string, machine: string, wanted: string): AppError {
-  return new AppError(
-    'DEPLOY-ARCHITECTURE',
-    {
-      en: `${address} is ${machine}, but the package is for ${wanted}.`,
-      zh: `${address} 的架构为 ${machine}，而安装包适用于 ${wanted}。`,
-    },
-    {
-      seen: machine,
-      remedy: { en: 'Choose the package for this architecture.', zh: '请选择与主机架构匹配的安装包。' },
-    },
-  );
+  return new AppError('DEPLOY-ARCHITECTURE', {
+    en: `${address} is ${machine}, but the package is for ${wanted}.`,
+    zh: `${address} 的架构为 ${machine}，而安装包适用于 ${wanted}。`,
+    seen: machine,
+    remedy: { en: 'Choose the package for this architecture.', zh: '请选择与主机架构匹配的安装包。' },
+  });
 }
 
 /** Gives the error for a disk that cannot take the package. */
 export function spaceMissing(address: string, dir: string, freeBytes: number, needBytes: number): AppError {
   const mb = (bytes: number) => `${Math.ceil(bytes / 1e6)} MB`;
-  return new AppError(
-    'DEPLOY-NO-SPACE',
-    {
-      en: `${address} has ${mb(freeBytes)} free for ${dir}, but the package needs ${mb(needBytes)} to be sent and unpacked.`,
-      zh: `${address} 上 ${dir} 所在磁盘剩余 ${mb(freeBytes)}，传输并解压安装包需要 ${mb(needBytes)}。`,
+  return new AppError('DEPLOY-NO-SPACE', {
+    en: `${address} has ${mb(freeBytes)} free for ${dir}, but the package needs ${mb(needBytes)} to be sent and unpacked.`,
+    zh: `${address} 上 ${dir} 所在磁盘剩余 ${mb(freeBytes)}，传输并解压安装包需要 ${mb(needBytes)}。`,
+    seen: `free ${freeBytes} bytes, needed ${needBytes} bytes`,
+    remedy: {
+      en: 'Free some space or choose a directory on another disk.',
+      zh: '请清理磁盘，或将安装目录换到其他磁盘。',
     },
-    {
-      seen: `free ${freeBytes} bytes, needed ${needBytes} bytes`,
-      remedy: {
-        en: 'Free some space or choose a directory on another disk.',
-        zh: '请清理磁盘，或将安装目录换到其他磁盘。',
-      },
-    },
-  );
+  });
 }
 
 /** Gives the error for a clock so wrong that logs, licences and elections cannot be trusted. */
 export function clockWrong(address: string, offsetMs: number): AppError {
   const seconds = (offsetMs / 1000).toFixed(1);
-  return new AppError(
-    'DEPLOY-CLOCK',
-    {
-      en: `The clock of ${address} differs from Deck's by ${seconds} s.`,
-      zh: `${address} 的时钟与 Deck 相差 ${seconds} 秒。`,
+  return new AppError('DEPLOY-CLOCK', {
+    en: `The clock of ${address} differs from Deck's by ${seconds} s.`,
+    zh: `${address} 的时钟与 Deck 相差 ${seconds} 秒。`,
+    seen: `${seconds} s`,
+    remedy: {
+      en: 'Synchronise the clocks of all hosts (chrony or NTP).',
+      zh: '请同步所有主机的时钟（chrony 或 NTP）。',
     },
-    {
-      seen: `${seconds} s`,
-      remedy: {
-        en: 'Synchronise the clocks of all hosts (chrony or NTP).',
-        zh: '请同步所有主机的时钟（chrony 或 NTP）。',
-      },
-    },
-  );
+  });
 }
 
 /** Gives what a node of another cluster says of itself where this one was to start. */
@@ -138,18 +121,13 @@ async function strangerAt(node: NodeArgs): Promise<AppError | undefined> {
 export async function portTaken(node: NodeArgs, owner: PortOwner): Promise<AppError> {
   const { address, alias, port } = node;
   const stranger = await strangerAt(node);
-  return new AppError(
-    'DEPLOY-PORT-TAKEN',
-    {
-      en: `Port ${port} on ${address}, planned for ${alias}, is already in use. ${stranger?.text.en ?? ''}`.trim(),
-      zh: `${address} 上为 ${alias} 规划的端口 ${port} 已被占用。${stranger?.text.zh ?? ''}`,
+  return new AppError('DEPLOY-PORT-TAKEN', {
+    en: `Port ${port} on ${address}, planned for ${alias}, is already in use. ${stranger?.text.en ?? ''}`.trim(),
+    zh: `${address} 上为 ${alias} 规划的端口 ${port} 已被占用。${stranger?.text.zh ?? ''}`,
+    seen: describeOwner(owner),
+    remedy: stranger?.detail.remedy ?? {
+      en: 'End that process, or choose another port for the node.',
+      zh: '请结束该进程，或为节点更换端口。',
     },
-    {
-      seen: describeOwner(owner),
-      remedy: stranger?.detail.remedy ?? {
-        en: 'End that process, or choose another port for the node.',
-        zh: '请结束该进程，或为节点更换端口。',
-      },
-    },
-  );
+  });
 }

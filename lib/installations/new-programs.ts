@@ -79,15 +79,13 @@ export async function misplaced(
 
 /** Gives the error for a disk that became full, with what to do. */
 export function upgradeNoSpace(address: string, seen: string): AppError {
-  return new AppError(
-    'UPGRADE-NO-SPACE',
-    { en: `The disk of ${address} became full.`, zh: `${address} 的磁盘已满。` },
-    {
-      seen,
-      remedy: {
-        en: 'Free some space, then resume, or roll back.',
-        zh: '请清理磁盘后继续执行，或回退。',
-      },
+  return new AppError('UPGRADE-NO-SPACE', {
+    en: `The disk of ${address} became full.`,
+    zh: `${address} 的磁盘已满。`,
+    seen,
+    remedy: {
+      en: 'Free some space, then resume, or roll back.',
+      zh: '请清理磁盘后继续执行，或回退。',
     },
-  );
+  });
 }

@@ -44,7 +44,8 @@ function stranger(node: NodeArgs, found: Said, cluster: string | undefined): Ddb
         en: `Another DolphinDB node answers at ${at}, not ${node.alias} of this cluster.`,
         zh: `${at} 上应答的是另一个 DolphinDB 节点，不是本集群的 ${node.alias}。`,
       };
-  return new DdbError('DDB-OTHER-NODE', text, {
+  return new DdbError('DDB-OTHER-NODE', {
+    ...text,
     seen: `getNodeAlias(): ${found.alias}, getHomeDir(): ${found.home ?? '?'}; ${node.alias}: ${node.dir}`,
     remedy: {
       en: `Deck reads and changes nothing there. Stop that node before you start this cluster, or give ${node.alias} another port.`,
@@ -55,20 +56,15 @@ function stranger(node: NodeArgs, found: Said, cluster: string | undefined): Ddb
 
 function unproven(node: NodeArgs): DdbError {
   const at = `${node.address}:${node.port}`;
-  return new DdbError(
-    'DDB-OTHER-NODE',
-    {
-      en: `Deck cannot tell whether the node at ${at} is ${node.alias} of this cluster.`,
-      zh: `无法确认 ${at} 上的节点是否为本集群的 ${node.alias}。`,
+  return new DdbError('DDB-OTHER-NODE', {
+    en: `Deck cannot tell whether the node at ${at} is ${node.alias} of this cluster.`,
+    zh: `无法确认 ${at} 上的节点是否为本集群的 ${node.alias}。`,
+    seen: 'getHomeDir(): no answer for guests; SSH: no answer',
+    remedy: {
+      en: 'Deck looks at the process behind the port instead: check on the Hosts page why the host cannot be reached over SSH.',
+      zh: 'Deck 需通过 SSH 查看占用该端口的进程：请在“主机”页检查 SSH 无法连接的原因。',
     },
-    {
-      seen: 'getHomeDir(): no answer for guests; SSH: no answer',
-      remedy: {
-        en: 'Deck looks at the process behind the port instead: check on the Hosts page why the host cannot be reached over SSH.',
-        zh: 'Deck 需通过 SSH 查看占用该端口的进程：请在“主机”页检查 SSH 无法连接的原因。',
-      },
-    },
-  );
+  });
 }
 
 /** Asks others where the node's own words do not decide. */

@@ -33,18 +33,13 @@ export function otherPackage(
   found: NonNullable<Marker['package']>,
   wanted: PackageArgs,
 ): AppError {
-  return new AppError(
-    'DEPLOY-OTHER-PACKAGE',
-    {
-      en: `${dir} on ${address} already runs ${found.fileName}; the plan wants ${wanted.fileName}.`,
-      zh: `${address} 上的 ${dir} 已在使用 ${found.fileName}，而计划要部署 ${wanted.fileName}。`,
+  return new AppError('DEPLOY-OTHER-PACKAGE', {
+    en: `${dir} on ${address} already runs ${found.fileName}; the plan wants ${wanted.fileName}.`,
+    zh: `${address} 上的 ${dir} 已在使用 ${found.fileName}，而计划要部署 ${wanted.fileName}。`,
+    seen: `${found.fileName}, SHA-256 ${found.sha256}`,
+    remedy: {
+      en: 'Deploy the same package again, upgrade the cluster, or choose another directory.',
+      zh: '请选择相同的安装包、对集群执行升级，或更换安装目录。',
     },
-    {
-      seen: `${found.fileName}, SHA-256 ${found.sha256}`,
-      remedy: {
-        en: 'Deploy the same package again, upgrade the cluster, or choose another directory.',
-        zh: '请选择相同的安装包、对集群执行升级，或更换安装目录。',
-      },
-    },
-  );
+  });
 }

@@ -24,20 +24,15 @@ export async function requireStopped(
   const { dir } = at;
   const running = await processesOf(ctx, conn, at);
   if (running.length === 0) return;
-  throw new AppError(
-    'UPGRADE-RUNNING',
-    {
-      en: `Processes of ${dir} still run on ${conn.address}; their programs are not replaced.`,
-      zh: `${conn.address} 上 ${dir} 的进程仍在运行，不能替换程序。`,
+  throw new AppError('UPGRADE-RUNNING', {
+    en: `Processes of ${dir} still run on ${conn.address}; their programs are not replaced.`,
+    zh: `${conn.address} 上 ${dir} 的进程仍在运行，不能替换程序。`,
+    seen: running.map(({ pid, args }) => `${pid}: ${args.join(' ')}`).join('\n'),
+    remedy: {
+      en: 'Stop them and resume. Something may start them again: a service, or datanodeRestartInterval.',
+      zh: '请停止这些进程后继续；可能有系统服务或 datanodeRestartInterval 会重新拉起它们。',
     },
-    {
-      seen: running.map(({ pid, args }) => `${pid}: ${args.join(' ')}`).join('\n'),
-      remedy: {
-        en: 'Stop them and resume. Something may start them again: a service, or datanodeRestartInterval.',
-        zh: '请停止这些进程后继续；可能有系统服务或 datanodeRestartInterval 会重新拉起它们。',
-      },
-    },
-  );
+  });
 }
 
 /** True for a record that this upgrade has kept already; one of an earlier upgrade names another package. */
@@ -71,17 +66,12 @@ export async function requireInPlace(
 ): Promise<void> {
   const left = await misplaced(ctx, conn, at);
   if (left && left.length === 0) return;
-  throw new AppError(
-    'UPGRADE-INCOMPLETE',
-    {
-      en: `The programs on ${conn.address} are not those of the new package.`,
-      zh: `${conn.address} 上的程序与新安装包不一致。`,
-    },
-    {
-      seen: left?.join('\n') ?? `${newPathsOf(at.dir).manifest} is gone`,
-      remedy: { en: 'Resume, or roll back.', zh: '请继续执行，或回退。' },
-    },
-  );
+  throw new AppError('UPGRADE-INCOMPLETE', {
+    en: `The programs on ${conn.address} are not those of the new package.`,
+    zh: `${conn.address} 上的程序与新安装包不一致。`,
+    seen: left?.join('\n') ?? `${newPathsOf(at.dir).manifest} is gone`,
+    remedy: { en: 'Resume, or roll back.', zh: '请继续执行，或回退。' },
+  });
 }
 
 /** Says whether the installation has the new programs: Deck's record names their package and no file is another one. */

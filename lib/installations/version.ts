@@ -24,15 +24,13 @@ export async function requireVersion({
   );
   const odd = found.filter(({ number }) => number !== wanted);
   if (odd.length === 0) return;
-  throw new AppError(
-    'VERIFY-VERSION',
-    { en: `Not every node runs version ${wanted}.`, zh: `并非所有节点都运行 ${wanted} 版本。` },
-    {
-      seen: odd.map(({ alias, number }) => `${alias}: ${number}`).join('\n'),
-      remedy: {
-        en: 'Stop the node that runs an older program, then deploy again or, in an upgrade, plan the rest anew.',
-        zh: '请停止仍在运行旧程序的节点后重新部署；升级时请选择重新规划剩余步骤。',
-      },
+  throw new AppError('VERIFY-VERSION', {
+    en: `Not every node runs version ${wanted}.`,
+    zh: `并非所有节点都运行 ${wanted} 版本。`,
+    seen: odd.map(({ alias, number }) => `${alias}: ${number}`).join('\n'),
+    remedy: {
+      en: 'Stop the node that runs an older program, then deploy again or, in an upgrade, plan the rest anew.',
+      zh: '请停止仍在运行旧程序的节点后重新部署；升级时请选择重新规划剩余步骤。',
     },
-  );
+  });
 }

@@ -31,7 +31,7 @@ const original: Text = {
 };
 
 function refuse(code: string, text: Text, seen?: string): AppError {
-  return new AppError(`LICENCE-${code}`, text, { seen, remedy: original });
+  return new AppError(`LICENCE-${code}`, { ...text, seen, remedy: original });
 }
 
 function decode(bytes: Uint8Array): string {

@@ -119,7 +119,8 @@ function neither(node: PlacedNode, server: unknown, host: unknown): AppError {
     en: `The log of ${node.alias} cannot be read. Over SSH: ${second.text.en}`,
     zh: `无法读取 ${node.alias} 的日志。SSH：${second.text.zh}`,
   };
-  return new AppError('LOG-UNREAD', text, {
+  return new AppError('LOG-UNREAD', {
+    ...text,
     remedy: second.detail.remedy ?? {
       en: `Start the agent of ${node.alias}, or make its host reachable over SSH.`,
       zh: `请启动 ${node.alias} 所属的代理节点，或确保其主机可通过 SSH 连接。`,

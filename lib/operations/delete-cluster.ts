@@ -2,8 +2,8 @@ import 'server-only';
 import { type Actor, about, writeAudit } from '@/lib/audit/write';
 import { requireName } from '@/lib/clusters/typed-name';
 import { db } from '@/lib/db/client';
+import { AppError } from '@/lib/errors';
 import { activeStatuses } from '@/lib/runs/transitions';
-import { failure } from './say';
 import { requireNoneOpen } from './upgrade/queries';
 
 /** Removes a cluster with its runs from Deck, after its name was typed; the hosts are not touched. Throws CLUSTER-CONFIRM, CLUSTER-BUSY while a run is active, and UPGRADE-OPEN while only Deck knows the way on or back of an upgrade. */
@@ -16,7 +16,7 @@ export async function deleteCluster(
     requireName('CLUSTER-CONFIRM', cluster.name, typed);
     const active = await tx.run.count({ where: { clusterId: id, status: { in: activeStatuses } } });
     if (active > 0) {
-      throw failure('CLUSTER-BUSY', {
+      throw new AppError('CLUSTER-BUSY', {
         en: 'A run is under way on this cluster; cancel it first.',
         zh: '该集群正在执行运行任务，请先取消。',
       });

@@ -6,7 +6,7 @@ import { type PlacedCluster, placedCluster } from '@/lib/clusters/placed';
 import { lookAgain } from '@/lib/clusters/typed-name';
 import type { Tx } from '@/lib/db/client';
 import { steadyNow } from '@/lib/db/steady-clock';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { type Finding, forbids, keyOf } from '@/lib/finding';
 import { auditRefused, createRun } from '@/lib/runs/create';
 import { outlineOf, previewOf } from '@/lib/runs/outline';
@@ -14,7 +14,7 @@ import type { PlanPreview, StageOutline } from '@/lib/runs/outline-view';
 import type { Plan, PlanStage } from '@/lib/runs/plan';
 import { planHosts } from '@/lib/runs/plan-schema';
 import type { Text } from '@/lib/text';
-import { failure, say } from './say';
+import { say } from './say';
 
 /** What every input has. */
 type Asked = { clusterId: string };
@@ -117,7 +117,7 @@ function requireRuntime(operation: { contained?: true }, cluster: PlacedCluster)
     en: 'docs/containers.md says how it is done with Docker Compose itself.',
     zh: '如何直接使用 Docker Compose 完成，见 docs/containers.zh.md。',
   };
-  throw failure('CONTAINER-NOT-YET', { ...text, remedy });
+  throw new AppError('CONTAINER-NOT-YET', { ...text, remedy });
 }
 
 async function examine<I extends Asked, F, S>(operation: Operation<I, F, S>, input: I) {
@@ -134,7 +134,7 @@ export function refusal([first, ...others]: Finding[]): AppError {
   if (!first) throw new Error('refused without a reason');
   const seen = [first.seen, ...others.map(({ rule, message }) => `${rule}: ${message.en}`)].filter(Boolean);
   const remedy = first.remedy ?? (first.accept && lookAgain);
-  return failure(first.rule, {
+  return new AppError(first.rule, {
     ...first.message,
     ...(remedy && { remedy }),
     ...(seen.length > 0 && { seen: seen.join('\n') }),

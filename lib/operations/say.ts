@@ -1,4 +1,3 @@
-import { AppError } from '@/lib/errors';
 import type { Finding, Severity } from '@/lib/finding';
 import type { Text } from '@/lib/text';
 
@@ -11,8 +10,3 @@ const of =
 
 /** Makes a finding of each severity: `say.error('RULE', { en, zh, host, remedy })`. */
 export const say = { error: of('error'), warning: of('warning'), info: of('info') };
-
-/** Makes an error for users, written like a finding: `failure('CODE', { en, zh, seen, remedy })`. */
-export function failure(code: string, { en, zh, ...detail }: Text & AppError['detail']): AppError {
-  return new AppError(code, { en, zh }, detail);
-}

@@ -3,19 +3,19 @@ import { stat } from 'node:fs/promises';
 import { consoleAccount } from '@/lib/clusters/console-account';
 import { setSources } from '@/lib/clusters/sources';
 import { db } from '@/lib/db/client';
+import { AppError } from '@/lib/errors';
 import { packagePath } from '@/lib/packages/receive';
 import { setBackupStore } from './backup/backup-store';
 import { backupRecords } from './backup/store';
 import { setupRecords } from './nodes/record';
 import { setSetupStore } from './nodes/setup-store';
-import { failure } from './say';
 
 async function packageFile(packageId: string) {
   const found = await db().package.findUnique({ where: { id: packageId } });
   const path = found?.sha256 ? packagePath(`${found.sha256}.zip`) : undefined;
   const info = path ? await stat(path).catch(() => undefined) : undefined;
   if (!path || !info || !found?.sha256) {
-    throw failure('PACKAGE-GONE', {
+    throw new AppError('PACKAGE-GONE', {
       en: 'The package file is no longer in Deck’s data directory.',
       zh: 'Deck 数据目录中已找不到该安装包文件。',
     });
@@ -27,7 +27,10 @@ async function packageFile(packageId: string) {
 export async function licenceContent(licenceId: string): Promise<Buffer> {
   const found = await db().licence.findUnique({ where: { id: licenceId } });
   if (!found)
-    throw failure('NOT-FOUND', { en: 'This licence is no longer stored.', zh: '该授权许可文件已不存在。' });
+    throw new AppError('NOT-FOUND', {
+      en: 'This licence is no longer stored.',
+      zh: '该授权许可文件已不存在。',
+    });
   return Buffer.from(found.content);
 }
 

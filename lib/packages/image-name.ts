@@ -19,17 +19,15 @@ export function parseImageName(name: string): ImageName {
     const variant = /^(ABI|JIT)\b/i.exec(build)?.[1]?.toUpperCase() as PackageVariant | undefined;
     return { version, variant: variant ?? null };
   }
-  throw new AppError(
-    'IMAGE-NAME',
-    { en: 'The tag of the image does not say which version this is.', zh: '无法从镜像标签识别版本。' },
-    {
-      seen: name.slice(0, 300),
-      remedy: {
-        en: 'Name it with a tag like v3.00.5; docker tag gives an image of your own another one.',
-        zh: '请使用形如 v3.00.5 的标签；自有镜像可用 docker tag 添加标签。',
-      },
+  throw new AppError('IMAGE-NAME', {
+    en: 'The tag of the image does not say which version this is.',
+    zh: '无法从镜像标签识别版本。',
+    seen: name.slice(0, 300),
+    remedy: {
+      en: 'Name it with a tag like v3.00.5; docker tag gives an image of your own another one.',
+      zh: '请使用形如 v3.00.5 的标签；自有镜像可用 docker tag 添加标签。',
     },
-  );
+  });
 }
 
 /** Gives the whole name of an image of which only the tag or the version was typed. */

@@ -52,17 +52,15 @@ export function parsePackageName(name: string): PackageName {
   const found = fileName.exec(name.split(/[\\/]/).at(-1) ?? '');
   const [, os = '', number = '', variant] = found ?? [];
   if (!found) {
-    throw new AppError(
-      'PACKAGE-NAME',
-      { en: 'The file name does not say which version this is.', zh: '无法从文件名识别版本。' },
-      {
-        seen: name.slice(0, 200),
-        remedy: {
-          en: 'Use the vendor’s name, for example DolphinDB_Linux64_V3.00.4.zip.',
-          zh: '请使用厂商的文件名，例如 DolphinDB_Linux64_V3.00.4.zip。',
-        },
+    throw new AppError('PACKAGE-NAME', {
+      en: 'The file name does not say which version this is.',
+      zh: '无法从文件名识别版本。',
+      seen: name.slice(0, 200),
+      remedy: {
+        en: 'Use the vendor’s name, for example DolphinDB_Linux64_V3.00.4.zip.',
+        zh: '请使用厂商的文件名，例如 DolphinDB_Linux64_V3.00.4.zip。',
       },
-    );
+    });
   }
   if (os.toLowerCase() === 'win64') throw windowsPackage();
   return {
@@ -74,14 +72,11 @@ export function parsePackageName(name: string): PackageName {
 
 /** The refusal of a Windows build. */
 export function windowsPackage(): AppError {
-  return new AppError(
-    'PACKAGE-WINDOWS',
-    {
-      en: 'This is the package for Windows; the hosts run Linux.',
-      zh: '这是 Windows 版安装包，而主机运行 Linux。',
-    },
-    { remedy: { en: 'Take the Linux64 or ARM64 package.', zh: '请使用 Linux64 或 ARM64 安装包。' } },
-  );
+  return new AppError('PACKAGE-WINDOWS', {
+    en: 'This is the package for Windows; the hosts run Linux.',
+    zh: '这是 Windows 版安装包，而主机运行 Linux。',
+    remedy: { en: 'Take the Linux64 or ARM64 package.', zh: '请使用 Linux64 或 ARM64 安装包。' },
+  });
 }
 
 /** Gives the vendor's file name of a package. */
@@ -93,17 +88,15 @@ export function packageFileName(name: PackageName): string {
 export function packageUrl(base: string, name: PackageName): string {
   const usable = /^https?:\/\/[^\s'"`$\\<>]+$/i.test(base) && URL.canParse(base);
   if (!usable || !isVersion(name.version)) {
-    throw new AppError(
-      'PACKAGE-URL',
-      { en: 'The download address cannot be used.', zh: '下载地址无效。' },
-      {
-        seen: `${base} ${name.version}`.slice(0, 200),
-        remedy: {
-          en: 'Give an address that begins with http:// or https://, and a version like 3.00.4.',
-          zh: '请填写以 http:// 或 https:// 开头的地址，以及形如 3.00.4 的版本号。',
-        },
+    throw new AppError('PACKAGE-URL', {
+      en: 'The download address cannot be used.',
+      zh: '下载地址无效。',
+      seen: `${base} ${name.version}`.slice(0, 200),
+      remedy: {
+        en: 'Give an address that begins with http:// or https://, and a version like 3.00.4.',
+        zh: '请填写以 http:// 或 https:// 开头的地址，以及形如 3.00.4 的版本号。',
       },
-    );
+    });
   }
   const folder = new URL(base);
   folder.search = '';

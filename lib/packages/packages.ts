@@ -66,19 +66,14 @@ export async function acceptUpload(received: Received, givenName: string, actor:
 }
 
 function parseFailure(fileName: string): AppError {
-  return new AppError(
-    'PACKAGE-NAME',
-    {
-      en: `The version cannot be read from the file name ${fileName}.`,
-      zh: `无法从文件名 ${fileName} 识别版本。`,
+  return new AppError('PACKAGE-NAME', {
+    en: `The version cannot be read from the file name ${fileName}.`,
+    zh: `无法从文件名 ${fileName} 识别版本。`,
+    remedy: {
+      en: 'Keep the vendor’s name, for example DolphinDB_Linux64_V2.00.11.3.zip.',
+      zh: '请保留官方文件名，例如 DolphinDB_Linux64_V2.00.11.3.zip。',
     },
-    {
-      remedy: {
-        en: 'Keep the vendor’s name, for example DolphinDB_Linux64_V2.00.11.3.zip.',
-        zh: '请保留官方文件名，例如 DolphinDB_Linux64_V2.00.11.3.zip。',
-      },
-    },
-  );
+  });
 }
 
 type NewPackage = Parameters<ReturnType<typeof db>['package']['create']>[0]['data'];

@@ -27,14 +27,11 @@ async function roomFor(expectedBytes = 0): Promise<number> {
   const { bavail, bsize } = await statfs(packagePath());
   const free = bavail * bsize;
   if (free > expectedBytes * 1.05) return Math.min(free / 1.05, MOST_BYTES);
-  throw new AppError(
-    'PACKAGE-NO-SPACE',
-    {
-      en: 'Deck’s data directory has too little space for this package.',
-      zh: 'Deck 数据目录的剩余空间不足以保存该安装包。',
-    },
-    { seen: `${free} < ${expectedBytes} bytes` },
-  );
+  throw new AppError('PACKAGE-NO-SPACE', {
+    en: 'Deck’s data directory has too little space for this package.',
+    zh: 'Deck 数据目录的剩余空间不足以保存该安装包。',
+    seen: `${free} < ${expectedBytes} bytes`,
+  });
 }
 
 /** Writes an upload to a temporary file while hashing it, never holding it in memory; the file is gone when anything fails. Throws PACKAGE-NO-SPACE, PACKAGE-CUT and TOO-LARGE. */
@@ -61,11 +58,11 @@ export async function receiveFile(
       createWriteStream(path, { mode: 0o600 }),
     );
     if (expectedBytes !== undefined && sizeBytes !== expectedBytes) {
-      throw new AppError(
-        'PACKAGE-CUT',
-        { en: 'The upload broke off.', zh: '上传中断，文件不完整。' },
-        { seen: `${sizeBytes} / ${expectedBytes}` },
-      );
+      throw new AppError('PACKAGE-CUT', {
+        en: 'The upload broke off.',
+        zh: '上传中断，文件不完整。',
+        seen: `${sizeBytes} / ${expectedBytes}`,
+      });
     }
     return { path, sha256: hash.digest('hex'), sizeBytes };
   } catch (error) {

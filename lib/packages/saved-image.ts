@@ -59,17 +59,15 @@ async function smallFiles(path: string): Promise<Map<string, Buffer>> {
 }
 
 function noImage(seen: string): AppError {
-  return new AppError(
-    'IMAGE-FILE',
-    { en: 'The file is not an image as docker save writes it.', zh: '该文件不是 docker save 导出的镜像。' },
-    {
-      seen: seen.slice(0, 300),
-      remedy: {
-        en: 'Save it by its name: docker save -o dolphindb.tar dolphindb/dolphindb:v3.00.5',
-        zh: '请按名称导出：docker save -o dolphindb.tar dolphindb/dolphindb:v3.00.5',
-      },
+  return new AppError('IMAGE-FILE', {
+    en: 'The file is not an image as docker save writes it.',
+    zh: '该文件不是 docker save 导出的镜像。',
+    seen: seen.slice(0, 300),
+    remedy: {
+      en: 'Save it by its name: docker save -o dolphindb.tar dolphindb/dolphindb:v3.00.5',
+      zh: '请按名称导出：docker save -o dolphindb.tar dolphindb/dolphindb:v3.00.5',
     },
-  );
+  });
 }
 
 /** What is known of a saved image after looking into it. */

@@ -74,12 +74,10 @@ export async function readGroup(cluster: PlacedCluster): Promise<GroupContent> {
 
 function silent(cause: unknown): AppError {
   const why = isAppError(cause) ? `${cause.code}: ${cause.detail.seen ?? cause.text.en}` : undefined;
-  return new AppError(
-    'GROUP-SILENT',
-    {
-      en: 'No controller could be asked for the configuration.',
-      zh: '没有控制节点可供读取集群配置。',
-    },
-    { ...(why ? { seen: why } : {}), cause },
-  );
+  return new AppError('GROUP-SILENT', {
+    en: 'No controller could be asked for the configuration.',
+    zh: '没有控制节点可供读取集群配置。',
+    ...(why ? { seen: why } : {}),
+    cause,
+  });
 }

@@ -145,7 +145,8 @@ function closedError({ leaving }: GateArgs, seen: Text): AppError {
         zh: `在规定时间内未能满足安全停止 ${namesOf(leaving)} 的条件。`,
       }
     : { en: 'The data did not become complete in time.', zh: '数据未能在规定时间内恢复完整。' };
-  return new AppError('ROLLING-GATE', what, {
+  return new AppError('ROLLING-GATE', {
+    ...what,
     seen: seen.en,
     remedy: {
       en: 'Start the cluster, which leaves alone what runs, and wait until recovery has ended; then resume this run.',
@@ -156,20 +157,15 @@ function closedError({ leaving }: GateArgs, seen: Text): AppError {
 
 function loneError({ leaving }: GateArgs, seen: Text): AppError {
   const data = namesOf(leaving.filter(({ role }) => role === 'datanode'));
-  return new AppError(
-    'ROLLING-LAST-REPLICA',
-    {
-      en: `Part of the data lies on ${data} only: nobody could read or write it meanwhile, and waiting does not change that.`,
-      zh: `部分数据仅存于 ${data}：停止期间无法读写这些数据，继续等待也不会改变。`,
+  return new AppError('ROLLING-LAST-REPLICA', {
+    en: `Part of the data lies on ${data} only: nobody could read or write it meanwhile, and waiting does not change that.`,
+    zh: `部分数据仅存于 ${data}：停止期间无法读写这些数据，继续等待也不会改变。`,
+    seen: seen.en,
+    remedy: {
+      en: "Give the data another replica and resume. A restart can also be begun anew on the cluster's overview for the nodes that are left, where a typed word accepts it; an upgrade can be rolled back.",
+      zh: '请为这些数据增加副本后继续执行。若为重启，也可在集群概览页对剩余节点重新发起滚动重启，并输入指定内容确认接受；若为升级，可以回退。',
     },
-    {
-      seen: seen.en,
-      remedy: {
-        en: "Give the data another replica and resume. A restart can also be begun anew on the cluster's overview for the nodes that are left, where a typed word accepts it; an upgrade can be rolled back.",
-        zh: '请为这些数据增加副本后继续执行。若为重启，也可在集群概览页对剩余节点重新发起滚动重启，并输入指定内容确认接受；若为升级，可以回退。',
-      },
-    },
-  );
+  });
 }
 
 /** Throws when waiting is in vain: the majority of the controllers stays away, no leader comes while only data is waited for, or the data lies nowhere else. */

@@ -115,5 +115,5 @@ export function strangerRefusal({ code, text, detail }: AppError): Finding {
 
 /** Gives the error that a step or a request throws for a refusal. */
 export function refused({ rule, message, remedy }: Finding, seen?: string): AppError {
-  return new AppError(rule, message, { ...(remedy && { remedy }), ...(seen && { seen }) });
+  return new AppError(rule, { ...message, ...(remedy && { remedy }), ...(seen && { seen }) });
 }

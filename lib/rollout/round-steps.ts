@@ -22,22 +22,17 @@ const STILL_OPEN_MS = 120_000;
 const dataNodes = (nodes: NodeArgs[]) => nodes.filter(({ role }) => role === 'datanode');
 
 function leadsHere(view: LeaderView, leader: string, old: NodeArgs[]): AppError {
-  return new AppError(
-    'ROLLING-LEADER',
-    {
-      en: `${leader}, which this host runs, leads now, and ${namesOf(old)} still have the old version. The leader's host comes last.`,
-      zh: `该主机上的 ${leader} 现为 leader，而 ${namesOf(old)} 仍为旧版本。leader 所在主机应最后升级。`,
+  return new AppError('ROLLING-LEADER', {
+    en: `${leader}, which this host runs, leads now, and ${namesOf(old)} still have the old version. The leader's host comes last.`,
+    zh: `该主机上的 ${leader} 现为 leader，而 ${namesOf(old)} 仍为旧版本。leader 所在主机应最后升级。`,
+    seen: view.controllers
+      .map(({ alias, reachable }) => `${alias ?? ''}: ${reachable ? 'up' : 'down'}`)
+      .join('\n'),
+    remedy: {
+      en: 'Go on with the upgrade from its page: the rest is planned anew in another order.',
+      zh: '请在“升级”页面继续升级：剩余主机会按新的顺序重新计划。',
     },
-    {
-      seen: view.controllers
-        .map(({ alias, reachable }) => `${alias ?? ''}: ${reachable ? 'up' : 'down'}`)
-        .join('\n'),
-      remedy: {
-        en: 'Go on with the upgrade from its page: the rest is planned anew in another order.',
-        zh: '请在“升级”页面继续升级：剩余主机会按新的顺序重新计划。',
-      },
-    },
-  );
+  });
 }
 
 /** Leadership may have moved since the plan was made; throws ROLLING-LEADER where another host has to come before this one. */

@@ -49,12 +49,10 @@ export async function requireUnclaimed(
   if (!first) return;
   const seen = [...new Set(found.map(({ message }) => message.en))];
   const { en, zh } = first.message;
-  throw new AppError(
-    'RUN-CLAIMED',
-    { en: `${en}.`, zh: `${zh}。` },
-    {
-      seen: seen.slice(0, MOST_NAMED).join('\n'),
-      ...(first.remedy && { remedy: first.remedy }),
-    },
-  );
+  throw new AppError('RUN-CLAIMED', {
+    en: `${en}.`,
+    zh: `${zh}。`,
+    seen: seen.slice(0, MOST_NAMED).join('\n'),
+    ...(first.remedy && { remedy: first.remedy }),
+  });
 }

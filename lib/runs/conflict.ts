@@ -16,18 +16,13 @@ export async function activeError(clusterId: string, cause: unknown): Promise<Ap
   const title = run ? (run.plan as unknown as Plan).title : { en: 'another run', zh: '其他运行' };
   const by = run?.requestedBy ?? '?';
   const since = run?.createdAt.toISOString() ?? '?';
-  return new AppError(
-    'RUN-ACTIVE',
-    {
-      en: `This cluster is busy: "${title.en}", asked for by ${by}, is not finished yet.`,
-      zh: `该集群正忙：${by} 发起的“${title.zh}”尚未结束。`,
-    },
-    {
-      ...(run ? { seen: `run ${run.id}, ${run.status}, since ${since}` } : {}),
-      remedy: { en: 'Wait for its end or cancel it, then try again.', zh: '请等待其结束，或取消后重试。' },
-      cause,
-    },
-  );
+  return new AppError('RUN-ACTIVE', {
+    en: `This cluster is busy: "${title.en}", asked for by ${by}, is not finished yet.`,
+    zh: `该集群正忙：${by} 发起的“${title.zh}”尚未结束。`,
+    ...(run ? { seen: `run ${run.id}, ${run.status}, since ${since}` } : {}),
+    remedy: { en: 'Wait for its end or cancel it, then try again.', zh: '请等待其结束，或取消后重试。' },
+    cause,
+  });
 }
 
 /** Gives the error for a run or cluster that is not there. */

@@ -130,11 +130,11 @@ describe('a failure', () => {
     world.behaviours.set('bad', async () => {
       if (broken) failed.open();
       if (broken)
-        throw new AppError(
-          'X-PORT',
-          { en: 'Port 8848 is taken.', zh: '端口 8848 已被占用。' },
-          { seen: 'nginx' },
-        );
+        throw new AppError('X-PORT', {
+          en: 'Port 8848 is taken.',
+          zh: '端口 8848 已被占用。',
+          seen: 'nginx',
+        });
     });
     world.behaviours.set('slow', async () => {
       await failed.opened;

@@ -82,44 +82,31 @@ function over(): AppError {
 }
 
 function anew(): AppError {
-  return new AppError(
-    'ROLLBACK-ANEW',
-    {
-      en: 'This rollback ended before the whole cluster was stopped: data may have been written since it looked for new data.',
-      zh: '该回退在集群完全停止之前结束：自上次检查新数据以来可能又有写入。',
+  return new AppError('ROLLBACK-ANEW', {
+    en: 'This rollback ended before the whole cluster was stopped: data may have been written since it looked for new data.',
+    zh: '该回退在集群完全停止之前结束：自上次检查新数据以来可能又有写入。',
+    remedy: {
+      en: 'Begin it again with Roll back on the page Upgrade of this cluster; it looks again first.',
+      zh: '请在该集群的“升级”页面重新执行回退，届时会再次检查。',
     },
-    {
-      remedy: {
-        en: 'Begin it again with Roll back on the page Upgrade of this cluster; it looks again first.',
-        zh: '请在该集群的“升级”页面重新执行回退，届时会再次检查。',
-      },
-    },
-  );
+  });
 }
 
 function unfinished(to: string): AppError {
-  return new AppError(
-    'UPGRADE-UNFINISHED',
-    {
-      en: `The upgrade to ${to} is neither complete nor rolled back: hosts may have different programs, and nothing is started on them.`,
-      zh: `到 ${to} 的升级尚未完成也未回退：各主机上的程序可能不一致，不能启动节点。`,
+  return new AppError('UPGRADE-UNFINISHED', {
+    en: `The upgrade to ${to} is neither complete nor rolled back: hosts may have different programs, and nothing is started on them.`,
+    zh: `到 ${to} 的升级尚未完成也未回退：各主机上的程序可能不一致，不能启动节点。`,
+    remedy: {
+      en: 'Go on with the upgrade or roll it back, on the page Upgrade of this cluster. Stopping is possible.',
+      zh: '请在该集群的“升级”页面继续升级或回退。仍可执行停止操作。',
     },
-    {
-      remedy: {
-        en: 'Go on with the upgrade or roll it back, on the page Upgrade of this cluster. Stopping is possible.',
-        zh: '请在该集群的“升级”页面继续升级或回退。仍可执行停止操作。',
-      },
-    },
-  );
+  });
 }
 
 function notFinalized(to: string): AppError {
-  return new AppError(
-    'UPGRADE-OPEN',
-    {
-      en: `The upgrade to ${to} has not been finalized: its backup would no longer fit the cluster.`,
-      zh: `到 ${to} 的升级尚未确认完成：此操作会使升级备份与集群不再匹配。`,
-    },
-    { remedy: { en: 'Finalize it or roll it back first.', zh: '请先确认完成或回退。' } },
-  );
+  return new AppError('UPGRADE-OPEN', {
+    en: `The upgrade to ${to} has not been finalized: its backup would no longer fit the cluster.`,
+    zh: `到 ${to} 的升级尚未确认完成：此操作会使升级备份与集群不再匹配。`,
+    remedy: { en: 'Finalize it or roll it back first.', zh: '请先确认完成或回退。' },
+  });
 }

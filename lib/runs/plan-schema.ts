@@ -37,9 +37,9 @@ function hostsIn(value: unknown): string[] {
 }
 
 function badPlan(seen: string): AppError {
-  return new AppError(
-    'RUN-PLAN',
-    { en: 'The plan cannot be used: its form is not valid.', zh: '计划无法使用：格式不正确。' },
-    { seen },
-  );
+  return new AppError('RUN-PLAN', {
+    en: 'The plan cannot be used: its form is not valid.',
+    zh: '计划无法使用：格式不正确。',
+    seen,
+  });
 }

@@ -17,16 +17,11 @@ export function registerAction<A>(action: Action<A>): void {
 export function actionFor(name: string): Action<unknown> {
   const found = actions().get(name);
   if (found) return found;
-  throw new AppError(
-    'RUN-UNKNOWN-ACTION',
-    {
-      en: `The plan asks for the action "${name}", which this version of Deck does not have.`,
-      zh: `计划中的动作“${name}”在当前版本的 Deck 中不存在。`,
-    },
-    {
-      remedy: { en: 'Make a new plan for the cluster and run that.', zh: '请为该集群重新生成计划后再执行。' },
-    },
-  );
+  throw new AppError('RUN-UNKNOWN-ACTION', {
+    en: `The plan asks for the action "${name}", which this version of Deck does not have.`,
+    zh: `计划中的动作“${name}”在当前版本的 Deck 中不存在。`,
+    remedy: { en: 'Make a new plan for the cluster and run that.', zh: '请为该集群重新生成计划后再执行。' },
+  });
 }
 
 /** A step with its action and its arguments already checked. */
@@ -42,14 +37,11 @@ export function bindStep(step: PlanStep): BoundStep {
   const action = actionFor(step.action);
   const parsed = action.args.safeParse(step.args);
   if (!parsed.success) {
-    throw new AppError(
-      'RUN-BAD-ARGS',
-      {
-        en: `The step "${step.key}" has arguments that its action does not take.`,
-        zh: `步骤“${step.key}”的参数与其动作不符。`,
-      },
-      { seen: z.prettifyError(parsed.error) },
-    );
+    throw new AppError('RUN-BAD-ARGS', {
+      en: `The step "${step.key}" has arguments that its action does not take.`,
+      zh: `步骤“${step.key}”的参数与其动作不符。`,
+      seen: z.prettifyError(parsed.error),
+    });
   }
   const check = action.check?.bind(action);
   return {

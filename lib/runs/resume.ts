@@ -90,20 +90,15 @@ async function refuseSuperseded(run: Parameters<typeof superseding>[0]): Promise
   if (!newer) return;
   if (['queued', 'running', 'cancelling'].includes(newer.status))
     throw await activeError(run.clusterId, undefined);
-  throw new AppError(
-    'RUN-SUPERSEDED',
-    {
-      en: 'A newer run of this cluster exists: this one cannot be resumed.',
-      zh: '该集群已有更新的运行，此运行不能继续。',
+  throw new AppError('RUN-SUPERSEDED', {
+    en: 'A newer run of this cluster exists: this one cannot be resumed.',
+    zh: '该集群已有更新的运行，此运行不能继续。',
+    seen: `run ${newer.id}`,
+    remedy: {
+      en: 'Make a new plan: what is already so is skipped.',
+      zh: '请重新生成计划：已完成的部分会自动跳过。',
     },
-    {
-      seen: `run ${newer.id}`,
-      remedy: {
-        en: 'Make a new plan: what is already so is skipped.',
-        zh: '请重新生成计划：已完成的部分会自动跳过。',
-      },
-    },
-  );
+  });
 }
 
 function notResumable(): AppError {

@@ -11,7 +11,7 @@ export class StopError extends AppError {
     readonly stopCause: StopCause,
     seen?: string,
   ) {
-    super(codes[stopCause], sentences[stopCause], seen ? { seen } : {});
+    super(codes[stopCause], { ...sentences[stopCause], ...(seen ? { seen } : {}) });
   }
 }
 

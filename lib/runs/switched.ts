@@ -38,17 +38,12 @@ export async function isSwitched(clusterId: string): Promise<boolean> {
 /** Throws SETUP-SWITCHED where a run would start nodes, or change them, amid such a change; taking it back is possible. */
 export async function requireOwnFiles(clusterId: string, kind: string, plan?: Plan): Promise<void> {
   if (WHILE_SWITCHED.test(kind) || (plan && takesBack(plan)) || !(await isSwitched(clusterId))) return;
-  throw new AppError(
-    'SETUP-SWITCHED',
-    {
-      en: 'A change of controllers was cut off half way: those that are started now would begin without metadata.',
-      zh: '控制节点变更中途中断：此时启动的控制节点没有元数据，可能导致元数据丢失。',
+  throw new AppError('SETUP-SWITCHED', {
+    en: 'A change of controllers was cut off half way: those that are started now would begin without metadata.',
+    zh: '控制节点变更中途中断：此时启动的控制节点没有元数据，可能导致元数据丢失。',
+    remedy: {
+      en: 'Go on with it, or take it back, in Nodes Setup of this cluster.',
+      zh: '请在该集群的“节点管理”中继续执行或撤回该变更。',
     },
-    {
-      remedy: {
-        en: 'Go on with it, or take it back, in Nodes Setup of this cluster.',
-        zh: '请在该集群的“节点管理”中继续执行或撤回该变更。',
-      },
-    },
-  );
+  });
 }

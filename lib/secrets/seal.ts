@@ -48,20 +48,15 @@ export function seal(secret: string, context: string): string {
 
 /** Gives SECRET-UNREADABLE, for what the present key does not open. */
 export function unreadable(cause?: unknown): AppError {
-  return new AppError(
-    'SECRET-UNREADABLE',
-    {
-      en: 'A stored secret cannot be decrypted with the present key file.',
-      zh: '无法用当前密钥文件解密已保存的机密信息。',
+  return new AppError('SECRET-UNREADABLE', {
+    en: 'A stored secret cannot be decrypted with the present key file.',
+    zh: '无法用当前密钥文件解密已保存的机密信息。',
+    cause,
+    remedy: {
+      en: 'Put back the key file that belongs to this database, or enter the secret again.',
+      zh: '请恢复与该数据库对应的密钥文件，或重新录入该机密信息。',
     },
-    {
-      cause,
-      remedy: {
-        en: 'Put back the key file that belongs to this database, or enter the secret again.',
-        zh: '请恢复与该数据库对应的密钥文件，或重新录入该机密信息。',
-      },
-    },
-  );
+  });
 }
 
 /** Decrypts what `seal` made; throws SECRET-UNREADABLE when the key or the value is another one. */

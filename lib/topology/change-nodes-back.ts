@@ -110,51 +110,36 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
     const present = spec.nodes.find(({ alias }) => alias === node.alias);
     return present ? [`then: ${nodeLine(node)}`, `now:  ${nodeLine(present)}`] : [];
   });
-  return new AppError(
-    'SETUP-BACK-MOVED',
-    {
-      en: `In that revision ${aliases.join(', ')} has another address, role or group than now; one change cannot remove a node and add it again.`,
-      zh: `该修订中 ${aliases.join('、')} 的地址、类型或所属组与现在不同，同一次变更无法先移除再添加同名节点。`,
+  return new AppError('SETUP-BACK-MOVED', {
+    en: `In that revision ${aliases.join(', ')} has another address, role or group than now; one change cannot remove a node and add it again.`,
+    zh: `该修订中 ${aliases.join('、')} 的地址、类型或所属组与现在不同，同一次变更无法先移除再添加同名节点。`,
+    seen: rows.join('\n'),
+    remedy: {
+      en: 'Remove these nodes in Nodes Setup first, then bring the revision back.',
+      zh: '请先在“节点管理”中移除这些节点，再恢复该修订。',
     },
-    {
-      seen: rows.join('\n'),
-      remedy: {
-        en: 'Remove these nodes in Nodes Setup first, then bring the revision back.',
-        zh: '请先在“节点管理”中移除这些节点，再恢复该修订。',
-      },
-    },
-  );
+  });
 }
 
 function foreignError(): AppError {
-  return new AppError(
-    'CONFIG-OTHER-NODES',
-    {
-      en: 'Deck knows the nodes of that revision; only the cluster’s own list of nodes differs.',
-      zh: 'Deck 中的节点与该修订一致，只有集群自身的节点列表不同。',
+  return new AppError('CONFIG-OTHER-NODES', {
+    en: 'Deck knows the nodes of that revision; only the cluster’s own list of nodes differs.',
+    zh: 'Deck 中的节点与该修订一致，只有集群自身的节点列表不同。',
+    remedy: {
+      en: 'Settle the difference on the Drift page first, then bring the revision back.',
+      zh: '请先在“漂移”页面处理该差异，再恢复该修订。',
     },
-    {
-      remedy: {
-        en: 'Settle the difference on the Drift page first, then bring the revision back.',
-        zh: '请先在“漂移”页面处理该差异，再恢复该修订。',
-      },
-    },
-  );
+  });
 }
 
 function hostError(gone: string[], add: NewNode[]): AppError {
   const nodes = add.filter(({ host }) => gone.includes(host)).map(({ alias }) => alias);
-  return new AppError(
-    'SETUP-BACK-HOST',
-    {
-      en: `${gone.join(', ')}, the host of ${nodes.join(', ')} in that revision, is not in the inventory any more.`,
-      zh: `该修订中 ${nodes.join('、')} 所在的主机 ${gone.join('、')} 已不在主机清单中。`,
+  return new AppError('SETUP-BACK-HOST', {
+    en: `${gone.join(', ')}, the host of ${nodes.join(', ')} in that revision, is not in the inventory any more.`,
+    zh: `该修订中 ${nodes.join('、')} 所在的主机 ${gone.join('、')} 已不在主机清单中。`,
+    remedy: {
+      en: 'Add the host under Hosts and have it checked, then bring the revision back.',
+      zh: '请先在“主机”中添加并检查该主机，再恢复该修订。',
     },
-    {
-      remedy: {
-        en: 'Add the host under Hosts and have it checked, then bring the revision back.',
-        zh: '请先在“主机”中添加并检查该主机，再恢复该修订。',
-      },
-    },
-  );
+  });
 }

@@ -26,17 +26,15 @@ const MOST_NAMED = 8;
 /** Thrown for a spec with texts that would break out of their line or path. */
 export class SpecError extends AppError {
   constructor(readonly problems: ReturnType<typeof specProblems>) {
-    super(
-      'SPEC-INVALID',
-      { en: 'No files can be made of this configuration.', zh: '无法根据该配置生成文件。' },
-      {
-        seen: problems
-          .slice(0, MOST_NAMED)
-          .map(({ path, text }) => `${path}: ${text.en}`)
-          .join('\n'),
-        remedy: { en: 'Correct what is named.', zh: '请更正所列问题。' },
-      },
-    );
+    super('SPEC-INVALID', {
+      en: 'No files can be made of this configuration.',
+      zh: '无法根据该配置生成文件。',
+      seen: problems
+        .slice(0, MOST_NAMED)
+        .map(({ path, text }) => `${path}: ${text.en}`)
+        .join('\n'),
+      remedy: { en: 'Correct what is named.', zh: '请更正所列问题。' },
+    });
   }
 }
 

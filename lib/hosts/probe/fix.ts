@@ -44,11 +44,11 @@ async function userOf(conn: HostConnection): Promise<string> {
 function checked<T>(schema: z.ZodType<T>, value: unknown): T {
   const result = schema.safeParse(value);
   if (result.success) return result.data;
-  throw new AppError(
-    'HOST-FIX-ARGS',
-    { en: 'The remedy cannot be used with these values.', zh: '该修复操作不适用于当前参数。' },
-    { seen: quote(String(value)) },
-  );
+  throw new AppError('HOST-FIX-ARGS', {
+    en: 'The remedy cannot be used with these values.',
+    zh: '该修复操作不适用于当前参数。',
+    seen: quote(String(value)),
+  });
 }
 
 const REASONS: Record<number, Text> = {
@@ -76,17 +76,14 @@ async function run(conn: HostConnection, fix: string, command: string, timeoutMs
   } catch (error) {
     if (!(error instanceof RemoteCommandError) || error.code !== 'SSH-COMMAND') throw error;
     const reason = REASONS[error.exitCode ?? -1];
-    throw new AppError(
-      'HOST-FIX-FAILED',
-      reason ?? {
+    throw new AppError('HOST-FIX-FAILED', {
+      ...(reason ?? {
         en: `The remedy “${fix}” did not work on ${conn.address}.`,
         zh: `修复操作“${fix}”在 ${conn.address} 上未生效。`,
-      },
-      {
-        seen: error.stderrTail || undefined,
-        cause: error,
-        remedy: { en: 'Have it done by the administrator of the host.', zh: '请由主机管理员处理。' },
-      },
-    );
+      }),
+      seen: error.stderrTail || undefined,
+      cause: error,
+      remedy: { en: 'Have it done by the administrator of the host.', zh: '请由主机管理员处理。' },
+    });
   }
 }

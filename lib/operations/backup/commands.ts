@@ -1,6 +1,5 @@
 import { quote } from '@/lib/commands/quote';
-import type { AppError } from '@/lib/errors';
-import { failure } from '@/lib/operations/say';
+import { AppError } from '@/lib/errors';
 import type { BackupEntry, BackupItem } from './manifest';
 
 export type Part = Pick<BackupItem, 'path' | 'only' | 'except'>;
@@ -57,7 +56,7 @@ export function parseEntries(text: string): BackupEntry[] | undefined {
 }
 
 function oddFile(line: string): AppError {
-  return failure('BACKUP-ODD-FILE', {
+  return new AppError('BACKUP-ODD-FILE', {
     en: 'The directory holds something that a backup cannot hold: a socket, a device, or a name with a line end or a backslash.',
     zh: '目录中有无法备份的内容：套接字、设备文件，或名称中带换行符、反斜杠的文件。',
     seen: line.slice(0, 300),

@@ -1,8 +1,8 @@
 import { basename } from 'node:path/posix';
 import { quote, shell } from '@/lib/commands/quote';
+import { AppError } from '@/lib/errors';
 import { hostOf } from '@/lib/installations/remote';
 import { runLong, succeeds } from '@/lib/operations/on-host';
-import { failure } from '@/lib/operations/say';
 import type { Action } from '@/lib/runs/action';
 import { DeleteBackupArgs, ForgetBackupArgs } from './args';
 import { backupStore } from './backup-store';
@@ -22,7 +22,7 @@ export const deleteBackup: Action<DeleteBackupArgs> = {
     const found = await readManifest(ctx, conn, place);
     // Without a manifest, or with a damaged one, only the name tells.
     if (basename(place) !== id || (found && found.manifest.id !== id))
-      throw failure('BACKUP-OTHER', {
+      throw new AppError('BACKUP-OTHER', {
         en: `${place} on ${conn.address} is not this backup; nothing was deleted.`,
         zh: `${conn.address} 上的 ${place} 不是该备份，未删除任何文件。`,
       });

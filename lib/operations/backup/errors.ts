@@ -1,12 +1,11 @@
-import type { AppError } from '@/lib/errors';
-import { failure } from '@/lib/operations/say';
+import { AppError } from '@/lib/errors';
 import { counted } from '@/lib/text';
 
 const gigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(2)} GB`;
 
 /** The error for an installation of which nodes run. */
 export function nodesRun(address: string, dir: string, pids: number[]): AppError {
-  return failure('BACKUP-RUNNING', {
+  return new AppError('BACKUP-RUNNING', {
     en: `Nodes of the installation on ${address} are running: ${pids.length} processes of ${dir}.`,
     zh: `${address} 上该安装的节点正在运行：${dir} 的 ${pids.length} 个进程。`,
     seen: pids.join(', '),
@@ -19,7 +18,7 @@ export function nodesRun(address: string, dir: string, pids: number[]): AppError
 
 /** The error for a disk with too little room. */
 export function noSpace(address: string, path: string, need: number, free: number): AppError {
-  return failure('BACKUP-NO-SPACE', {
+  return new AppError('BACKUP-NO-SPACE', {
     en: `${path} on ${address} has too little free space: ${gigabytes(need)} needed, ${gigabytes(free)} free.`,
     zh: `${address} 上 ${path} 的可用空间不足：需要 ${gigabytes(need)}，可用 ${gigabytes(free)}。`,
     seen: `${need} > ${free}`,
@@ -33,7 +32,7 @@ export function noSpace(address: string, path: string, need: number, free: numbe
 /** The error for a copy that failed. */
 export function copyFailed(address: string, path: string, seen: string): AppError {
   const full = /No space left|disk full/i.test(seen);
-  return failure(full ? 'BACKUP-NO-SPACE' : 'BACKUP-COPY', {
+  return new AppError(full ? 'BACKUP-NO-SPACE' : 'BACKUP-COPY', {
     ...(full
       ? {
           en: `The disk of ${address} became full while ${path} was written.`,
@@ -47,7 +46,7 @@ export function copyFailed(address: string, path: string, seen: string): AppErro
 
 /** The error for files that do not stand still. */
 export function filesChange(address: string, seen: string): AppError {
-  return failure('BACKUP-BUSY', {
+  return new AppError('BACKUP-BUSY', {
     en: `Metadata on ${address} kept changing while it was copied; nothing was kept.`,
     zh: `复制过程中 ${address} 上的元数据持续变化，未保留任何备份。`,
     seen,
@@ -60,7 +59,7 @@ export function filesChange(address: string, seen: string): AppError {
 
 /** The error for a backup that is not what its manifest says. */
 export function damaged(address: string, path: string, wrong: string[]): AppError {
-  return failure('BACKUP-DAMAGED', {
+  return new AppError('BACKUP-DAMAGED', {
     en: `The backup ${path} on ${address} is not what it was: ${counted(wrong.length, 'difference')}.`,
     zh: `${address} 上的备份 ${path} 已被改动：${wrong.length} 处差异。`,
     seen: wrong.slice(0, 20).join('\n'),
@@ -70,7 +69,7 @@ export function damaged(address: string, path: string, wrong: string[]): AppErro
 
 /** The error for a backup that is not where it should be. */
 export function backupGone(address: string, path: string): AppError {
-  return failure('BACKUP-GONE', {
+  return new AppError('BACKUP-GONE', {
     en: `There is no whole backup at ${path} on ${address}.`,
     zh: `${address} 上的 ${path} 没有完整的备份。`,
   });

@@ -1,8 +1,8 @@
 import { quote, shell } from '@/lib/commands/quote';
+import { AppError } from '@/lib/errors';
 import { ownPathsOf } from '@/lib/installations/places';
 import { hostOf } from '@/lib/installations/remote';
 import { runLong } from '@/lib/operations/on-host';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import { RestoreBackupArgs } from './args';
@@ -43,7 +43,7 @@ export function chosenParts(
   const moved = own.filter(({ key, path }) => places.get(key) !== path);
   const lost = wanted.filter(({ key }) => !own.some((item) => item.key === key));
   if (moved.length + lost.length === 0) return own;
-  throw failure('BACKUP-PLACES', {
+  throw new AppError('BACKUP-PLACES', {
     en: `The backup on ${address} does not fit the configuration: directories have changed since, or the backup lacks a part.`,
     zh: `${address} 上的备份与当前配置不符：备份后目录有改动，或备份缺少所需内容。`,
     seen: [

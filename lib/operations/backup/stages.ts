@@ -1,7 +1,7 @@
 import type { ClusterContext, PlacedInstallation } from '@/lib/clusters/layout';
 import { installedAt } from '@/lib/clusters/node';
+import { AppError } from '@/lib/errors';
 import { ownPathsOf } from '@/lib/installations/places';
-import { failure } from '@/lib/operations/say';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import type {
@@ -73,7 +73,7 @@ function requireOutside(address: string, place: string, items: BackupItem[]): vo
       !except?.includes(place.slice(path.length + 1).split('/')[0] ?? ''),
   );
   if (!around) return;
-  throw failure('BACKUP-INSIDE', {
+  throw new AppError('BACKUP-INSIDE', {
     en: `On ${address} the backup would lie within ${around.path}, which belongs to what is backed up.`,
     zh: `${address} 上的备份目录位于 ${around.path} 之内，而该目录本身属于备份内容。`,
     seen: place,

@@ -1,7 +1,7 @@
 import 'server-only';
 import { db } from '@/lib/db/client';
 import type { Backup } from '@/lib/db/generated/client';
-import { failure } from '@/lib/operations/say';
+import { AppError } from '@/lib/errors';
 import { auditWork, json } from '@/lib/runs/store';
 import type { CopyBackupArgs } from './args';
 import type { BackupStore } from './backup-store';
@@ -35,7 +35,7 @@ export async function listBackups(clusterId: string): Promise<BackupView[]> {
 export async function getBackup(clusterId: string, id: string): Promise<BackupView> {
   const row = await db().backup.findFirst({ where: { id, clusterId } });
   if (row) return backupOf(row);
-  throw failure('NOT-FOUND', { en: 'There is no such backup.', zh: '备份不存在。' });
+  throw new AppError('NOT-FOUND', { en: 'There is no such backup.', zh: '备份不存在。' });
 }
 
 const record: BackupStore['record'] = async (backup) => {

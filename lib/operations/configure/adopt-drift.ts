@@ -3,8 +3,7 @@ import { type Actor, about, writeAudit } from '@/lib/audit/write';
 import { lintContext } from '@/lib/clusters/lint-draft';
 import { placedCluster } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
-import type { AppError } from '@/lib/errors';
-import { failure } from '@/lib/operations/say';
+import { AppError } from '@/lib/errors';
 import { checkDrift } from '@/lib/revisions/drift';
 import { findingsOf } from '@/lib/revisions/findings';
 import { diffOf } from '@/lib/revisions/places';
@@ -60,7 +59,7 @@ export async function reviewAdoption(asked: Asked): Promise<AdoptReview> {
 }
 
 function movedOn(): AppError {
-  return failure('CONFIG-DRIFT-MOVED', {
+  return new AppError('CONFIG-DRIFT-MOVED', {
     en: 'It was changed again since it was shown; nothing was taken over.',
     zh: '显示之后内容又被修改，未采纳任何内容。',
     remedy: { en: 'Look at it again.', zh: '请重新查看。' },

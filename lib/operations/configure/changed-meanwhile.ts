@@ -1,7 +1,6 @@
 import { entryChanges } from '@/lib/config/merge';
 import { shownValue } from '@/lib/config/secret-values';
-import type { AppError } from '@/lib/errors';
-import { failure } from '@/lib/operations/say';
+import { AppError } from '@/lib/errors';
 import { documentOf } from '@/lib/revisions/documents';
 
 const MOST_NAMED = 10;
@@ -32,7 +31,7 @@ export async function changedMeanwhile(
         en: `${key} (${where}) was changed outside Deck since this change was reviewed; it was not written.`,
         zh: `${key}（${where}）在审阅之后被 Deck 之外的操作修改，未写入。`,
       };
-  return failure('CONFIG-CHANGED', {
+  return new AppError('CONFIG-CHANGED', {
     ...text,
     ...(seen.length > 0 ? { seen: seen.join('\n') } : {}),
     remedy: {

@@ -1,7 +1,6 @@
 import type { ConfigDocument, CurrentDocument } from '@/lib/config/document';
 import { parseNodes } from '@/lib/config/nodes-file';
-import type { AppError } from '@/lib/errors';
-import { failure } from '@/lib/operations/say';
+import { AppError } from '@/lib/errors';
 import { nextSpec } from '@/lib/revisions/next-spec';
 import { otherNodes } from '@/lib/topology/change-nodes-back';
 import type { ClusterSpec } from '@/lib/topology/spec';
@@ -32,7 +31,7 @@ export function noDrift(
   const asked = documents.filter(({ key }) => !keys || keys.includes(key));
   const unread = asked.filter(({ source, problem }) => source === 'stored' && problem);
   if (unread.length > 0) return unreadable(unread);
-  return failure('CONFIG-NO-DRIFT', {
+  return new AppError('CONFIG-NO-DRIFT', {
     en: 'What is stored and what is there are the same now.',
     zh: '当前保存的内容与实际一致。',
   });
@@ -41,7 +40,7 @@ export function noDrift(
 function unreadable(unread: readonly Pick<CurrentDocument, 'key' | 'problem'>[]): AppError {
   const keys = unread.map(({ key }) => key);
   const [{ problem } = {}] = unread;
-  return failure('CONFIG-DRIFT-UNREAD', {
+  return new AppError('CONFIG-DRIFT-UNREAD', {
     en: `${keys.join(', ')} could not be read, so nothing can be compared or brought in line there. ${problem?.en ?? ''}`,
     zh: `无法读取 ${keys.join('、')}，因此无法比对或同步。${problem?.zh ?? ''}`,
   });
@@ -60,7 +59,7 @@ export function restoreRefusal(
   // A list without any row is damaged, and nobody's choice of nodes.
   if (parseNodes(now).rows.length === 0 || !otherNodes(wanted, now)) return undefined;
   const elsewhere = rowsElsewhere(spec, present);
-  return failure('CONFIG-DRIFT-NODES', {
+  return new AppError('CONFIG-DRIFT-NODES', {
     en: 'The cluster has other nodes in its list than Deck has stored. Writing the stored list back would take nodes in or out without a look at their processes, replicas and agents.',
     zh: '集群节点列表与 Deck 保存的节点不同。直接写回会在不检查进程、副本和代理节点的情况下增减节点。',
     remedy:
@@ -79,7 +78,7 @@ export function adoptRefusal(spec: ClusterSpec, stored: Documents, after: Docume
   if (nextSpec(spec, after) || !nextSpec(spec, stored)) return undefined;
   const elsewhere = rowsElsewhere(spec, after);
   if (elsewhere.length === 0)
-    return failure('CONFIG-DRIFT-UNREADABLE', {
+    return new AppError('CONFIG-DRIFT-UNREADABLE', {
       en: 'Deck cannot read the nodes of the cluster out of these documents, so it cannot take them over.',
       zh: 'Deck 无法从这些文档中读出集群的节点，因此无法采纳。',
       seen: textOf(after, 'cluster.nodes'),
@@ -89,7 +88,7 @@ export function adoptRefusal(spec: ClusterSpec, stored: Documents, after: Docume
       },
     });
   const hosts = [...new Set(elsewhere.map(({ host }) => host))];
-  return failure('CONFIG-DRIFT-HOST', {
+  return new AppError('CONFIG-DRIFT-HOST', {
     en: `The list has nodes on ${hosts.join(', ')}, which this cluster does not have in Deck. Taken over, they could neither be watched nor removed.`,
     zh: `列表中有节点位于 ${hosts.join('、')}，Deck 中该集群没有此主机。采纳后将无法监控或移除这些节点。`,
     seen: elsewhere.map(({ raw }) => raw).join('\n'),

@@ -8,8 +8,7 @@ import {
 } from '@/lib/dolphindb/cluster-config';
 import { isDdbError, type Site } from '@/lib/dolphindb/errors';
 import type { DdbSession } from '@/lib/dolphindb/session';
-import type { AppError } from '@/lib/errors';
-import { failure } from '@/lib/operations/say';
+import { AppError } from '@/lib/errors';
 import { type GroupKey, groupLines, groupText } from '@/lib/revisions/documents';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
@@ -58,7 +57,7 @@ export async function loadText(key: GroupKey, session: DdbSession, signal: Abort
 /** The leader refused what it was given; the old list is in force again. */
 function refused(key: GroupKey, cause: unknown, restored: boolean): AppError {
   const seen = isDdbError(cause) ? (cause.detail.seen ?? cause.text.en) : String(cause);
-  return failure('CONFIG-REFUSED', {
+  return new AppError('CONFIG-REFUSED', {
     ...(restored
       ? {
           en: `The leader refused ${key}; the old content was saved back.`,
@@ -123,7 +122,7 @@ async function putBack(
 
 /** The worst case: the group holds what its leader refuses; the step's next try puts the old content back. */
 function stands(key: GroupKey, cause: unknown): AppError {
-  return failure('CONFIG-REFUSED-STANDS', {
+  return new AppError('CONFIG-REFUSED-STANDS', {
     en: `The leader refused ${key}, and the connection was lost before the old content could be saved back.`,
     zh: `leader 拒绝了 ${key}，且在恢复原内容之前连接中断。`,
     ...(isDdbError(cause) ? { seen: cause.detail.seen ?? cause.text.en } : {}),

@@ -1,8 +1,7 @@
 import { shell } from '@/lib/commands/quote';
 import { entryChanges } from '@/lib/config/merge';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { askControllers, onLeader } from '@/lib/installations/controllers';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { sha256 } from '@/lib/sha256';
 import { type FileArgs, type GroupDocumentArgs, TouchedArgs } from './args';
@@ -10,7 +9,7 @@ import { loadText, nameOf, savedBy } from './group-documents';
 import { fileText } from './verify-base';
 
 function notThere(where: string, key: string, seen: string): AppError {
-  return failure('CONFIG-READ-BACK', {
+  return new AppError('CONFIG-READ-BACK', {
     en: `${key} was written, but ${where} does not say what was written.`,
     zh: `${key} 已写入，但从 ${where} 读回的内容与写入的不一致。`,
     seen,

@@ -13,11 +13,11 @@ const BEFORE = ['maxMemSize=8', 'workerNum=4'];
 const WANTED = ['maxMemSize=8', 'workerNum=6'];
 const text = (lines: string[]) => lines.map((line) => `${line}\n`).join('');
 const lost = new DdbError('DDB-CLOSED', { en: 'closed', zh: 'closed' });
-const refusal = new DdbError(
-  'DDB-ERROR',
-  { en: 'no', zh: 'no' },
-  { seen: 'Invalid configuration [workerNum=6].' },
-);
+const refusal = new DdbError('DDB-ERROR', {
+  en: 'no',
+  zh: 'no',
+  seen: 'Invalid configuration [workerNum=6].',
+});
 const noFunction = new DdbError('DDB-UNKNOWN-FUNCTION', { en: 'none', zh: 'none' });
 
 /** What the group holds, and what goes wrong at a call: before it is carried out or after. */

@@ -1,8 +1,7 @@
 import { shell } from '@/lib/commands/quote';
 import { isDdbError } from '@/lib/dolphindb/errors';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { onLeader } from '@/lib/installations/controllers';
-import { failure } from '@/lib/operations/say';
 import { groupLines } from '@/lib/revisions/documents';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { type GroupDocumentArgs, SaveGroupArgs } from './args';
@@ -31,7 +30,7 @@ async function look(ctx: ActionContext, args: SaveGroupArgs): Promise<Found[]> {
 }
 
 function unknown(keys: string, cause: unknown): AppError {
-  return failure('CONFIG-UNKNOWN', {
+  return new AppError('CONFIG-UNKNOWN', {
     en: `The connection to the leader was lost while ${keys} was being saved, and no leader could be asked since: whether it was saved is not known.`,
     zh: `保存 ${keys} 时与 leader 的连接中断，此后没有 leader 可供确认：是否已保存尚不清楚。`,
     remedy: {

@@ -11,9 +11,8 @@ import {
 } from '@/lib/dolphindb/dynamic-config';
 import { isDdbError } from '@/lib/dolphindb/errors';
 import type { DdbSession } from '@/lib/dolphindb/session';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { onNode } from '@/lib/installations/signed-in';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { SetOnlineArgs } from './args';
 
@@ -43,7 +42,7 @@ async function setOne(
   else if (setter && /^(set|reset)\w+$/.test(setter) && setter !== 'setDynamicConfig')
     await setBySetter(session, setter, typed, options);
   else
-    throw failure('CONFIG-NOT-ONLINE', {
+    throw new AppError('CONFIG-NOT-ONLINE', {
       en: `${alias} cannot change ${name} while it runs.`,
       zh: `${alias} 不支持在线修改 ${name}。`,
       seen: names ? `getDynamicConfig: ${names.join(', ')}` : 'no setDynamicConfig on this version',
@@ -62,7 +61,7 @@ async function setOne(
 }
 
 function unseen(name: string, alias: string, now: string): AppError {
-  return failure('CONFIG-ONLINE-UNSEEN', {
+  return new AppError('CONFIG-ONLINE-UNSEEN', {
     en: `${alias} accepted ${name}, but still reports another value.`,
     zh: `${alias} 接受了 ${name} 的修改，但读回的值不同。`,
     seen: `getConfig("${name}") = ${now}`,

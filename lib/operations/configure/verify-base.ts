@@ -1,7 +1,7 @@
 import { shell } from '@/lib/commands/quote';
+import { AppError } from '@/lib/errors';
 import { onLeader } from '@/lib/installations/controllers';
 import { readText } from '@/lib/operations/on-host';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { sha256 } from '@/lib/sha256';
 import { type FileArgs, TouchedArgs } from './args';
@@ -12,7 +12,7 @@ import { loadText, nameOf, standingOf } from './group-documents';
 export async function fileText(ctx: ActionContext, { hostId, host, path }: FileArgs): Promise<string> {
   const text = await readText(ctx, await ctx.connect(hostId), path);
   if (text !== undefined) return text;
-  throw failure('CONFIG-NO-FILE', {
+  throw new AppError('CONFIG-NO-FILE', {
     en: `${path} does not exist on ${host}.`,
     zh: `${host} 上不存在 ${path}。`,
   });

@@ -1,13 +1,12 @@
 import { sources } from '@/lib/clusters/sources';
 import { quote, shell } from '@/lib/commands/quote';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { ImageArgs } from '@/lib/installations/args';
 import { claim } from '@/lib/installations/claim';
 import { imageIdOf } from '@/lib/installations/image';
 import { ownPathsOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { ownMarkerIn, readText } from '@/lib/operations/on-host';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { Text } from '@/lib/text';
@@ -52,7 +51,7 @@ function notThere(address: string, image: string, seen: string): AppError {
     en: `${address} could not get the image ${image}: ${text.en}.`,
     zh: `${address} 无法获取镜像 ${image}：${text.zh}。`,
   };
-  return failure(code, { ...message, seen: seen.slice(-1500), remedy });
+  return new AppError(code, { ...message, seen: seen.slice(-1500), remedy });
 }
 
 /** Has the engine pull or load an image, and proves that it is there; gives its id. */

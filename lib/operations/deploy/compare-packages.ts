@@ -1,7 +1,7 @@
 import { shell } from '@/lib/commands/quote';
+import { AppError } from '@/lib/errors';
 import { ComparePackagesArgs } from '@/lib/installations/args';
 import { hashOf } from '@/lib/installations/hash';
-import { failure } from '@/lib/operations/say';
 import type { Action } from '@/lib/runs/action';
 
 /** Proves that all hosts downloaded the same bytes, where no hash was known before. Changes nothing and therefore runs every time. */
@@ -21,7 +21,7 @@ export const comparePackages: Action<ComparePackagesArgs> = {
     const seen = found.map(({ address, hash }) => `${address} ${hash}`).join('\n');
     ctx.log(seen);
     if (new Set(found.map(({ hash }) => hash)).size === 1 && found[0]?.hash !== 'no file') return;
-    throw failure('DEPLOY-PACKAGES-DIFFER', {
+    throw new AppError('DEPLOY-PACKAGES-DIFFER', {
       en: 'The hosts did not download the same package.',
       zh: '各主机下载到的安装包不一致。',
       seen,

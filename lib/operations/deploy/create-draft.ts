@@ -4,12 +4,11 @@ import { typedPassword } from '@/lib/clusters/console-account';
 import { storePlaces } from '@/lib/clusters/placed';
 import { CreateDraftInput } from '@/lib/clusters/schemas';
 import { db } from '@/lib/db/client';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { EVERYWHERE } from '@/lib/hosts/address-range';
 import { lintFacts } from '@/lib/hosts/lint-facts';
 import { forNodes } from '@/lib/hosts/node-address';
 import { advice, following } from '@/lib/lint/advice';
-import { failure } from '@/lib/operations/say';
 import { readClaims } from '@/lib/runs/read-claims';
 import { freeDirectory, onFreePorts } from '@/lib/topology/claims';
 import { defaultHaSpec } from '@/lib/topology/defaults';
@@ -19,7 +18,7 @@ const firstAccount = { user: 'admin', password: '123456' };
 
 /** Gives the error for a name that another cluster has. */
 export function nameTaken(name: string): AppError {
-  return failure('CLUSTER-NAME', {
+  return new AppError('CLUSTER-NAME', {
     en: `A cluster named ${name} exists already.`,
     zh: `名为 ${name} 的集群已存在。`,
   });
@@ -37,7 +36,7 @@ export async function createDraft(raw: CreateDraftInput, actor: Actor): Promise<
   const found = await db().host.findMany({ where: { id: { in: input.hostIds } } });
   const hosts = input.hostIds.map((id) => found.find((h) => h.id === id)).filter((h) => h !== undefined);
   if (hosts.length !== input.hostIds.length) {
-    throw failure('NOT-FOUND', {
+    throw new AppError('NOT-FOUND', {
       en: 'A chosen host is no longer in the inventory.',
       zh: '所选主机已不在清单中。',
     });

@@ -1,11 +1,11 @@
 import { quote, shell } from '@/lib/commands/quote';
+import { AppError } from '@/lib/errors';
 import { DownloadArgs } from '@/lib/installations/args';
 import { claim } from '@/lib/installations/claim';
 import { hashOf } from '@/lib/installations/hash';
 import { packagePresent } from '@/lib/installations/package-on-host';
 import { hostOf } from '@/lib/installations/remote';
 import { run } from '@/lib/operations/on-host';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
@@ -39,7 +39,7 @@ async function fetchPart(
     },
   });
   if (result.exitCode !== 0)
-    throw failure('DEPLOY-DOWNLOAD', {
+    throw new AppError('DEPLOY-DOWNLOAD', {
       en: `${conn.address} could not download ${url}.`,
       zh: `${conn.address} 无法下载 ${url}。`,
       seen: result.stderr.trim() || `exit ${result.exitCode}`,
@@ -82,7 +82,7 @@ export const downloadPackage: Action<DownloadArgs> = {
       : (await conn.exec(`unzip -tqq ${quote(part)}`, options)).exitCode === 0;
     if (!intact) {
       await run(ctx, conn, `rm -f ${quote(part)}`);
-      throw failure('DEPLOY-PACKAGE-HASH', {
+      throw new AppError('DEPLOY-PACKAGE-HASH', {
         en: `What ${conn.address} downloaded from ${args.url} is not the expected package.`,
         zh: `${conn.address} 从 ${args.url} 下载的文件不是预期的安装包。`,
         seen: sha256 ? `expected ${sha256}, seen ${found ?? 'nothing'}` : 'not an intact zip',

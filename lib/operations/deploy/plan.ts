@@ -1,6 +1,6 @@
 import type { PlacedInstallation } from '@/lib/clusters/layout';
+import { AppError } from '@/lib/errors';
 import type { PackageArgs } from '@/lib/installations/args';
-import { failure } from '@/lib/operations/say';
 import { startStages } from '@/lib/rollout/start-stages';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf } from '@/lib/runs/steps';
@@ -102,7 +102,7 @@ function fileStages(context: DeployContext, groups: HostGroup[]): PlanStage[] {
 /** Throws PLAN-NO-URL for a package that hosts are to download from nowhere. */
 export function requireDownloadAddress({ source, url, image }: DeployInput['package']): void {
   if (source === 'upload' || url || image) return;
-  throw failure('PLAN-NO-URL', {
+  throw new AppError('PLAN-NO-URL', {
     en: 'The package is to be downloaded by the hosts, but no address is known.',
     zh: '安装包需由主机下载，但未设置下载地址。',
     remedy: {

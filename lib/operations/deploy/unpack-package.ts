@@ -1,5 +1,5 @@
 import { quote, shell } from '@/lib/commands/quote';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { UnpackArgs } from '@/lib/installations/args';
 import { claim } from '@/lib/installations/claim';
 import { hashesOf, hashOf } from '@/lib/installations/hash';
@@ -8,7 +8,6 @@ import { ownPathsOf, pathsOf } from '@/lib/installations/places';
 import { hostOf } from '@/lib/installations/remote';
 import { otherPackage, replaceable } from '@/lib/installations/replace';
 import { ownMarkerIn, run, succeeds, tryLong } from '@/lib/operations/on-host';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
@@ -44,7 +43,7 @@ function placeCommand(dir: string, temporary: string): string {
 }
 
 function badPackage(address: string, zip: string, en: string, zh: string, seen: string): AppError {
-  return failure('DEPLOY-BAD-PACKAGE', {
+  return new AppError('DEPLOY-BAD-PACKAGE', {
     en: `${zip} on ${address} ${en}.`,
     zh: `${address} 上的 ${zip} ${zh}。`,
     seen,
@@ -77,7 +76,7 @@ async function unzip(
 }
 
 function diskFull(address: string, path: string, seen: string): AppError {
-  return failure('DEPLOY-NO-SPACE', {
+  return new AppError('DEPLOY-NO-SPACE', {
     en: `The disk of ${address} became full while ${path} was written.`,
     zh: `写入 ${path} 时，${address} 的磁盘已满。`,
     seen,

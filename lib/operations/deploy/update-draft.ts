@@ -6,19 +6,19 @@ import { storePlaces } from '@/lib/clusters/placed';
 import { UpdateDraftInput } from '@/lib/clusters/schemas';
 import { db, type Tx } from '@/lib/db/client';
 import type { Cluster } from '@/lib/db/generated/client';
+import { AppError } from '@/lib/errors';
 import { withPlaces } from '@/lib/hosts/address-range';
 import { lintFacts } from '@/lib/hosts/lint-facts';
 import { forNodes } from '@/lib/hosts/node-address';
 import type { Licence } from '@/lib/licences/parse';
 import { advice, following, type Suggestion, valueNow } from '@/lib/lint/advice';
-import { failure } from '@/lib/operations/say';
 import { readClaims } from '@/lib/runs/read-claims';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { refreshSpecHosts } from '@/lib/topology/change-hosts';
 import { ClusterSpec } from '@/lib/topology/spec';
 
 const stale = () =>
-  failure('CLUSTER-CHANGED', {
+  new AppError('CLUSTER-CHANGED', {
     en: 'Someone else has changed this cluster in the meantime.',
     zh: '在此期间其他人修改了该集群。',
     remedy: {
@@ -28,13 +28,13 @@ const stale = () =>
   });
 
 const busy = () =>
-  failure('CLUSTER-BUSY', {
+  new AppError('CLUSTER-BUSY', {
     en: 'A run is under way on this cluster; its inputs cannot change until it has ended.',
     zh: '该集群正在执行运行任务，结束之前不能修改。',
   });
 
 const deployed = () =>
-  failure('CLUSTER-DEPLOYED', {
+  new AppError('CLUSTER-DEPLOYED', {
     en: 'This cluster is deployed; its topology, files and package no longer change through the wizard.',
     zh: '该集群已部署，不能再通过向导修改其拓扑、配置文件和安装包。',
     remedy: {

@@ -1,20 +1,19 @@
 import { sources } from '@/lib/clusters/sources';
 import { receiveUpload } from '@/lib/commands/files';
 import { shell } from '@/lib/commands/quote';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { PackageOnHostArgs } from '@/lib/installations/args';
 import { claim } from '@/lib/installations/claim';
 import { hashOf } from '@/lib/installations/hash';
 import { packagePresent } from '@/lib/installations/package-on-host';
 import { hostOf } from '@/lib/installations/remote';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { temporaryName } from '@/lib/ssh/files';
 import { pipeStraight } from '@/lib/ssh/straight';
 import type { HostConnection } from '@/lib/ssh/types';
 
 function changedPackage(fileName: string, expected: string, seen: string): AppError {
-  return failure('DEPLOY-PACKAGE-CHANGED', {
+  return new AppError('DEPLOY-PACKAGE-CHANGED', {
     en: `The stored file of ${fileName} is not the one that was planned.`,
     zh: `已存储的安装包 ${fileName} 与计划中的不一致。`,
     seen: `expected ${expected}, seen ${seen}`,

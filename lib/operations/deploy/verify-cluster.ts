@@ -1,13 +1,13 @@
 import { shell } from '@/lib/commands/quote';
 import type { LeaderView } from '@/lib/dolphindb/leader';
 import { loadedLicence } from '@/lib/dolphindb/licence';
+import { AppError } from '@/lib/errors';
 import { VerifyArgs } from '@/lib/installations/args';
 import { askControllers, ControllerGuard, onLeader } from '@/lib/installations/controllers';
 import { hashOf } from '@/lib/installations/hash';
 import { pathsOf } from '@/lib/installations/places';
 import { requireVersion } from '@/lib/installations/version';
 import { patienceOf, poll } from '@/lib/installations/wait';
-import { failure } from '@/lib/operations/say';
 import { offline } from '@/lib/rollout/await-agents';
 import type { Action, ActionContext } from '@/lib/runs/action';
 
@@ -32,7 +32,7 @@ export async function requireOnline(
     ...missing.map(({ alias, address, port }) => `offline: ${alias} ${address}:${port}`),
     `leader: ${leaders.join(', ') || 'none'}`,
   ];
-  throw failure('VERIFY-OFFLINE', {
+  throw new AppError('VERIFY-OFFLINE', {
     en: `${all.length - missing.length} of ${all.length} nodes are online.`,
     zh: `${all.length} 个节点中有 ${all.length - missing.length} 个在线。`,
     seen: seen.join('\n'),
@@ -52,7 +52,7 @@ async function requireLicence(
     const path = pathsOf(at).licence;
     const found = await hashOf(ctx, await ctx.connect(hostId), path);
     if (found === licenceSha256) continue;
-    throw failure('VERIFY-LICENCE', {
+    throw new AppError('VERIFY-LICENCE', {
       en: `${path} on ${address} is not the licence that was deployed.`,
       zh: `${address} 上的 ${path} 与所部署的授权许可不一致。`,
       seen: found ?? 'no file',

@@ -1,11 +1,10 @@
 import { quote, shell } from '@/lib/commands/quote';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { ConfigArgs } from '@/lib/installations/args';
 import { differing, plannedFiles, writeFiles } from '@/lib/installations/config-files';
 import { fileOf, pathsOf } from '@/lib/installations/places';
 import { hostOf } from '@/lib/installations/remote';
 import { readText, succeeds } from '@/lib/operations/on-host';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
@@ -32,7 +31,7 @@ function groupOwns(address: string, path: string, now: string, planned: string):
   const added = meaning(planned)
     .split('\n')
     .filter((line) => !lines.has(line));
-  return failure('DEPLOY-GROUP-OWNS', {
+  return new AppError('DEPLOY-GROUP-OWNS', {
     en: `${path} on ${address} differs from the plan, but since its first start the cluster's Raft group owns its content; a change of the file would have no effect.`,
     zh: `${address} 上的 ${path} 与计划不同，但集群首次启动后其内容由 Raft 组管理，直接修改文件不会生效。`,
     seen:

@@ -5,11 +5,11 @@ import type { PlacedInstallation } from '@/lib/clusters/layout';
 import type { InstalledAt } from '@/lib/clusters/node';
 import { placedCluster } from '@/lib/clusters/placed';
 import { quote } from '@/lib/commands/quote';
+import { AppError } from '@/lib/errors';
 import { publicError } from '@/lib/http';
 import { pathsOf } from '@/lib/installations/places';
 import { addLicence } from '@/lib/licences/licences';
 import { parseLicence } from '@/lib/licences/parse';
-import { failure } from '@/lib/operations/say';
 import { onHost } from '@/lib/revisions/read-files';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { HostLicence, LicenceFile } from './view';
@@ -43,7 +43,7 @@ const shown = ({ bytes: _, ...file }: LicenceFile & { bytes: Buffer }): LicenceF
 
 function missing(path: string) {
   return publicError(
-    failure('LICENCE-MISSING', { en: `There is no file ${path}.`, zh: `文件 ${path} 不存在。` }),
+    new AppError('LICENCE-MISSING', { en: `There is no file ${path}.`, zh: `文件 ${path} 不存在。` }),
   );
 }
 
@@ -84,7 +84,7 @@ export async function hostLicences(installations: PlacedInstallation[]): Promise
 async function keptLicence(at: PlacedInstallation, name: string): Promise<Buffer> {
   const found = KEPT.test(name) ? await onHost(at.hostId, (conn) => readOne(conn, at, name)) : undefined;
   if (found) return found.bytes;
-  throw failure('LICENCE-MISSING', {
+  throw new AppError('LICENCE-MISSING', {
     en: 'This kept licence file is no longer on the host.',
     zh: '主机上已找不到保留的授权许可文件。',
   });
@@ -97,6 +97,6 @@ export async function storeKept(
 ): Promise<string> {
   const { installations } = await placedCluster(clusterId);
   const at = installations.find((each) => each.hostId === hostId && each.dir === dir);
-  if (!at) throw failure('NOT-FOUND', { en: 'There is no such installation.', zh: '该安装不存在。' });
+  if (!at) throw new AppError('NOT-FOUND', { en: 'There is no such installation.', zh: '该安装不存在。' });
   return addLicence({ fileName: name, bytes: await keptLicence(at, name) }, actor);
 }

@@ -1,12 +1,11 @@
 import { licenceBytes } from '@/lib/clusters/licence-bytes';
 import { quote, shell } from '@/lib/commands/quote';
 import { type LoadedLicence, licenceInFile } from '@/lib/dolphindb/licence';
-import { type AppError, isAppError } from '@/lib/errors';
+import { AppError, isAppError } from '@/lib/errors';
 import { openNode } from '@/lib/installations/open-node';
 import { ownPathsOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { sameTerms } from '@/lib/licences/terms';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
 import { InspectLicenceArgs } from './args';
@@ -14,7 +13,7 @@ import { InspectLicenceArgs } from './args';
 const ASK_MS = 10_000;
 
 function refused(text: Text, seen: string): AppError {
-  return failure('LICENCE-INSPECT', {
+  return new AppError('LICENCE-INSPECT', {
     ...text,
     seen,
     remedy: {

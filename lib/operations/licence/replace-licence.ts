@@ -1,13 +1,12 @@
 import { dirname } from 'node:path/posix';
 import { licenceBytes } from '@/lib/clusters/licence-bytes';
 import { quote, shell } from '@/lib/commands/quote';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { hashOf } from '@/lib/installations/hash';
 import { clearForWriting } from '@/lib/installations/leftovers';
 import { pathsOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { placeLicence } from '@/lib/operations/deploy/place-licence';
-import { failure } from '@/lib/operations/say';
 import type { Action } from '@/lib/runs/action';
 import { RecordLicenceArgs, ReplaceLicenceArgs } from './args';
 
@@ -21,7 +20,7 @@ function keepCommand(args: ReplaceLicenceArgs): string {
 }
 
 function notThere(path: string, seen: string | undefined): AppError {
-  return failure('LICENCE-WRITE', {
+  return new AppError('LICENCE-WRITE', {
     en: `${path} is not the new licence after it was written.`,
     zh: `写入后 ${path} 与新的授权许可不一致。`,
     seen: seen ?? 'no file',

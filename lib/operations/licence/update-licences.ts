@@ -1,8 +1,8 @@
 import { sources } from '@/lib/clusters/sources';
 import { shell } from '@/lib/commands/quote';
 import { loadedLicence, updateLicence } from '@/lib/dolphindb/licence';
+import { AppError } from '@/lib/errors';
 import { sameLicence } from '@/lib/licences/terms';
-import { failure } from '@/lib/operations/say';
 import type { Action } from '@/lib/runs/action';
 import { UpdateLicenceArgs } from './args';
 import { askLicences, hasLicence, licenceLines, onEachNode } from './licences';
@@ -41,7 +41,7 @@ export const updateLicences: Action<UpdateLicenceArgs> = {
     const others = await askLicences(ctx, rest);
     const have = [...answers, ...others].filter((answer) => hasLicence(answer, terms)).length;
     const seen = licenceLines([...answers, ...others], terms).map(({ en }) => en);
-    throw failure('LICENCE-ONLINE', {
+    throw new AppError('LICENCE-ONLINE', {
       en: `${have} of ${all.length} nodes use the new licence; the others did not take it.`,
       zh: `${all.length} 个节点中有 ${have} 个已使用新的授权许可，其余未能更新。`,
       seen: seen.join('\n'),

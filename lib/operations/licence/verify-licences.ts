@@ -1,8 +1,8 @@
 import { shell } from '@/lib/commands/quote';
+import { AppError } from '@/lib/errors';
 import { hashOf } from '@/lib/installations/hash';
 import { pathsOf } from '@/lib/installations/places';
 import { patienceOf, poll } from '@/lib/installations/wait';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { VerifyLicenceArgs } from './args';
 import { askLicences, hasLicence, type LicenceAnswer, licenceLines } from './licences';
@@ -58,7 +58,7 @@ export const verifyLicences: Action<VerifyLicenceArgs> = {
       });
       return;
     }
-    throw failure('LICENCE-VERIFY', {
+    throw new AppError('LICENCE-VERIFY', {
       en: `${odd.length} nodes and ${files.length} files do not have the new licence.`,
       zh: `${odd.length} 个节点、${files.length} 个文件不是新的授权许可。`,
       seen: [...files, ...licenceLines(odd, args.terms).map(({ en }) => en)].join('\n'),

@@ -1,7 +1,7 @@
 import { shell } from '@/lib/commands/quote';
 import { addNode } from '@/lib/dolphindb/membership';
 import type { DdbSession } from '@/lib/dolphindb/session';
-import { failure } from '@/lib/operations/say';
+import { AppError } from '@/lib/errors';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { calledOn } from '@/lib/runs/log-words';
 import { AddNodesArgs } from './args';
@@ -52,7 +52,7 @@ export const addNodes: Action<AddNodesArgs> = {
       await addMissing(ctx, session, args, leader.alias ?? leader.host);
       await saveRows(ctx, session, { add: rowsOf(args), remove: [], settings: args.settings });
       if (await areIn(session, args)) return;
-      throw failure('SETUP-NOT-LISTED', {
+      throw new AppError('SETUP-NOT-LISTED', {
         en: 'The leader does not list every new node.',
         zh: 'leader 的节点列表中缺少部分新节点。',
         remedy: { en: 'Resume; nothing is added twice.', zh: '请继续执行，不会重复添加。' },

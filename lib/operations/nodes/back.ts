@@ -1,7 +1,7 @@
 import 'server-only';
 import { type PlacedCluster, placedCluster } from '@/lib/clusters/placed';
 import type { ConfigDocument } from '@/lib/config/document';
-import { failure } from '@/lib/operations/say';
+import { AppError } from '@/lib/errors';
 import { getRevision } from '@/lib/revisions/history';
 import { configView } from '@/lib/revisions/view';
 import type { NodesWish } from '@/lib/topology/change-nodes';
@@ -29,7 +29,7 @@ async function known(clusterId: string): Promise<Known> {
 export async function nodesOfRevision(clusterId: string, number: number, about?: Known): Promise<NodesBack> {
   const { documents: earlier, status } = await getRevision(clusterId, number);
   if (status !== 'applied')
-    throw failure('CONFIG-NOT-APPLIED', {
+    throw new AppError('CONFIG-NOT-APPLIED', {
       en: `Revision ${number} was never in force.`,
       zh: `第 ${number} 版从未生效。`,
     });
@@ -50,7 +50,7 @@ export async function backOf(input: SetupInput, about: Known): Promise<NodesBack
   if (input.revertOf === undefined) return undefined;
   const back = await nodesOfRevision(input.clusterId, input.revertOf, about);
   if (names(back.wish) === names(input)) return back;
-  throw failure('SETUP-BACK-CHANGED', {
+  throw new AppError('SETUP-BACK-CHANGED', {
     en: `The nodes have changed meanwhile: bringing revision ${input.revertOf} back means something else now.`,
     zh: `节点在此期间已变更，恢复第 ${input.revertOf} 版的内容与所审阅的不同。`,
     remedy: { en: 'Load the page again and review once more.', zh: '请重新加载页面并再次审阅。' },

@@ -1,10 +1,9 @@
 import { quote, shell } from '@/lib/commands/quote';
 import { backupSettings } from '@/lib/dolphindb/new-controllers';
-import { type AppError, toAppError } from '@/lib/errors';
+import { AppError, toAppError } from '@/lib/errors';
 import { askControllers, onLeader } from '@/lib/installations/controllers';
 import { LOOK_MS } from '@/lib/installations/remote';
 import { patienceOf, poll } from '@/lib/installations/wait';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { CompareContentsArgs, NoteContentsArgs } from './args';
 import { type Contents, contentsNow, missingOf } from './contents';
@@ -64,7 +63,7 @@ export const noteContents: Action<NoteContentsArgs> = {
 };
 
 function lacks(missing: string[]): AppError {
-  return failure('SETUP-HA-MISSING', {
+  return new AppError('SETUP-HA-MISSING', {
     en: 'The controllers do not have everything that the cluster held before.',
     zh: '控制节点缺少集群原有的部分内容。',
     seen: missing.slice(0, 30).join('\n'),

@@ -1,9 +1,8 @@
 import type { NodeArgs } from '@/lib/clusters/node';
 import { clusterPerf } from '@/lib/dolphindb/perf';
-import { toAppError } from '@/lib/errors';
+import { AppError, toAppError } from '@/lib/errors';
 import { askControllers } from '@/lib/installations/controllers';
 import { patienceOf, poll } from '@/lib/installations/wait';
-import { failure } from '@/lib/operations/say';
 import { asGuest } from '@/lib/operations/sessions';
 import type { ActionContext } from '@/lib/runs/action';
 import type { ChangingArgs } from './args';
@@ -31,7 +30,7 @@ export async function awaitEveryController(ctx: ActionContext, args: ChangingArg
     return undefined;
   });
   if (complete) return;
-  throw failure('SETUP-CONTROLLER-DOWN', {
+  throw new AppError('SETUP-CONTROLLER-DOWN', {
     en: `${names(down)} does not answer: it would keep the old list of nodes, and lose the new ones once it leads.`,
     zh: `${names(down)} 无响应：它会保留旧的节点列表，一旦成为 leader，新节点就会丢失。`,
     remedy: {

@@ -1,8 +1,7 @@
 import 'server-only';
 import { type PlacedCluster, place } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
-import type { AppError } from '@/lib/errors';
-import { failure } from '@/lib/operations/say';
+import { AppError } from '@/lib/errors';
 import { newestApplied } from '@/lib/revisions/store';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
@@ -150,7 +149,7 @@ export async function undoingOf(
 }
 
 function notHalf(): AppError {
-  return failure('SETUP-NOT-HALF', {
+  return new AppError('SETUP-NOT-HALF', {
     en: 'There is no such change of nodes to be taken back: it has come to its end, or another one came after it.',
     zh: '没有可撤回的节点变更：该变更已完成，或之后又有其他变更。',
     remedy: { en: 'Load the page Nodes Setup again.', zh: '请重新加载“节点管理”页面。' },

@@ -3,10 +3,9 @@ import { isDdbError, type Site } from '@/lib/dolphindb/errors';
 import { saveNodeRows, saveSettingLines } from '@/lib/dolphindb/membership';
 import { type ClusterNode, clusterPerf } from '@/lib/dolphindb/perf';
 import type { DdbSession } from '@/lib/dolphindb/session';
-import { type AppError, toAppError } from '@/lib/errors';
+import { AppError, toAppError } from '@/lib/errors';
 import type { ControllersArgs } from '@/lib/installations/args';
 import { onLeader } from '@/lib/installations/controllers';
-import { failure } from '@/lib/operations/say';
 import type { ActionContext } from '@/lib/runs/action';
 import type { SaveRowsArgs } from './args';
 
@@ -49,7 +48,7 @@ export async function listedNodes(
 }
 
 function clash(alias: string, { site }: ClusterNode): AppError {
-  return failure('SETUP-CLASH', {
+  return new AppError('SETUP-CLASH', {
     en: `The leader already has a node ${alias} at another address.`,
     zh: `leader 的节点列表中已有同名节点 ${alias}，但地址不同。`,
     seen: site,
@@ -83,7 +82,7 @@ export async function saveRows(ctx: ActionContext, session: DdbSession, change: 
       en: `cluster.nodes: ${rows.length} rows, read back from the leader`,
       zh: `cluster.nodes：${rows.length} 行，已从 leader 读回确认`,
     });
-  throw failure('SETUP-NOT-SAVED', {
+  throw new AppError('SETUP-NOT-SAVED', {
     en: 'The leader answered, but its list of nodes does not hold the change.',
     zh: 'leader 已应答，但回读的节点列表中没有这次变更。',
     remedy: {

@@ -3,9 +3,8 @@ import { shell } from '@/lib/commands/quote';
 import { type HeldChunk, recoveryFailures, recoveryTasks, shortChunks } from '@/lib/dolphindb/chunks';
 import { type ClusterNode, clusterPerf } from '@/lib/dolphindb/perf';
 import type { DdbSession } from '@/lib/dolphindb/session';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { patienceOf, poll } from '@/lib/installations/wait';
-import { failure } from '@/lib/operations/say';
 import { knownOf } from '@/lib/rollout/steps';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { PlanStage } from '@/lib/runs/plan';
@@ -24,7 +23,7 @@ const isFull = ({ diskFreeSpaceRatio, diskFreeSpace }: ClusterNode) =>
   Number(diskFreeSpaceRatio ?? 1) < RESERVE.share && Number(diskFreeSpace ?? 0) < RESERVE.bytes;
 
 function stuck(seen: string[]): AppError {
-  return failure('SETUP-REPLICAS-STUCK', {
+  return new AppError('SETUP-REPLICAS-STUCK', {
     en: 'Some replicas cannot be placed on another data node.',
     zh: '部分副本无法放置到其他数据节点。',
     seen: seen.join('\n'),

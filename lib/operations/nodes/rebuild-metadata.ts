@@ -4,13 +4,12 @@ import { quote, shell } from '@/lib/commands/quote';
 import { isDdbError, type Site } from '@/lib/dolphindb/errors';
 import { reportChunks, restoreMetadata, restoreSettings } from '@/lib/dolphindb/new-controllers';
 import type { DdbSession } from '@/lib/dolphindb/session';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { onLeader } from '@/lib/installations/controllers';
 import { onProvenLeader } from '@/lib/installations/leader';
 import { pathsOf } from '@/lib/installations/places';
 import { LOOK_MS } from '@/lib/installations/remote';
 import { patienceOf, poll } from '@/lib/installations/wait';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { RebuildMetadataArgs, RestoreAccountsArgs } from './args';
 import { readNote } from './compare-contents';
@@ -20,7 +19,7 @@ import { accountsIn } from './kept';
 const FACTORY = { user: 'admin', password: '123456' };
 
 function accountsGone(address: string, file: string): AppError {
-  return failure('SETUP-HA-ACCOUNTS', {
+  return new AppError('SETUP-HA-ACCOUNTS', {
     en: `The accounts that the old controller wrote down are not on ${address} any more.`,
     zh: `${address} 上找不到原控制节点导出的账户文件。`,
     seen: file,
@@ -117,7 +116,7 @@ export const rebuildMetadata: Action<RebuildMetadataArgs> = {
 };
 
 function notReady(): AppError {
-  return failure('SETUP-HA-EARLY', {
+  return new AppError('SETUP-HA-EARLY', {
     en: 'The data nodes have not read the metadata of their chunks yet.',
     zh: '数据节点尚未加载完 chunk 元数据。',
     remedy: { en: 'Wait until they have started, then resume.', zh: '请等待其启动完成后继续执行。' },

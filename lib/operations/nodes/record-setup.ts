@@ -1,8 +1,7 @@
 import { shell } from '@/lib/commands/quote';
 import { siteOf } from '@/lib/config/site';
 import { getClusterNodesCfg } from '@/lib/dolphindb/cluster-config';
-import type { AppError } from '@/lib/errors';
-import { failure } from '@/lib/operations/say';
+import { AppError } from '@/lib/errors';
 import type { Action } from '@/lib/runs/action';
 import { namesOf } from '@/lib/topology/nodes';
 import { RecordSetupArgs } from './args';
@@ -55,7 +54,7 @@ export const recordSetup: Action<RecordSetupArgs> = {
 };
 
 function differs(missing: string[], left: string[]): AppError {
-  return failure('SETUP-DIFFERS', {
+  return new AppError('SETUP-DIFFERS', {
     en: 'The leader’s list of nodes is not what was planned.',
     zh: 'leader 的节点列表与计划不一致。',
     seen: [...missing.map((site) => `missing: ${site}`), ...left.map((row) => `still there: ${row}`)].join(

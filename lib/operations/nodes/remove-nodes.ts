@@ -4,8 +4,8 @@ import { loneChunks } from '@/lib/dolphindb/chunks';
 import { removeComputeNodes } from '@/lib/dolphindb/membership';
 import { clusterPerf } from '@/lib/dolphindb/perf';
 import type { DdbSession } from '@/lib/dolphindb/session';
+import { AppError } from '@/lib/errors';
 import { patienceOf, poll } from '@/lib/installations/wait';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { calledOn } from '@/lib/runs/log-words';
 import { RemoveNodesArgs } from './args';
@@ -29,7 +29,7 @@ async function requireCopies(session: DdbSession, { nodes, staying, lost }: Remo
     online.map(({ alias }) => alias),
   );
   if (count > 0)
-    throw failure('SETUP-LAST-REPLICA', {
+    throw new AppError('SETUP-LAST-REPLICA', {
       en: `${count} chunks have no copy on a data node that stays and runs; removing would lose them.`,
       zh: `有 ${count} 个 chunk 在保留且运行中的数据节点上没有副本，移除会造成数据丢失。`,
       seen: examples.join('\n'),
@@ -56,7 +56,7 @@ async function waitUntilOffline(ctx: ActionContext, args: RemoveNodesArgs): Prom
     return left.length === 0 ? true : undefined;
   });
   if (gone) return;
-  throw failure('SETUP-STILL-RUNNING', {
+  throw new AppError('SETUP-STILL-RUNNING', {
     en: `The leader still sees these nodes online: ${left.join(', ')}.`,
     zh: `leader 仍检测到以下节点在线：${left.join('、')}。`,
     remedy: {
@@ -118,7 +118,7 @@ export const removeNodes: Action<RemoveNodesArgs> = {
       (await onLeaderAgain(ctx, args, (session) => isOut(session, args))) ? true : undefined,
     );
     if (!out)
-      throw failure('SETUP-STILL-LISTED', {
+      throw new AppError('SETUP-STILL-LISTED', {
         en: 'The leader still lists a node that it was told to remove.',
         zh: 'leader 仍列出已要求移除的节点。',
       });

@@ -1,11 +1,10 @@
 import { quote, shell } from '@/lib/commands/quote';
-import { type AppError, isAppError } from '@/lib/errors';
+import { AppError, isAppError } from '@/lib/errors';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { asRoot, needsRoot, unitState } from '@/lib/installations/systemd';
 import type { UnitSight } from '@/lib/installations/systemd-scan';
 import { unitPath } from '@/lib/installations/systemd-unit';
 import { readText, succeeds } from '@/lib/operations/on-host';
-import { failure } from '@/lib/operations/say';
 import { InstallUnitArgs, UnitArgs } from '@/lib/rollout/args';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
@@ -13,7 +12,7 @@ import type { HostConnection } from '@/lib/ssh/types';
 async function requireSystemd(ctx: ActionContext, conn: HostConnection): Promise<void> {
   const command = '[ -d /run/systemd/system ] && command -v systemctl';
   if (await succeeds(ctx, conn, command)) return;
-  throw failure('SYSTEMD-MISSING', {
+  throw new AppError('SYSTEMD-MISSING', {
     en: `${conn.address} does not run systemd.`,
     zh: `${conn.address} 未使用 systemd。`,
     remedy: {
@@ -24,7 +23,7 @@ async function requireSystemd(ctx: ActionContext, conn: HostConnection): Promise
 }
 
 function notSo(unit: string, address: string, sight: UnitSight): AppError {
-  return failure('SYSTEMD-STATE', {
+  return new AppError('SYSTEMD-STATE', {
     en: `systemd on ${address} does not show ${unit} as it should be.`,
     zh: `${address} 上 systemd 显示的 ${unit} 状态与预期不符。`,
     seen: `LoadState=${sight.load} ActiveState=${sight.active} UnitFileState=${sight.file}`,

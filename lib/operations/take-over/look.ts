@@ -1,12 +1,11 @@
 import 'server-only';
 import { db } from '@/lib/db/client';
-import { findingOf } from '@/lib/errors';
+import { AppError, findingOf } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
 import { withHost } from '@/lib/hosts/check-hosts';
 import { forNodes } from '@/lib/hosts/node-address';
 import { gatherFacts } from '@/lib/hosts/probe/gather';
 import { holdPath } from '@/lib/installations/systemd-unit';
-import { failure } from '@/lib/operations/say';
 import { textOf } from '@/lib/revisions/read-files';
 import type { HostConnection } from '@/lib/ssh/types';
 import { apartCommand, withApart } from './apart';
@@ -79,7 +78,7 @@ export async function lookForClusters(hostIds: readonly string[]): Promise<Seen>
   const all = rows.map((row) => ({ ...forNodes(row), name: row.name }));
   const chosen = all.filter(({ id }) => hostIds.includes(id));
   if (chosen.length < new Set(hostIds).size) {
-    throw failure('NOT-FOUND', {
+    throw new AppError('NOT-FOUND', {
       en: 'A chosen host is no longer in the inventory.',
       zh: '所选主机已不在清单中。',
     });

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { InstalledAt, NodeArgs } from '@/lib/clusters/node';
 import { quote, shell } from '@/lib/commands/quote';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { PackageArgs } from '@/lib/installations/args';
 import { programsCommand, programsOf } from '@/lib/installations/image';
 import { inspectDirectory, type Marker } from '@/lib/installations/marker';
@@ -10,7 +10,6 @@ import { hostOf } from '@/lib/installations/remote';
 import { recordPrograms } from '@/lib/installations/replacing';
 import { versionOf } from '@/lib/installations/version';
 import { run } from '@/lib/operations/on-host';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
@@ -29,7 +28,7 @@ async function markerIn(ctx: ActionContext, conn: HostConnection, dir: string): 
 }
 
 function otherVersion(alias: string, found: string, wanted: string): AppError {
-  return failure('TAKE-VERSION', {
+  return new AppError('TAKE-VERSION', {
     en: `${alias} now runs version ${found}, not ${wanted}.`,
     zh: `${alias} 当前运行 ${found} 版本，而非 ${wanted}。`,
     remedy: {

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { InstalledAt } from '@/lib/clusters/node';
 import { quote, shell } from '@/lib/commands/quote';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { occupied } from '@/lib/installations/claim';
 import { isWithin } from '@/lib/installations/identity';
 import { ownPathsOf } from '@/lib/installations/places';
@@ -14,7 +14,6 @@ import { patienceOf, poll } from '@/lib/installations/wait';
 import { copyFailed } from '@/lib/operations/backup/errors';
 import { requireSpace } from '@/lib/operations/backup/files';
 import { onlyLooks, run, succeeds } from '@/lib/operations/on-host';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { Text } from '@/lib/text';
@@ -98,7 +97,7 @@ function goesOn(address: string, processes: ScannedProcess[]): AppError {
     en: 'Nodes write their caches first, which can take minutes: look at its log and resume.',
     zh: '节点需先写入缓存，可能需要数分钟：请查看其日志后继续。',
   };
-  return failure('STOP-STILL-RUNNING', { ...message, seen: pids, remedy });
+  return new AppError('STOP-STILL-RUNNING', { ...message, seen: pids, remedy });
 }
 
 /** Has the controllers or agents of old containers end by themselves, and keeps the engine from starting them again. */

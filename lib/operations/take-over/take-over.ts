@@ -7,10 +7,9 @@ import { typedPassword } from '@/lib/clusters/console-account';
 import { contextOf, placedCluster, storeInstallations } from '@/lib/clusters/placed';
 import { ClusterName } from '@/lib/clusters/schemas';
 import { db } from '@/lib/db/client';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { type Finding, forbids } from '@/lib/finding';
 import { withPlaces } from '@/lib/hosts/address-range';
-import { failure } from '@/lib/operations/say';
 import { versionName } from '@/lib/packages/name';
 import { plannedPackage } from '@/lib/packages/planned';
 import { storeRevision } from '@/lib/revisions/store';
@@ -50,7 +49,7 @@ interface Examined {
 }
 
 function gone(): AppError {
-  return failure('TAKE-GONE', {
+  return new AppError('TAKE-GONE', {
     en: 'This cluster no longer runs on the chosen hosts as it did.',
     zh: '所选主机上已找不到与之前一致的该集群。',
     remedy: { en: 'Look again.', zh: '请重新查看。' },
@@ -58,7 +57,7 @@ function gone(): AppError {
 }
 
 const taken = ({ id, name }: { id: string; name: string }) =>
-  failure('TAKE-HERE', {
+  new AppError('TAKE-HERE', {
     en: `This cluster is in Deck already, as ${name}.`,
     zh: `该集群已在 Deck 中，名称为 ${name}。`,
     seen: `/clusters/${id}`,

@@ -1,4 +1,5 @@
 import { quote, shell } from '@/lib/commands/quote';
+import { AppError } from '@/lib/errors';
 import { formatBytes } from '@/lib/format/units';
 import type { PackageArgs } from '@/lib/installations/args';
 import { occupied } from '@/lib/installations/claim';
@@ -9,7 +10,6 @@ import { ownPathsOf } from '@/lib/installations/places';
 import { hostOf } from '@/lib/installations/remote';
 import { noSpace } from '@/lib/operations/backup/errors';
 import { onlyLooks, ownMarkerIn, succeeds } from '@/lib/operations/on-host';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { Text } from '@/lib/text';
@@ -23,7 +23,7 @@ async function requireOpenImage(ctx: ActionContext, conn: HostConnection, projec
   const names = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
   const command = `cd ${quote(project)} && grep -qsE '[$][{]?IMAGE' ${names.join(' ')} && grep -q '^IMAGE=' .env`;
   if (await succeeds(ctx, conn, command)) return;
-  throw failure('UPGRADE-IMAGE-FIXED', {
+  throw new AppError('UPGRADE-IMAGE-FIXED', {
     en: `The project in ${project} on ${conn.address} does not take its image from .env.`,
     zh: `${conn.address} 上 ${project} 的项目未使用 .env 中的镜像。`,
     remedy: {
@@ -49,7 +49,7 @@ async function look(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text> {
   if (pkg.arch && facts.machine && pkg.arch !== facts.machine)
     throw wrongArchitecture(conn.address, facts.machine, pkg.arch);
   if (marker.package.variant !== pkg.variant)
-    throw failure('UPGRADE-VARIANT', {
+    throw new AppError('UPGRADE-VARIANT', {
       en: `${conn.address} has another build of DolphinDB than the package.`,
       zh: `${conn.address} 上 DolphinDB 的变体与安装包不同。`,
       seen: `${marker.package.variant || 'standard'} / ${pkg.variant || 'standard'}`,

@@ -2,8 +2,9 @@ import 'server-only';
 import { about, writeAudit } from '@/lib/audit/write';
 import { contextOf } from '@/lib/clusters/placed';
 import type { Upgrade } from '@/lib/db/generated/client';
+import { AppError } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
-import { failure, say } from '@/lib/operations/say';
+import { say } from '@/lib/operations/say';
 import { versionName } from '@/lib/packages/name';
 import { releasing } from '@/lib/rollout/hold';
 import { releaseStage } from '@/lib/rollout/stop-stages';
@@ -117,7 +118,7 @@ export const end: Operation<OfUpgrade, Facts, EndHost[]> = {
     const { cluster, input, facts } = it;
     const { upgrade, view, hosts } = facts;
     if (!view.untouched && actor.role !== 'administrator')
-      throw failure('AUTH-FORBIDDEN', {
+      throw new AppError('AUTH-FORBIDDEN', {
         en: 'Hosts have been changed: only an administrator may end this upgrade as it is.',
         zh: '主机已有改动：仅管理员可就此结束该升级。',
       });

@@ -1,8 +1,8 @@
 import 'server-only';
 import type { PlacedCluster } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
+import { AppError } from '@/lib/errors';
 import type { BackupPaths } from '@/lib/operations/backup/items';
-import { failure } from '@/lib/operations/say';
 import { type PlannedPackage, plannedPackage } from '@/lib/packages/planned';
 import { packagePath } from '@/lib/packages/receive';
 import { withZip } from '@/lib/packages/zip-entries';
@@ -22,7 +22,7 @@ export interface Gathered {
 async function packageOf(packageId: string): Promise<PlannedPackage> {
   const pack = await db().package.findUnique({ where: { id: packageId } });
   if (pack) return plannedPackage(pack);
-  throw failure('PACKAGE-GONE', {
+  throw new AppError('PACKAGE-GONE', {
     en: 'This package is no longer known to Deck.',
     zh: 'Deck 中已无该安装包。',
   });

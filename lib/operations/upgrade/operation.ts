@@ -4,9 +4,10 @@ import { about, writeAudit } from '@/lib/audit/write';
 import type { PlacedCluster } from '@/lib/clusters/placed';
 import { typeName } from '@/lib/clusters/typed-name';
 import { db } from '@/lib/db/client';
+import { AppError } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
 import { backupPaths } from '@/lib/operations/backup/paths';
-import { failure, say } from '@/lib/operations/say';
+import { say } from '@/lib/operations/say';
 import { versionName } from '@/lib/packages/name';
 import type { PlanStage } from '@/lib/runs/plan';
 import { json } from '@/lib/runs/store';
@@ -61,7 +62,7 @@ async function look(cluster: PlacedCluster, { clusterId, packageId, method }: In
     include: { package: true },
   });
   if (!from)
-    throw failure('UPGRADE-NO-VERSION', {
+    throw new AppError('UPGRADE-NO-VERSION', {
       en: 'Deck does not know which package this cluster runs.',
       zh: 'Deck 不知道该集群使用的安装包。',
     });

@@ -2,9 +2,8 @@ import type { NodeArgs } from '@/lib/clusters/node';
 import { shell } from '@/lib/commands/quote';
 import type { DdbSession } from '@/lib/dolphindb/session';
 import { scalar } from '@/lib/dolphindb/values';
-import { toAppError } from '@/lib/errors';
+import { AppError, toAppError } from '@/lib/errors';
 import { fullName, onNode, readRow, TABLES, tablesNow } from '@/lib/installations/old-tables';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { ProbeDataArgs } from './args';
 
@@ -82,7 +81,7 @@ export const probeData: Action<ProbeDataArgs> = {
       ctx.signal.throwIfAborted();
       const { code, text, detail } = toAppError(caught);
       const cause = detail.cause instanceof Error ? detail.cause.message : '';
-      throw failure('UPGRADE-PROBE', {
+      throw new AppError('UPGRADE-PROBE', {
         en: `Writing and reading through ${node.alias} does not work.`,
         zh: `通过 ${node.alias} 读写数据失败。`,
         seen: [code, detail.seen ?? (cause || text.en)].join(': '),

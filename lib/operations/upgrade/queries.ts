@@ -3,8 +3,8 @@ import { placedCluster } from '@/lib/clusters/placed';
 import { db, type Tx } from '@/lib/db/client';
 import type { Upgrade } from '@/lib/db/generated/client';
 import { overStates, type StoredState } from '@/lib/db/upgrade-states';
+import { AppError } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
-import { failure } from '@/lib/operations/say';
 import { compareVersions, versionName } from '@/lib/packages/name';
 import { harmlessAfter } from '@/lib/runs/harmless';
 import { goesOn } from '@/lib/runs/held';
@@ -103,7 +103,7 @@ export async function getUpgrade(
   offer?: Parameters<typeof notNow>[0],
 ): Promise<{ upgrade: Upgrade; view: UpgradeView }> {
   const upgrade = await db().upgrade.findFirst({ where: { id: upgradeId, clusterId } });
-  if (!upgrade) throw failure('NOT-FOUND', { en: 'There is no such upgrade.', zh: '升级记录不存在。' });
+  if (!upgrade) throw new AppError('NOT-FOUND', { en: 'There is no such upgrade.', zh: '升级记录不存在。' });
   const view = await viewOf(upgrade);
   if (offer && !view.offers.includes(offer)) throw notNow(offer, view.state);
   return { upgrade, view };
@@ -115,7 +115,7 @@ export async function requireNoneOpen(clusterId: string, tx: Pick<Tx, 'upgrade'>
     where: { clusterId, state: { notIn: overStates } },
   });
   if (!open) return;
-  throw failure('UPGRADE-OPEN', {
+  throw new AppError('UPGRADE-OPEN', {
     en: `The upgrade to ${newVersionOf(open)} is not over: it has been neither finalized nor rolled back.`,
     zh: `到 ${newVersionOf(open)} 的升级尚未结束：既未确认完成，也未回退。`,
     remedy: {
@@ -143,7 +143,7 @@ async function packageChoices(
 /** Gives everything that the upgrade page begins with; throws NOT-FOUND. */
 export async function upgradePage(clusterId: string): Promise<UpgradePage> {
   const cluster = await db().cluster.findUnique({ where: { id: clusterId }, include: { package: true } });
-  if (!cluster) throw failure('NOT-FOUND', { en: 'There is no such cluster.', zh: '集群不存在。' });
+  if (!cluster) throw new AppError('NOT-FOUND', { en: 'There is no such cluster.', zh: '集群不存在。' });
   const rows = await db().upgrade.findMany({
     where: { clusterId },
     orderBy: { createdAt: 'desc' },

@@ -1,11 +1,11 @@
 import { quote, shell } from '@/lib/commands/quote';
+import { AppError } from '@/lib/errors';
 import { programsCommand, programsName, programsOf } from '@/lib/installations/image';
 import { Marker, writeMarker } from '@/lib/installations/marker';
 import { newPathsOf } from '@/lib/installations/new-programs';
 import { ownPathsOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { ownMarkerIn, run } from '@/lib/operations/on-host';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 import { OldProgramsArgs } from './args';
@@ -49,7 +49,7 @@ export const recallPrograms: Action<OldProgramsArgs> = {
     if (project) await recallImage(ctx, conn, project, version);
     const now = await programsOf(ctx, conn, args);
     if (before?.version !== version || !now || (kept && now !== before.binarySha256))
-      throw failure('ROLLBACK-PROGRAMS', {
+      throw new AppError('ROLLBACK-PROGRAMS', {
         en: `The programs on ${conn.address} are not those of version ${version} after they were put back.`,
         zh: `恢复后 ${conn.address} 上的程序不是 ${version} 版本。`,
         seen: `recorded ${before?.version ?? 'nothing'} ${before?.binarySha256 ?? ''}, seen ${now ?? 'no file'}`,

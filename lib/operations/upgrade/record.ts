@@ -3,8 +3,8 @@ import { clusterFactsChanged } from '@/lib/clusters/changes';
 import { db, type Tx } from '@/lib/db/client';
 import type { Prisma, Upgrade } from '@/lib/db/generated/client';
 import { overStates } from '@/lib/db/upgrade-states';
+import { AppError } from '@/lib/errors';
 import type { DataState } from '@/lib/operations/backup/data-state';
-import { failure } from '@/lib/operations/say';
 import { auditWork, json } from '@/lib/runs/store';
 import type { RecordUpgradeArgs } from './args';
 import { requireNoneOpen } from './queries';
@@ -28,7 +28,7 @@ export async function changeUpgrade(
 ): Promise<void> {
   const { count } = await tx.upgrade.updateMany({ where: { id, state, runId, rollbackRunId }, data });
   if (count === 1) return;
-  throw failure('UPGRADE-CHANGED', {
+  throw new AppError('UPGRADE-CHANGED', {
     en: 'Somebody else has gone on with this upgrade meanwhile. Nothing was changed.',
     zh: '其他人已对该升级执行了操作。未做任何改动。',
     remedy: { en: 'Look at the page again.', zh: '请刷新页面后再操作。' },
@@ -57,7 +57,7 @@ export async function readableBefore(upgradeId: string): Promise<string[] | unde
 export async function dataStateBefore(upgradeId: string): Promise<DataState> {
   const found = await db().upgrade.findUnique({ where: { id: upgradeId }, select: { dataBefore: true } });
   if (found?.dataBefore) return found.dataBefore as unknown as DataState;
-  throw failure('NOT-FOUND', {
+  throw new AppError('NOT-FOUND', {
     en: 'What was stored before the upgrade is not known.',
     zh: '没有升级前数据状态的记录。',
   });

@@ -1,10 +1,10 @@
 import { quote, shell } from '@/lib/commands/quote';
+import { AppError } from '@/lib/errors';
 import type { NewProgramsArgs } from '@/lib/installations/args';
 import { imageIdOf, programsOf } from '@/lib/installations/image';
 import { newPathsOf } from '@/lib/installations/new-programs';
 import { keepRecord, recordPrograms, requireStopped } from '@/lib/installations/replacing';
 import { ownMarkerIn, runLong } from '@/lib/operations/on-host';
-import { failure } from '@/lib/operations/say';
 import type { ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
 
@@ -59,7 +59,7 @@ export async function replaceImage(
   await runLong(ctx, conn, replaceCommand(project, pkg.fileName, from), 'replace the image');
   const [wanted, now] = [await imageIdOf(ctx, conn, pkg.fileName), await programsOf(ctx, conn, args)];
   if (!wanted || wanted !== now)
-    throw failure('UPGRADE-IMAGE', {
+    throw new AppError('UPGRADE-IMAGE', {
       en: `${project}/.env on ${conn.address} does not name the new image, or the host does not have it.`,
       zh: `${conn.address} 上的 ${project}/.env 未指向新镜像，或主机上没有该镜像。`,
       seen: `${pkg.fileName}: ${wanted ?? 'not there'}; .env: ${now ?? 'not there'}`,

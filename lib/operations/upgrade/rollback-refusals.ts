@@ -1,11 +1,10 @@
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import type { NewData } from '@/lib/operations/backup/data-state';
-import { failure } from '@/lib/operations/say';
 import type { Text } from '@/lib/text';
 
 /** Gives the refusal of a rollback that would lose new data. */
 export function losesData(text: Text, seen: string): AppError {
-  return failure('ROLLBACK-NEW-DATA', {
+  return new AppError('ROLLBACK-NEW-DATA', {
     ...text,
     seen,
     remedy: {

@@ -1,6 +1,5 @@
 import { overStates, type StoredState } from '@/lib/db/upgrade-states';
-import type { AppError } from '@/lib/errors';
-import { failure } from '@/lib/operations/say';
+import { AppError } from '@/lib/errors';
 import { isDone } from '@/lib/runs/transitions';
 import type { RunStatus, StageView } from '@/lib/runs/view';
 
@@ -56,7 +55,7 @@ const refused = {
 /** Gives the refusal of what an upgrade does not offer as it stands. */
 export function notNow(offer: keyof typeof refused, seen: string): AppError {
   const [code, en, zh] = refused[offer];
-  return failure(code, { en, zh, seen });
+  return new AppError(code, { en, zh, seen });
 }
 
 /** Keys of the stages in which a process of the new version has begun to run. */

@@ -1,5 +1,5 @@
 import { quote, shell } from '@/lib/commands/quote';
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { NewProgramsArgs } from '@/lib/installations/args';
 import { hashOf } from '@/lib/installations/hash';
 import { isUnpacked } from '@/lib/installations/marker';
@@ -7,7 +7,6 @@ import { KEPT, newPathsOf, readyPackage, unzipLines, upgradeNoSpace } from '@/li
 import { pathsOf } from '@/lib/installations/places';
 import { hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { ownMarkerIn, run, tryLong } from '@/lib/operations/on-host';
-import { failure } from '@/lib/operations/say';
 import type { Action } from '@/lib/runs/action';
 
 /** Beside the old programs on the same file system, so that each file comes into its place by a rename. */
@@ -17,7 +16,7 @@ function unpackCommand(dir: string, zip: string): string {
 }
 
 function badPackage(address: string, seen: string): AppError {
-  return failure('UPGRADE-BAD-PACKAGE', {
+  return new AppError('UPGRADE-BAD-PACKAGE', {
     en: `The package on ${address} cannot be unpacked or is not a DolphinDB server.`,
     zh: `${address} 上的安装包无法解压或不是 DolphinDB server 安装包。`,
     seen,

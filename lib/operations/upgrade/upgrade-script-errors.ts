@@ -1,6 +1,5 @@
-import type { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/errors';
 import { upgradeNoSpace } from '@/lib/installations/new-programs';
-import { failure } from '@/lib/operations/say';
 import type { Text } from '@/lib/text';
 import { BUSY, WRONG_PACKAGE } from './upgrade-script';
 
@@ -31,14 +30,14 @@ export function scriptFailure(address: string, end: ScriptEnd): AppError | undef
   const seen = [...end.lines.slice(-12), `exit ${exitCode}`].join('\n');
   const remedy = said('UnzipSuccess') ? perhapsTouched : untouched;
   if (unexpected !== undefined)
-    return failure('UPGRADE-SCRIPT-PROMPT', {
+    return new AppError('UPGRADE-SCRIPT-PROMPT', {
       en: `upgrade.sh on ${address} asked something that Deck does not know, and was ended.`,
       zh: `${address} 上的 upgrade.sh 提出了 Deck 未知的问题，已终止。`,
       seen: `${unexpected}\n---\n${seen}`,
       remedy,
     });
   if (exitCode === BUSY)
-    return failure('UPGRADE-SCRIPT-BUSY', {
+    return new AppError('UPGRADE-SCRIPT-BUSY', {
       en: `upgrade.sh of an earlier attempt is still running on ${address}.`,
       zh: `${address} 上此前启动的 upgrade.sh 仍在运行。`,
       seen,
@@ -47,20 +46,20 @@ export function scriptFailure(address: string, end: ScriptEnd): AppError | undef
   if (exitCode === 0 && said('UpgradeSuccess')) return undefined;
   if (/No space left|disk full|write error/i.test(text)) return upgradeNoSpace(address, seen);
   if (said('Start to wget') && !said('DownLoadSuccess'))
-    return failure('UPGRADE-SCRIPT-DOWNLOAD', {
+    return new AppError('UPGRADE-SCRIPT-DOWNLOAD', {
       en: `upgrade.sh on ${address} could not download the package.`,
       zh: `${address} 上的 upgrade.sh 无法下载安装包。`,
       seen,
       remedy: untouched,
     });
   if (said('UpLoadFailure') || exitCode === WRONG_PACKAGE || (said('UpLoadSuccess') && !said('UnzipSuccess')))
-    return failure('UPGRADE-SCRIPT-PACKAGE', {
+    return new AppError('UPGRADE-SCRIPT-PACKAGE', {
       en: `upgrade.sh on ${address} found no package, a damaged one, or not the expected one.`,
       zh: `${address} 上的 upgrade.sh 未找到安装包，或安装包损坏、与预期不符。`,
       seen,
       remedy: untouched,
     });
-  return failure('UPGRADE-SCRIPT-FAILED', {
+  return new AppError('UPGRADE-SCRIPT-FAILED', {
     en: `upgrade.sh on ${address} ended without UpgradeSuccess.`,
     zh: `${address} 上的 upgrade.sh 结束时没有 UpgradeSuccess。`,
     seen,
@@ -70,7 +69,7 @@ export function scriptFailure(address: string, end: ScriptEnd): AppError | undef
 
 /** Gives the error for a script that Deck cannot drive, before anything is stopped. */
 export function unknownScript(address: string, seen: string): AppError {
-  return failure('UPGRADE-SCRIPT-UNKNOWN', {
+  return new AppError('UPGRADE-SCRIPT-UNKNOWN', {
     en: `upgrade.sh on ${address} is missing or not the one that Deck knows. Nothing was changed.`,
     zh: `${address} 上没有 upgrade.sh，或与 Deck 已知的脚本不同。未做任何改动。`,
     seen,
@@ -80,7 +79,7 @@ export function unknownScript(address: string, seen: string): AppError {
 
 /** Gives the error for a version that the host cannot get, before anything is stopped. */
 export function notThere(address: string, url: string, seen: string): AppError {
-  return failure('UPGRADE-SCRIPT-NOT-THERE', {
+  return new AppError('UPGRADE-SCRIPT-NOT-THERE', {
     en: `${address} cannot get ${url}, or it is not the expected package. Nothing was changed.`,
     zh: `${address} 无法获取 ${url}，或其与预期的安装包不符。未做任何改动。`,
     seen,
@@ -93,7 +92,7 @@ export function notThere(address: string, url: string, seen: string): AppError {
 
 /** Gives the error for a success that cannot be proven, because what the script has unpacked was not kept. */
 export function unproven(address: string, seen: string): AppError {
-  return failure('UPGRADE-SCRIPT-UNPROVEN', {
+  return new AppError('UPGRADE-SCRIPT-UNPROVEN', {
     en: `upgrade.sh on ${address} reported success, but what it has put in place cannot be compared with a package.`,
     zh: `${address} 上的 upgrade.sh 报告成功，但无法与安装包核对。`,
     seen,

@@ -1,9 +1,9 @@
 import { shell } from '@/lib/commands/quote';
+import { AppError } from '@/lib/errors';
 import { programsCommand, programsOf } from '@/lib/installations/image';
 import { inspectDirectory } from '@/lib/installations/marker';
 import { requireVersion } from '@/lib/installations/version';
 import { requireOnline } from '@/lib/operations/deploy/verify-cluster';
-import { failure } from '@/lib/operations/say';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { VerifyUpgradeArgs } from './args';
 
@@ -18,7 +18,7 @@ async function requirePrograms(
   const recorded = state.kind === 'marked' ? state.marker.package : undefined;
   const now = await programsOf(ctx, conn, at);
   if (recorded?.version === version && now === recorded.binarySha256) return;
-  throw failure('UPGRADE-PROGRAMS', {
+  throw new AppError('UPGRADE-PROGRAMS', {
     en: `The executable on ${address} is not the one of version ${version}.`,
     zh: `${address} 上的可执行文件不是 ${version} 版本。`,
     seen: `recorded ${recorded?.version ?? 'nothing'} ${recorded?.binarySha256 ?? ''}, seen ${now ?? 'no file'}`,
