@@ -47,6 +47,7 @@ function unmarked(nodes: ClusterNode[]): boolean {
 export class LeaderLink {
   private session: DdbSession | undefined;
   private site: Site | undefined;
+  private closed = false;
 
   constructor(private readonly controllers: NodeArgs[]) {}
 
@@ -70,7 +71,13 @@ export class LeaderLink {
     return { ...(number && { version: number }), ...(expires && { licenceExpires: expires }) };
   }
 
+  /** Ends the link for good, also the session of a look that is still under way. */
   close(): void {
+    this.closed = true;
+    this.hangUp();
+  }
+
+  private hangUp(): void {
     this.session?.close();
     this.session = undefined;
     this.site = undefined;
@@ -89,7 +96,7 @@ export class LeaderLink {
         if (!isDdbError(error)) throw error;
       }
     }
-    this.close();
+    this.hangUp();
     return undefined;
   }
 
@@ -135,9 +142,10 @@ export class LeaderLink {
 
   private async open(leader: Site): Promise<boolean> {
     const known = this.controllers.map(siteOf).find((site) => isSame(leader, site));
-    this.close();
+    this.hangUp();
     try {
       this.session = await opener(this.controllers)(leader, DISCOVER_MS);
+      if (this.closed) this.session.close();
       const alias = leader.alias ?? known?.alias;
       this.site = { ...leader, ...(alias && { alias }) };
       return true;

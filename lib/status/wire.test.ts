@@ -19,6 +19,7 @@ const Change = fc.record({
   node: fc.nat(),
   health: fc.option(fc.constantFrom(...healths), { nil: undefined }),
   evidence: fc.option(fc.constantFrom({ en: 'a', zh: '甲' }, { en: 'b', zh: '乙' }), { nil: undefined }),
+  throughSsh: fc.constantFrom(true as const, undefined),
   isLeader: fc.constantFrom(true, false, null),
   figures: fc.record(Object.fromEntries(columns.map((name) => [name, Figures]))),
   leader: fc.option(fc.constantFrom('c1', 'c2'), { nil: null }),
@@ -55,13 +56,14 @@ const newPicture = (nodes: number): ClusterStatus => ({
 });
 
 function step(picture: ClusterStatus, change: Change): ClusterStatus {
-  const { evidence: _, ...was } = picture.nodes[change.node % picture.nodes.length]!;
+  const { evidence: _, throughSsh: ___, ...was } = picture.nodes[change.node % picture.nodes.length]!;
   const { version: __, ...head } = picture;
   const nodes = [...picture.nodes];
   nodes[change.node % nodes.length] = {
     ...was,
     health: change.health ?? was.health,
     ...(change.evidence ? { evidence: change.evidence } : {}),
+    ...(change.throughSsh && { throughSsh: change.throughSsh }),
     isLeader: change.isLeader,
     figures: change.figures as NodeStatus['figures'],
   };

@@ -75,6 +75,7 @@ export const nodeKeys: (keyof Plain)[] = [
   'role',
   'host',
   'port',
+  'throughSsh',
   'health',
   'since',
   'witnessed',
