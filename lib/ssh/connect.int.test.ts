@@ -188,6 +188,16 @@ describe('the pool', () => {
     await until(async () => (await sessions()) === 0, 'connection closed after idling');
   });
 
+  test('who leaves while it connects does not take the connection from another', async () => {
+    const [pool, leaving] = [new SshPool(), new AbortController()];
+    const first = pool.get(target, { timeoutMs: 60_000, signal: leaving.signal });
+    const second = pool.get(target, { timeoutMs: 60_000 });
+    leaving.abort();
+    await expect(first).rejects.toMatchObject({ code: 'SSH-CANCELLED' });
+    expect((await second).alive).toBe(true);
+    pool.closeAll();
+  });
+
   test('a lost connection is replaced at the next use', async () => {
     const pool = new SshPool();
     const first = await pool.get(target, { timeoutMs: 60_000 });

@@ -1,4 +1,6 @@
+import { untilAborted } from '@/lib/until-aborted';
 import { connectHost } from './connect';
+import { cancelled } from './errors';
 import type { ConnectOptions, HostConnection, SshTarget } from './types';
 
 interface Entry {
@@ -25,7 +27,9 @@ export class SshPool {
     clearTimeout(entry.idle);
     entry.users++;
     try {
-      const connection = await entry.connection;
+      const { signal } = options;
+      const left = () => cancelled(target.address, 'connect');
+      const connection = await (signal ? untilAborted(entry.connection, signal, left) : entry.connection);
       if (connection.alive) return lease(connection, () => this.release(key, entry));
     } catch (error) {
       this.release(key, entry);
@@ -54,7 +58,9 @@ export class SshPool {
   }
 
   private open(key: string, target: SshTarget, options: ConnectOptions): Entry {
-    const entry: Entry = { connection: connectHost(target, options), users: 0, target: { ...target } };
+    // Whoever asked first may leave while others still wait.
+    const connection = connectHost(target, { ...options, signal: undefined });
+    const entry: Entry = { connection, users: 0, target: { ...target } };
     this.entries.set(key, entry);
     entry.connection.catch(() => this.forget(key, entry));
     return entry;

@@ -1,4 +1,5 @@
 import type { SFTPWrapper } from 'ssh2';
+import { untilAborted } from '@/lib/until-aborted';
 import { isChannelLimit } from './exec';
 import type { Link } from './link';
 import type { Stop } from './stop';
@@ -24,7 +25,7 @@ export class SftpSessions {
     this.users++;
     try {
       this.session ??= this.open(stop);
-      return await work((await this.session).sftp);
+      return await work((await untilAborted(this.session, stop.signal)).sftp);
     } finally {
       this.users--;
       if (this.users === 0) this.idle = setTimeout(() => this.close(), IDLE_MS).unref();
