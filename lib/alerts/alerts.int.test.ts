@@ -1,8 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { db } from '@/lib/db/client';
 import { newCluster } from '@/lib/runs/fixtures/database';
+import { planOf } from '@/lib/runs/fixtures/plans';
 import { withDatabase } from '@/lib/runs/fixtures/with-database';
+import { json } from '@/lib/runs/store';
 import type { NodeHealth } from '@/lib/status/types';
+import { outcome } from '@/lib/testing/outcome';
 import { acknowledgeAlert } from './acknowledge';
 import type { ChannelInput } from './channel-schemas';
 import { createChannel, deleteChannel, listChannels, updateChannel } from './channels';
@@ -38,6 +41,11 @@ const webhook = (more: Partial<Extract<ChannelInput, { kind: 'webhook' }>> = {})
   url: sink.url,
   ...more,
 });
+
+const mail: Extract<ChannelInput, { kind: 'email' }> = {
+  ...{ kind: 'email', name: 'mail', enabled: true, severity: 'info', language: 'en' },
+  ...{ host: 'mx', port: 25, tls: 'none', user: 'u', from: 'a@b.example', to: ['c@d.example'] },
+};
 
 const raise = (subject: string, severity: 'critical' | 'warning' | 'info' = 'critical'): AlertEvent => ({
   ...{ type: 'raise', kind: 'node-down', subject, severity, seen: 'stopped' },
@@ -162,19 +170,7 @@ describe('channels', () => {
   test('address, keys and passwords are sealed, never listed and in no audit row; left out they stay', async () => {
     const url = `${sink.url}?key=very-secret-token`;
     const id = await createChannel(webhook({ url, secret: 'signing-secret-1' }), anna);
-    const email: ChannelInput = {
-      ...{
-        kind: 'email',
-        name: 'mail',
-        enabled: true,
-        severity: 'info',
-        language: 'en',
-        host: 'mx',
-        port: 25,
-      },
-      ...{ tls: 'none', user: 'u', password: 'mail-secret-1', from: 'a@b.example', to: ['c@d.example'] },
-    };
-    await createChannel(email, anna);
+    await createChannel({ ...mail, password: 'mail-secret-1' }, anna);
     const { url: _, ...rest } = webhook({ name: 'renamed' }) as Extract<ChannelInput, { kind: 'webhook' }>;
     await updateChannel(id, rest, anna);
     const all = (await stored()) + JSON.stringify(await listChannels());
@@ -189,22 +185,9 @@ describe('channels', () => {
   });
 
   test('a mail server’s password is not sent to another server that somebody names', async () => {
-    const { password, ...mail } = {
-      ...({ kind: 'email', name: 'mail', enabled: true, severity: 'info', language: 'en' } as const),
-      ...({
-        host: 'mx',
-        port: 25,
-        tls: 'none',
-        user: 'u',
-        from: 'a@b.example',
-        to: ['c@d.example'],
-      } as const),
-      password: 'mail-secret-1',
-    };
-    const to = [...mail.to];
-    const id = await createChannel({ ...mail, to, password }, anna);
-    await updateChannel(id, { ...mail, to, name: 'renamed' }, anna);
-    const moved = { ...mail, to, host: '127.0.0.1' };
+    const id = await createChannel({ ...mail, password: 'mail-secret-1' }, anna);
+    await updateChannel(id, { ...mail, name: 'renamed' }, anna);
+    const moved = { ...mail, host: '127.0.0.1' };
     await expect(updateChannel(id, moved, anna)).rejects.toMatchObject({ code: 'ALERT-PASSWORD' });
     await updateChannel(id, { ...moved, password: 'of-the-other-server' }, anna);
   });
@@ -231,9 +214,7 @@ describe('rules', () => {
     await saveRule(rule, anna);
     expect((await currentRules()).find(({ kind }) => kind === 'disk-low')).toMatchObject(rule);
     await expect(saveRule({ ...rule, threshold: 0 }, anna)).rejects.toMatchObject({ code: 'ALERT-LIMIT' });
-    await expect(saveRule({ ...rule, kind: 'no-leader' }, anna)).rejects.toMatchObject({
-      code: 'ALERT-LIMIT',
-    });
+    expect(await outcome(saveRule({ ...rule, kind: 'no-leader' }, anna))).toBe('ALERT-LIMIT');
     await resetRule('disk-low', anna);
     const rows = await listRules();
     expect(rows.map(({ kind }) => kind)).toEqual([...alertKinds]);
@@ -283,19 +264,12 @@ describe('evaluation', () => {
   });
 
   async function stopRun(status: string, stepStatus: string): Promise<string> {
-    const step = {
-      key: 's1',
-      title: { en: '', zh: '' },
-      action: 'stop-nodes',
-      args: { nodes: [{ alias: 'd1' }] },
-    };
-    const title = { en: '', zh: '' };
-    const stages = [{ key: 'a', title, parallelism: 1, steps: [{ ...step, timeoutMs: 1 }] }];
-    const plan = { version: 1, kind: 'stop', title, stages };
+    const step = { key: 's1', action: 'stop-nodes', args: { nodes: [{ alias: 'd1' }] }, timeoutMs: 1 };
+    const plan = json({ ...planOf({ steps: [step] }), kind: 'stop' });
     const run = await db().run.create({
       data: {
         ...{ clusterId, kind: 'stop', plan, status, requestedBy: 'anna' },
-        steps: { create: { key: 's1', stageKey: 'a', position: 0, status: stepStatus } },
+        steps: { create: { key: 's1', stageKey: 'stage-1', position: 0, status: stepStatus } },
       },
     });
     await noteRun(run.id, now);

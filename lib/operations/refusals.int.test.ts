@@ -1,11 +1,12 @@
 import { beforeAll, expect, test } from 'vitest';
-import { storePlaces } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
 import { keyOf } from '@/lib/finding';
 import { publicError } from '@/lib/http';
 import { anna } from '@/lib/runs/fixtures/plans';
 import { withDatabase } from '@/lib/runs/fixtures/with-database';
 import { json } from '@/lib/runs/store';
+import { outcome } from '@/lib/testing/outcome';
+import { storeCluster } from '@/lib/testing/rows';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 import { deleteCluster } from './delete-cluster';
 import { deploy } from './deploy/operation';
@@ -18,16 +19,9 @@ let clusterId: string;
 withDatabase();
 beforeAll(async () => {
   const addresses = ['127.0.0.1', '127.0.0.2', '127.0.0.3'];
-  const login = { name: 'ddb', username: 'ddb', kind: 'password' };
-  const { id: credentialId } = await db().credential.create({ data: login });
-  const hosts = addresses.map((address, position) => ({
-    position,
-    host: { create: { name: address, address, credentialId } },
-  }));
-  const spec = json(defaultHaSpec(addresses.map((address) => ({ name: address, address }))));
-  const data = { name: 'demo', spec, createdBy: 'anna', hosts: { create: hosts } };
-  clusterId = (await db().cluster.create({ data })).id;
-  await storePlaces(db(), clusterId);
+  ({ clusterId } = await storeCluster(
+    defaultHaSpec(addresses.map((address) => ({ name: address, address }))),
+  ));
 });
 
 test('the whole cluster goes down only after its name was typed, whoever asks', async () => {
@@ -42,9 +36,7 @@ test('the whole cluster goes down only after its name was typed, whoever asks', 
 
 test('a cluster leaves Deck only after its name was typed', async () => {
   for (const typed of [undefined, 'Demo'])
-    await expect(deleteCluster({ id: clusterId, typed }, anna)).rejects.toMatchObject({
-      code: 'CLUSTER-CONFIRM',
-    });
+    expect(await outcome(deleteCluster({ id: clusterId, typed }, anna))).toBe('CLUSTER-CONFIRM');
   await deleteCluster({ id: clusterId, typed: 'demo' }, anna);
   expect(await db().cluster.count()).toBe(0);
 });

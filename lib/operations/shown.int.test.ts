@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
-import { storePlaces } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
 import { withDatabase } from '@/lib/runs/fixtures/with-database';
 import { json } from '@/lib/runs/store';
+import { storeCluster } from '@/lib/testing/rows';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 import * as shown from './shown';
 
@@ -12,10 +12,6 @@ let id: string;
 withDatabase();
 beforeAll(async () => {
   const at = [1, 2, 3].map((n) => ({ name: `h${n}`, address: `127.0.0.${n}` }));
-  const { id: credentialId } = await db().credential.create({
-    data: { name: 'root', username: 'root', kind: 'password' },
-  });
-  const hosts = at.map((host, position) => ({ position, host: { create: { ...host, credentialId } } }));
   const { nodes, nodeSettings, ...rest } = defaultHaSpec(at);
   const spec = {
     ...rest,
@@ -23,9 +19,7 @@ beforeAll(async () => {
     nodes: nodes.map((node) => ({ ...node, port: 1 })),
     nodeSettings: [...nodeSettings, { name: 's3SecretAccessKey', value: secret }],
   };
-  const data = { name: 'demo', spec: json(spec), createdBy: 'anna', hosts: { create: hosts } };
-  ({ id } = await db().cluster.create({ data }));
-  await storePlaces(db(), id);
+  id = (await storeCluster(spec)).clusterId;
   const text = `s3SecretAccessKey=${secret}\n`;
   const revision = {
     ...{ clusterId: id, number: 1, kind: 'first', status: 'applied', author: 'anna', restart: [] },

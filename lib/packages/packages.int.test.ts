@@ -2,6 +2,7 @@ import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { db } from '@/lib/db/client';
 import { withDatabase } from '@/lib/runs/fixtures/with-database';
+import { outcome } from '@/lib/testing/outcome';
 import { acceptUpload, deletePackage } from './packages';
 import { clearHalfUploads, packagePath, receiveFile } from './receive';
 import { layout, zipBytes } from './testing/zip';
@@ -59,9 +60,7 @@ test('an upload that does not say how much it will be is broken off before the d
   let sent = 0;
   const pull = (to: ReadableStreamDefaultController<Uint8Array>) =>
     ++sent > 100 ? to.close() : to.enqueue(new Uint8Array(1e6));
-  await expect(receiveFile(new ReadableStream({ pull }), undefined)).rejects.toMatchObject({
-    code: 'TOO-LARGE',
-  });
+  expect(await outcome(receiveFile(new ReadableStream({ pull }), undefined))).toBe('TOO-LARGE');
   expect(sent).toBeLessThan(20);
   expect(readdirSync(packagePath())).toEqual(kept);
 });

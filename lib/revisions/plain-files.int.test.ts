@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { Client } from '@/e2e/sandbox/standin/testing/client';
 import type { ConfigChange } from '@/lib/config/document';
 import { addEntry, setEntry } from '@/lib/config/edit';
@@ -8,10 +8,11 @@ import { configure } from '@/lib/operations/configure/operation';
 import { begin, review } from '@/lib/operations/operation';
 import { createRun } from '@/lib/runs/create';
 import { anna, ended } from '@/lib/runs/fixtures/plans';
-import { crash, onHost, until } from '@/lib/ssh/test-sandbox';
+import { onHost, until } from '@/lib/ssh/test-sandbox';
 import { planDeploy } from '@/lib/testing/case';
-import { addresses, deployInput, emptyHosts } from '@/lib/testing/sandbox';
-import { deployCluster, openWorld } from '@/lib/testing/world';
+import { killController, startController } from '@/lib/testing/faults';
+import { addresses, deployInput } from '@/lib/testing/sandbox';
+import { deployCluster, withWorld } from '@/lib/testing/world';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 import { checkDrift } from './drift';
 import { clearRestartMarks, refreshRestartMarks, restartMarks } from './restart-marks';
@@ -22,11 +23,11 @@ const CONFIG = '/opt/dolphindb/server/clusterDemo/config';
 const spec = defaultHaSpec([{ name: 'P1', address: addresses[0] ?? '' }], { ha: false });
 const input = (id: string) => deployInput({ id, name: 'solo', installDir: '/opt/dolphindb', spec });
 
-let close: () => Promise<void>;
 let id: string;
 
 const raw = (name: string) => onHost(0, `base64 -w0 ${CONFIG}/${name}`);
 const onDisk = async (name: string) => Buffer.from(await raw(name), 'base64').toString();
+const allFiles = () => Promise.all(['cluster.cfg', 'cluster.nodes', 'controller.cfg', 'agent.cfg'].map(raw));
 const view = () => configView(id, { fresh: true });
 
 async function edit(
@@ -49,14 +50,9 @@ async function edit(
 const applyChange = (change: ConfigChange) => begin(configure, change, { accepted: [] }, anna);
 const apply = async (change: ConfigChange) => ended(await applyChange(change));
 
+withWorld();
 beforeAll(async () => {
-  await emptyHosts();
-  close = await openWorld();
   id = await deployCluster('solo', '/opt/dolphindb', spec);
-});
-afterAll(async () => {
-  await close?.();
-  await emptyHosts();
 });
 
 describe('the configuration of a cluster without high availability', () => {
@@ -105,14 +101,11 @@ describe('the configuration of a cluster without high availability', () => {
   });
 
   test('is applied while its controller is down, which reads the file when it starts', async () => {
-    await onHost(0, crash("pgrep -f 'mode [c]ontroller'"));
+    await killController(0);
     const run = await apply(await edit('cluster.cfg', 'workerNum', '7'));
     expect(run).toMatchObject({ status: 'succeeded' });
     expect(await onDisk('cluster.cfg')).toContain('workerNum=7');
-    await onHost(
-      0,
-      'cd /opt/dolphindb/server/clusterDemo && setsid sh startController.sh </dev/null >/dev/null 2>&1 &',
-    );
+    await startController(0);
     const controller = spec.nodes.find(({ role }) => role === 'controller')!;
     const site = { host: controller.host, port: controller.port };
     const up = async () =>
@@ -121,17 +114,13 @@ describe('the configuration of a cluster without high availability', () => {
   });
 
   test('is what another deployment writes: nothing that was changed since the first one is lost', async () => {
-    const before = await Promise.all(
-      ['cluster.cfg', 'cluster.nodes', 'controller.cfg', 'agent.cfg'].map(raw),
-    );
+    const before = await allFiles();
     await onHost(0, `printf 'mode=controller\\n' >${CONFIG}/controller.cfg`);
     const plan = planDeploy({ ...input(id), documents: (await newestApplied(id))?.documents });
     const configure = { ...plan, stages: plan.stages.filter(({ key }) => key === 'configure') };
     const run = await ended(await createRun({ clusterId: id, kind: 'deploy', plan: configure, actor: anna }));
     expect(run).toMatchObject({ status: 'succeeded' });
-    expect(
-      await Promise.all(['cluster.cfg', 'cluster.nodes', 'controller.cfg', 'agent.cfg'].map(raw)),
-    ).toEqual(before);
+    expect(await allFiles()).toEqual(before);
   });
 
   test('asks for no restart where everything is set in the running nodes as well, and marks only who needs one', async () => {

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { Client } from '@/e2e/sandbox/standin/testing/client';
 import { readFacts } from '@/lib/alerts/facts';
 import { placedCluster } from '@/lib/clusters/placed';
@@ -12,7 +12,7 @@ import {
   saveClusterNodesConfigs,
 } from '@/lib/dolphindb/cluster-config';
 import { findLeader } from '@/lib/dolphindb/leader';
-import { type DdbSession, openSession } from '@/lib/dolphindb/session';
+import type { DdbSession } from '@/lib/dolphindb/session';
 import { keyOf } from '@/lib/finding';
 import { joiningAccount } from '@/lib/installations/confirm-account';
 import { adoptDrift, reviewAdoption } from '@/lib/operations/configure/adopt-drift';
@@ -23,14 +23,15 @@ import { restoreDrift } from '@/lib/operations/configure/restore-drift';
 import { operate } from '@/lib/operations/operate/operation';
 import { begin, review } from '@/lib/operations/operation';
 import { comeBackAfter, letComeBack } from '@/lib/operations/services/come-back';
-import { cancelRun } from '@/lib/runs/cancel';
-import { anna, ended, untilStopped } from '@/lib/runs/fixtures/plans';
+import { anna, ended } from '@/lib/runs/fixtures/plans';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeRun } from '@/lib/runs/resume';
 import { crash, onHost, until } from '@/lib/ssh/test-sandbox';
-import { createTable } from '@/lib/testing/data';
-import { addresses, deployInput, emptyHosts } from '@/lib/testing/sandbox';
-import { beginAccepting, bert, deployCluster, logOf, openWorld } from '@/lib/testing/world';
+import { createTable, withNode } from '@/lib/testing/data';
+import { killController, startController } from '@/lib/testing/faults';
+import { outcome } from '@/lib/testing/outcome';
+import { addresses, deployInput } from '@/lib/testing/sandbox';
+import { beginAccepting, bert, cancelAt, deployCluster, logOf, withWorld } from '@/lib/testing/world';
 import { ClusterSpec } from '@/lib/topology/spec';
 import { checkDrift, ignoreDrift } from './drift';
 import { getRevision, listRevisions, revertTo } from './history';
@@ -38,7 +39,6 @@ import { restartMarks } from './restart-marks';
 import type { ConfigView } from './types';
 import { configView } from './view';
 
-let close: () => Promise<void>;
 let id: string;
 
 const CONFIG = '/opt/dolphindb/server/clusterDemo/config';
@@ -60,7 +60,7 @@ function changeOf(
 
 async function leader(): Promise<{ host: string; at: number }> {
   const found = await until(async () => (await findLeader(sites)).leader?.host, 'a leader');
-  return { host: found ?? '', at: addresses.indexOf(found ?? '') };
+  return { host: found, at: addresses.indexOf(found) };
 }
 
 /** What the leader says through the official client. */
@@ -73,15 +73,8 @@ async function groupLines(): Promise<string[]> {
   }
 }
 
-async function byHand<T>(work: (session: DdbSession) => Promise<T>): Promise<T> {
-  const session = await openSession({ host: (await leader()).host, port: 8800 });
-  try {
-    await session.login('admin', '123456');
-    return await work(session);
-  } finally {
-    session.close();
-  }
-}
+const byHand = async <T>(work: (session: DdbSession) => Promise<T>) =>
+  withNode(8800, work, (await leader()).host);
 
 const saveByHand = (lines: string[]) => byHand((session) => saveClusterNodesConfigs(session, lines));
 
@@ -98,12 +91,6 @@ const waitingSince = async (alias: string) =>
   (await readFacts(id, Date.now()))?.restartMarks?.find((mark) => mark.alias === alias)?.since;
 
 const file = (host: number, name: string) => onHost(host, `cat ${CONFIG}/${name}`);
-const killController = (host: number) => onHost(host, crash("pgrep -f 'mode [c]ontroller'"));
-const startController = (host: number) =>
-  onHost(
-    host,
-    `cd /opt/dolphindb/server/clusterDemo && setsid sh startController.sh </dev/null >/dev/null 2>&1 &`,
-  );
 const controllersUp = (count: number) =>
   until(
     async () => (await findLeader(sites)).controllers.filter(({ reachable }) => reachable).length === count,
@@ -123,14 +110,9 @@ const apply = async (change: ConfigChange) => {
   return { run, revision: await newest() };
 };
 
+withWorld();
 beforeAll(async () => {
-  await emptyHosts();
-  close = await openWorld();
   id = await deployCluster('demo', '/opt/dolphindb', deployInput().cluster.spec);
-});
-afterAll(async () => {
-  await close?.();
-  await emptyHosts();
 });
 
 describe('the configuration of a high-availability cluster', () => {
@@ -340,13 +322,7 @@ describe('the configuration of a high-availability cluster', () => {
   });
 
   test('that was cut off right after it was saved is the revision in force, and the run goes on after a start', async () => {
-    registerAction({
-      ...readBack,
-      apply: async ({ runId, signal }) => {
-        await cancelRun({ runId, actor: anna });
-        await untilStopped(signal);
-      },
-    });
+    cancelAt(readBack);
     const runId = await applyChange(changeOf(await view(), 'cluster.cfg', 'maxConnections', '604'), anna);
     const revision = await newest();
     expect((await ended(runId)).status).toBe('cancelled');
@@ -376,12 +352,7 @@ describe('the configuration of a high-availability cluster', () => {
     expect(run.error).toBeUndefined();
     expect(await comeBackAfter(id)).toBe(100);
     expect(await marked()).toEqual(before);
-    for (const { host, port } of sites) {
-      const session = await openSession({ host, port });
-      await session.login('admin', '123456');
-      expect(await restartInterval(session)).toBe(100);
-      session.close();
-    }
+    for (const { host, port } of sites) expect(await withNode(port, restartInterval, host)).toBe(100);
     expect((await ended(await letComeBack({ clusterId: id, on: false }, anna))).error).toBeUndefined();
   });
 
@@ -414,13 +385,9 @@ describe('the configuration of a high-availability cluster', () => {
   test('with another list of nodes is neither written back nor, for an unknown host, taken over', async () => {
     const before = await listByHand((rows) => [...rows, '10.99.0.99:8804:datanode9,datanode']);
     expect((await checkDrift(id)).items).toMatchObject([{ key: 'cluster.nodes' }]);
-    await expect(restoreDrift({ clusterId: id }, 'en')).rejects.toMatchObject({
-      code: 'CONFIG-DRIFT-NODES',
-    });
+    expect(await outcome(restoreDrift({ clusterId: id }, 'en'))).toBe('CONFIG-DRIFT-NODES');
     await expect(reviewAdoption({ clusterId: id })).rejects.toMatchObject({ code: 'CONFIG-DRIFT-HOST' });
-    await expect(adoptDrift({ clusterId: id, note: '' }, anna)).rejects.toMatchObject({
-      code: 'CONFIG-DRIFT-HOST',
-    });
+    expect(await outcome(adoptDrift({ clusterId: id, note: '' }, anna))).toBe('CONFIG-DRIFT-HOST');
     await listByHand(() => before);
     const settled = async () => (await checkDrift(id)).items.length === 0;
     await until(settled, 'the copies of the followers to say what the group says');

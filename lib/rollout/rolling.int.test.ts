@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { findLeader } from '@/lib/dolphindb/leader';
 import { version } from '@/lib/dolphindb/nodes';
 import { openSession } from '@/lib/dolphindb/session';
@@ -8,7 +8,7 @@ import { planDeploy } from '@/lib/testing/case';
 import { createTable, rowsIn, untilAnswering } from '@/lib/testing/data';
 import { buildPackage, packageOf, sandboxVersion } from '@/lib/testing/packages';
 import { mustRun, type Outcome, outsideDeck, type RunOptions, runPlan } from '@/lib/testing/run-plan';
-import { deployInput, emptyHosts, sandboxHosts, useSandboxBackups } from '@/lib/testing/sandbox';
+import { deployInput, sandboxHosts, useSandboxBackups } from '@/lib/testing/sandbox';
 import { planRollback, planUpgrade, settings } from '@/lib/testing/upgrade-plans';
 
 const old = sandboxVersion;
@@ -71,7 +71,6 @@ beforeAll(async () => {
   await untilAnswering();
   await createTable('dfs://kept');
 });
-afterAll(() => emptyHosts());
 
 describe('a rolling upgrade', () => {
   test('cut off after one host leaves a mixed cluster that works, planned anew stops no finished host, and the rollback brings the old version back with every row', async () => {

@@ -1,9 +1,10 @@
-import { afterAll, afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test } from 'vitest';
 import type { DeployInput } from '@/lib/operations/deploy/plan';
 import { crash, onHost } from '@/lib/ssh/test-sandbox';
 import { planDeploy } from '@/lib/testing/case';
+import { killController, takePort } from '@/lib/testing/faults';
 import { type Outcome, runPlan } from '@/lib/testing/run-plan';
-import { addresses, deployInput, emptyHosts, forgetStarts, sandboxHosts } from '@/lib/testing/sandbox';
+import { addresses, deployInput, forgetStarts, sandboxHosts } from '@/lib/testing/sandbox';
 
 const connect = sandboxHosts(3);
 const [, second = ''] = addresses;
@@ -26,7 +27,6 @@ function deploy(
 
 // What is tried here begins with the first process: the package is sent and unpacked once.
 afterEach(() => forgetStarts());
-afterAll(() => emptyHosts());
 
 /** A remedy in both languages. */
 const remedy = expect.stringMatching(/[a-z]{3}.*[\u4e00-\u9fff]{3}/);
@@ -46,11 +46,7 @@ describe('a start that cannot succeed ends with its cause', () => {
   });
 
   test('a port that was taken after the check names its owner', async () => {
-    const take = () =>
-      onHost(
-        1,
-        'setsid python3 -m http.server 8800 </dev/null >/dev/null 2>&1 & until ss -ltn | grep -q 8800; do sleep 0.1; done',
-      );
+    const take = () => takePort(1, 8800);
     const { errors } = await deploy(deployInput(), { controllers: take });
     await onHost(1, 'pkill -f [h]ttp.server');
     expect(errors).toMatchObject([
@@ -134,7 +130,7 @@ describe('a node that never says that it is ready', () => {
 });
 
 describe('a controller that dies', () => {
-  const die = () => onHost(1, crash(CONTROLLER));
+  const die = () => killController(1);
 
   test('stops the run in whatever stage that is and is named, although the others still have a majority; deploying again starts it and goes on', async () => {
     for (const stage of ['leader', 'agents-online', 'nodes', 'verify']) {

@@ -2,9 +2,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { db } from '@/lib/db/client';
 import { publicError } from '@/lib/http';
 import { startEngine } from './boot';
-import { createRun } from './create';
-import { newCluster } from './fixtures/database';
-import { anna, ended, FakeWorld, fakeDeps, gate, planOf, states } from './fixtures/plans';
+import { startRun } from './fixtures/engine';
+import { ended, FakeWorld, fakeDeps, gate, planOf, states } from './fixtures/plans';
 import { withDatabase } from './fixtures/with-database';
 import { stopEngine } from './shutdown';
 
@@ -42,8 +41,7 @@ test('with a full disk every change says so, and a run waits and goes on by itse
     full.open();
   });
   const plan = planOf({ steps: [{ key: 'a' }, { key: 'b' }] });
-  const clusterId = await newCluster();
-  const runId = await createRun({ clusterId, kind: 'deploy', plan, actor: anna });
+  const runId = await startRun(plan);
   await full.opened;
   expect(publicError(met)).toMatchObject({ code: 'DECK-DISK-FULL', remedy: expect.anything() });
   const transaction = db().$transaction(async (tx) => {

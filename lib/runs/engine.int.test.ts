@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { db } from '@/lib/db/client';
 import { AppError } from '@/lib/errors';
+import { outcome } from '@/lib/testing/outcome';
 import { startEngine } from './boot';
 import { cancelRun } from './cancel';
-import { createRun } from './create';
 import { newCluster } from './fixtures/database';
-import { withEngine } from './fixtures/engine';
+import { startRun, withEngine } from './fixtures/engine';
 import {
   anna,
   ended,
@@ -29,8 +29,8 @@ withEngine((scene) => {
   ({ world, clusterId } = scene);
 });
 
-const create = (plan = planOf({ steps: [{ key: 'a' }] })) =>
-  createRun({ clusterId, kind: 'deploy', plan, actor: anna });
+const failing = () => Promise.reject(new AppError('X', { en: 'x', zh: 'x' }));
+const create = (plan = planOf({ steps: [{ key: 'a' }] })) => startRun(plan, clusterId);
 
 describe('one active run a cluster', () => {
   test('of many creates at once exactly one wins, the others learn who and what runs', async () => {
@@ -59,15 +59,7 @@ describe('one active run a cluster', () => {
       if (++running === 2) both.open();
       await both.opened;
     });
-    const ids = [
-      await create(),
-      await createRun({
-        clusterId: other,
-        kind: 'deploy',
-        plan: planOf({ steps: [{ key: 'a' }] }),
-        actor: anna,
-      }),
-    ];
+    const ids = [await create(), await startRun(planOf({ steps: [{ key: 'a' }] }), other)];
     for (const id of ids) expect((await ended(id)).status).toBe('succeeded');
   });
 });
@@ -111,11 +103,7 @@ describe('a plan', () => {
       describe: () => ({ commands: [] }),
       apply: async () => {},
     });
-    const code = (plan: ReturnType<typeof planOf>) =>
-      create(plan).then(
-        () => 'stored',
-        (e: AppError) => e.code,
-      );
+    const code = (plan: ReturnType<typeof planOf>) => outcome(create(plan));
     expect(await code(planOf({ steps: [{ key: 'a', action: 'none' }] }))).toBe('RUN-UNKNOWN-ACTION');
     expect(await code(planOf({ steps: [{ key: 'a', action: 'strict' }] }))).toBe('RUN-BAD-ARGS');
     expect(await code(planOf({ steps: [{ key: 'a' }, { key: 'a' }] }))).toBe('RUN-PLAN');
@@ -290,14 +278,12 @@ describe('cancel', () => {
 
 describe('resume', () => {
   test('is refused for a run that succeeded, and for one that a newer run has overtaken', async () => {
-    world.behaviours.set('a', () => Promise.reject(new AppError('X', { en: 'x', zh: 'x' })));
+    world.behaviours.set('a', failing);
     const old = await create();
     await ended(old);
     const newer = await create(planOf({ steps: [{ key: 'b' }] }));
     await ended(newer);
-    await expect(resumeRun({ runId: newer, actor: anna })).rejects.toMatchObject({
-      code: 'RUN-NOT-RESUMABLE',
-    });
+    expect(await outcome(resumeRun({ runId: newer, actor: anna }))).toBe('RUN-NOT-RESUMABLE');
     await expect(resumeRun({ runId: old, actor: anna })).rejects.toMatchObject({ code: 'RUN-SUPERSEDED' });
     expect((await getRunView(old)).canResume).toBe(false);
   });
@@ -309,26 +295,16 @@ describe('resume', () => {
       describe: () => ({ commands: [] }),
       apply: async ({ step }, { since }) => void world.effects.push(`${step.key} since ${since > '2000'}`),
     });
-    const change = (kind: string) =>
-      createRun({
-        clusterId,
-        kind,
-        plan: planOf(
-          { steps: [{ key: 'stop' }] },
-          { steps: [{ key: 'files' }] },
-          { steps: [{ key: 'record', action: 'record-setup', args: { since: '1999' } }] },
-          { steps: [{ key: 'nodes' }] },
-        ),
-        actor: anna,
-      });
-    const start = async () =>
-      ended(
-        await createRun({ clusterId, kind: 'start', plan: planOf({ steps: [{ key: 'x' }] }), actor: anna }),
-      );
-    const failing = () => Promise.reject(new AppError('X', { en: 'x', zh: 'x' }));
+    const change = planOf(
+      { steps: [{ key: 'stop' }] },
+      { steps: [{ key: 'files' }] },
+      { steps: [{ key: 'record', action: 'record-setup', args: { since: '1999' } }] },
+      { steps: [{ key: 'nodes' }] },
+    );
+    const start = async () => ended(await startRun(planOf({ steps: [{ key: 'x' }] }), clusterId, 'start'));
     world.behaviours.set('files', failing);
     world.behaviours.set('nodes', failing);
-    const id = await change('setup');
+    const id = await startRun(change, clusterId, 'setup');
     await ended(id);
     await start();
     // The start has undone it.
@@ -348,9 +324,7 @@ describe('resume', () => {
 
   test('asked for twice at once queues the run once', async () => {
     let fail = true;
-    world.behaviours.set('a', () =>
-      fail ? Promise.reject(new AppError('X', { en: 'x', zh: 'x' })) : Promise.resolve(),
-    );
+    world.behaviours.set('a', () => (fail ? failing() : Promise.resolve()));
     const id = await create();
     await ended(id);
     fail = false;

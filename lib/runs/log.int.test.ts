@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { db } from '@/lib/db/client';
 import { startEngine } from './boot';
-import { createRun } from './create';
 import { newCluster } from './fixtures/database';
-import { anna, ended, FakeWorld, fakeDeps, planOf } from './fixtures/plans';
+import { startRun } from './fixtures/engine';
+import { ended, FakeWorld, fakeDeps, planOf } from './fixtures/plans';
 import { withDatabase } from './fixtures/with-database';
 import { RunLog } from './log';
 import { logTextStream } from './log-download';
@@ -162,7 +162,7 @@ test('no secret of a host or of the cluster reaches the database, by log or by e
   });
   await startEngine(fakeDeps);
   const plan = planOf({ steps: [{ key: 'a', hostId: 'h1' }] });
-  const id = await createRun({ clusterId: await newCluster(), kind: 'deploy', plan, actor: anna });
+  const id = await startRun(plan);
   await ended(id);
   await stopEngine();
   const stored = JSON.stringify([

@@ -4,8 +4,7 @@ import { onHost, sandboxTarget, until as seen } from '@/lib/ssh/test-sandbox';
 import type { SshTarget } from '@/lib/ssh/types';
 import { startEngine } from './boot';
 import { cancelRun } from './cancel';
-import { createRun } from './create';
-import { newCluster } from './fixtures/database';
+import { startRun } from './fixtures/engine';
 import { anna, ended, planOf, states } from './fixtures/plans';
 import { withDatabase } from './fixtures/with-database';
 import { readLog } from './log-reader';
@@ -44,12 +43,10 @@ const shell = (key: string, command: string) => ({
   action: 'shell',
   args: { command },
 });
-const create = async (plan: ReturnType<typeof planOf>) =>
-  createRun({ clusterId: await newCluster(), kind: 'deploy', plan, actor: anna });
 const sleepers = (seconds: number) => onHost(0, `pgrep -fc '^sleep ${seconds}$' || true`).then(Number);
 
 test('cancel ends the remote commands with their children; nothing of the run is left on the host', async () => {
-  const runId = await create(
+  const runId = await startRun(
     planOf({
       parallelism: 2,
       steps: [shell('a', 'sh -c "sleep 7001; true" & sleep 7001; wait'), shell('b', 'sleep 7001')],
@@ -63,7 +60,7 @@ test('cancel ends the remote commands with their children; nothing of the run is
 });
 
 test('the deadline of a step ends its remote command too', async () => {
-  const runId = await create(planOf({ steps: [{ ...shell('a', 'sleep 7002'), timeoutMs: 1500 }] }));
+  const runId = await startRun(planOf({ steps: [{ ...shell('a', 'sleep 7002'), timeoutMs: 1500 }] }));
   const view = await ended(runId);
   expect([view.status, view.error?.code]).toEqual(['failed', 'RUN-STEP-DEADLINE']);
   await seen(async () => (await sleepers(7002)) === 0, 'no sleeping process');
@@ -75,7 +72,7 @@ test('all steps of a run share one connection to a host, its output is in the lo
   const steps = ['a', 'b', 'c', 'd', 'e'].map((key) =>
     shell(key, `echo hello from ${key}; while [ ! -e /tmp/go-on ]; do sleep 0.1; done`),
   );
-  const runId = await create(planOf({ parallelism: 5, steps }));
+  const runId = await startRun(planOf({ parallelism: 5, steps }));
   await seen(
     async () => (await readLog(runId)).filter((line) => line.text.startsWith('hello')).length === 5,
     'five greetings',
@@ -87,7 +84,7 @@ test('all steps of a run share one connection to a host, its output is in the lo
 });
 
 test('a lost connection fails its step with what happened, and the resumed run connects again', async () => {
-  const runId = await create(planOf({ steps: [shell('a', '[ -e /tmp/second ] || sleep 7003')] }));
+  const runId = await startRun(planOf({ steps: [shell('a', '[ -e /tmp/second ] || sleep 7003')] }));
   await seen(async () => (await sleepers(7003)) === 1, 'sleeping process');
   await onHost(0, "pkill -f '^sshd: ddb'");
   const view = await ended(runId);

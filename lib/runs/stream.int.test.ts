@@ -1,8 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { startEngine } from './boot';
-import { createRun } from './create';
-import { newCluster } from './fixtures/database';
-import { anna, ended, FakeWorld, fakeDeps, gate, planOf } from './fixtures/plans';
+import { startRun } from './fixtures/engine';
+import { ended, FakeWorld, fakeDeps, gate, planOf } from './fixtures/plans';
 import { withDatabase } from './fixtures/with-database';
 import { stopEngine } from './shutdown';
 import { runEventStream } from './stream';
@@ -37,13 +36,7 @@ async function* events(stream: ReadableStream<Uint8Array>): AsyncGenerator<SentE
   }
 }
 
-const create = async () =>
-  createRun({
-    clusterId: await newCluster(),
-    kind: 'deploy',
-    plan: planOf({ steps: [{ key: 'a' }] }),
-    actor: anna,
-  });
+const create = () => startRun(planOf({ steps: [{ key: 'a' }] }));
 
 test('a browser that loses its stream and comes back with the last id sees every line once and the end of the run', async () => {
   const lost = gate();

@@ -1,14 +1,11 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { db } from '@/lib/db/client';
-import { freshDatabase, newCluster } from './fixtures/database';
+import { newCluster } from './fixtures/database';
+import { withDatabase } from './fixtures/with-database';
 import { json } from './store';
 import { requireOwnFiles } from './switched';
 
-let close: () => Promise<void>;
-beforeAll(async () => {
-  close = await freshDatabase();
-});
-afterAll(() => close());
+withDatabase();
 
 /** A change that moves a node, cut off in this stage. */
 async function cutOffIn(stage: string): Promise<string> {

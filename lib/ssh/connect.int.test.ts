@@ -1,9 +1,10 @@
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { isAppError } from '@/lib/errors';
+import { faultInTest } from '@/lib/testing/faults';
 import { connectHost } from './connect';
 import { probeHostKey } from './host-key';
 import { SshPool } from './pool';
-import { fault, onHost, sandboxHost, sandboxTarget, until } from './test-sandbox';
+import { fault, onHost, sandboxHost, sandboxTarget, short, until } from './test-sandbox';
 import type { HostConnection, SshTarget } from './types';
 
 const open: HostConnection[] = [];
@@ -20,7 +21,7 @@ afterEach(() => {
 describe('signing in', () => {
   test.each(['root', 'ddb', 'ops', 'dba'] as const)('account %s reaches a shell as itself', async (user) => {
     const connection = await connect(await sandboxTarget(0, user));
-    expect((await connection.exec('id -un', { timeoutMs: 10_000 })).stdout).toBe(`${user}\n`);
+    expect((await connection.exec('id -un', short)).stdout).toBe(`${user}\n`);
   });
 
   test('the fingerprint is the one that ssh-keygen prints', async () => {
@@ -58,7 +59,7 @@ describe('signing in', () => {
           throw error;
         }
       }, 'sshd back');
-      expect((await connection?.exec('id -un', { timeoutMs: 10_000 }))?.stdout).toBe('ops\n');
+      expect((await connection?.exec('id -un', short))?.stdout).toBe('ops\n');
     } finally {
       await onHost(0, `rm ${config}; systemctl reload ssh`);
       await until(() => sandboxTarget(0).catch(() => undefined), 'sshd back');
@@ -123,39 +124,27 @@ describe('hosts that do not answer', () => {
       'SSH-UNREACHABLE',
       'no route to host',
     ]);
-    await fault(1, 'partition');
-    try {
-      // Until the neighbour entry expires the kernel sends into the void, afterwards it knows of no route.
-      expect(await seen({ address: sandboxHost(1) })).toEqual([
-        'SSH-UNREACHABLE',
-        expect.stringMatching(/^(timed out|no route to host)$/),
-      ]);
-    } finally {
-      await fault(1, 'heal');
-    }
+    await faultInTest(1, 'partition');
+    // Until the neighbour entry expires the kernel sends into the void, afterwards it knows of no route.
+    expect(await seen({ address: sandboxHost(1) })).toEqual([
+      'SSH-UNREACHABLE',
+      expect.stringMatching(/^(timed out|no route to host)$/),
+    ]);
   });
 
   test('a host that hangs after taking the connection is SSH-TIMEOUT once its time is over', async () => {
     const target = await sandboxTarget(1);
-    await fault(1, 'freeze');
-    try {
-      await expect(connectHost(target, { timeoutMs: 2000 })).rejects.toMatchObject({ code: 'SSH-TIMEOUT' });
-    } finally {
-      await fault(1, 'thaw');
-    }
+    await faultInTest(1, 'freeze');
+    await expect(connectHost(target, { timeoutMs: 2000 })).rejects.toMatchObject({ code: 'SSH-TIMEOUT' });
   });
 
   test('cancelling ends the attempt at once', async () => {
     const target = { ...(await sandboxTarget(0)), address: sandboxHost(1) };
-    await fault(1, 'partition');
-    try {
-      const stop = new AbortController();
-      const attempt = connectHost(target, { timeoutMs: 60_000, signal: stop.signal });
-      stop.abort();
-      await expect(attempt).rejects.toMatchObject({ code: 'SSH-CANCELLED' });
-    } finally {
-      await fault(1, 'heal');
-    }
+    await faultInTest(1, 'partition');
+    const stop = new AbortController();
+    const attempt = connectHost(target, { timeoutMs: 60_000, signal: stop.signal });
+    stop.abort();
+    await expect(attempt).rejects.toMatchObject({ code: 'SSH-CANCELLED' });
   });
 });
 
@@ -183,7 +172,7 @@ describe('the pool', () => {
     ]);
     expect(await sessions()).toBe(1);
     a.close();
-    expect((await b.exec('echo still', { timeoutMs: 10_000 })).stdout).toBe('still\n');
+    expect((await b.exec('echo still', short)).stdout).toBe('still\n');
     b.close();
     await until(async () => (await sessions()) === 0, 'connection closed after idling');
   });
@@ -207,7 +196,7 @@ describe('the pool', () => {
     expect(await cut).toMatchObject({ code: 'SSH-LOST' });
     first.close();
     const second = await pool.get(target, { timeoutMs: 60_000 });
-    expect((await second.exec('echo back', { timeoutMs: 10_000 })).stdout).toBe('back\n');
+    expect((await second.exec('echo back', short)).stdout).toBe('back\n');
     pool.closeAll();
   });
 });

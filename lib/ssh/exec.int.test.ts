@@ -1,6 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterTest, faultInTest } from '@/lib/testing/faults';
+import { outcome } from '@/lib/testing/outcome';
 import { connectHost } from './connect';
-import { fault, onHost, sandboxTarget, until } from './test-sandbox';
+import { connectAs, fault, onHost, sandboxTarget, short, until } from './test-sandbox';
 import type { HostConnection, SshTarget } from './types';
 
 let target: SshTarget;
@@ -18,10 +20,9 @@ const sleepers = (index: number, seconds: number) =>
 const gone = (index: number, seconds: number) =>
   until(async () => (await sleepers(index, seconds)) === 0, `sleep ${seconds} gone`);
 
-/** Commands with a deadline of up to 20 s are sent as they are; the session of longer ones is watched on the host. */
 describe('output', () => {
   test('exit code, both streams and the time are given back', async () => {
-    const result = await ddb.exec('echo out; echo err >&2; exit 3', { timeoutMs: 10_000, check: false });
+    const result = await ddb.exec('echo out; echo err >&2; exit 3', { ...short, check: false });
     expect(result).toMatchObject({
       exitCode: 3,
       signal: null,
@@ -33,9 +34,7 @@ describe('output', () => {
   });
 
   test('a failing command throws with host, label, exit code and its last words', async () => {
-    const error = await ddb
-      .exec('echo broken >&2; exit 7', { timeoutMs: 10_000, label: 'try it' })
-      .catch((e) => e);
+    const error = await ddb.exec('echo broken >&2; exit 7', { ...short, label: 'try it' }).catch((e) => e);
     expect(error).toMatchObject({
       code: 'SSH-COMMAND',
       host: target.address,
@@ -61,7 +60,7 @@ describe('output', () => {
   test('characters split between packets stay whole', async () => {
     const lines: string[] = [];
     const command = `for b in '\\346' '\\216' '\\247\\345' '\\210\\266\\n'; do printf "$b"; sleep 0.05; done`;
-    const result = await ddb.exec(command, { timeoutMs: 10_000, onLine: (_s, line) => lines.push(line) });
+    const result = await ddb.exec(command, { ...short, onLine: (_s, line) => lines.push(line) });
     expect(lines).toEqual(['控制']);
     expect(result.stdout).toBe('控制\n');
   });
@@ -71,44 +70,35 @@ describe('output', () => {
       0,
       "echo 'echo noise; printf more' > /home/ddb/.bashrc.deck; cat /home/ddb/.bashrc >> /home/ddb/.bashrc.deck; cp /home/ddb/.bashrc /home/ddb/.bashrc.old; mv /home/ddb/.bashrc.deck /home/ddb/.bashrc",
     );
-    try {
-      expect((await ddb.exec('echo mine', { timeoutMs: 10_000 })).stdout).toBe('mine\n');
-    } finally {
-      await onHost(0, 'mv /home/ddb/.bashrc.old /home/ddb/.bashrc');
-    }
+    afterTest(0, 'mv /home/ddb/.bashrc.old /home/ddb/.bashrc');
+    expect((await ddb.exec('echo mine', short)).stdout).toBe('mine\n');
   });
 
   test('a login shell that is csh runs everything as any other does, also as root', async () => {
     await onHost(0, 'usermod -s /bin/tcsh dba');
-    try {
-      const dba = await connectHost(await sandboxTarget(0, 'dba'), { timeoutMs: 60_000 });
-      const command = `echo "it's a!b"\ncat`;
-      for (const root of [false, true])
-        for (const timeoutMs of [10_000, 60_000])
-          expect((await dba.exec(command, { timeoutMs, root, stdin: 'x\n' })).stdout).toBe("it's a!b\nx\n");
-      dba.close();
-    } finally {
-      await onHost(0, 'usermod -s /bin/bash dba');
-    }
+    afterTest(0, 'usermod -s /bin/bash dba');
+    const dba = await connectAs(0, 'dba');
+    const command = `echo "it's a!b"\ncat`;
+    for (const root of [false, true])
+      for (const timeoutMs of [10_000, 60_000])
+        expect((await dba.exec(command, { timeoutMs, root, stdin: 'x\n' })).stdout).toBe("it's a!b\nx\n");
+    dba.close();
   });
 
   test('a login shell that runs nothing is named, with its own words and what to do', async () => {
     await onHost(0, 'usermod -s /usr/sbin/nologin ops');
-    try {
-      const ops = await connectHost(await sandboxTarget(0, 'ops'), { timeoutMs: 60_000 });
-      await expect(ops.exec('true', { timeoutMs: 10_000 })).rejects.toMatchObject({
-        code: 'SSH-COMMAND',
-        detail: { seen: 'This account is currently not available.', remedy: expect.anything() },
-      });
-      ops.close();
-    } finally {
-      await onHost(0, 'usermod -s /bin/bash ops');
-    }
+    afterTest(0, 'usermod -s /bin/bash ops');
+    const ops = await connectAs(0, 'ops');
+    await expect(ops.exec('true', short)).rejects.toMatchObject({
+      code: 'SSH-COMMAND',
+      detail: { seen: 'This account is currently not available.', remedy: expect.anything() },
+    });
+    ops.close();
   });
 
   test('standard input arrives whole', async () => {
     const stdin = Buffer.alloc(3_000_000, 'x');
-    expect((await ddb.exec('wc -c', { timeoutMs: 10_000, stdin })).stdout.trim()).toBe('3000000');
+    expect((await ddb.exec('wc -c', { ...short, stdin })).stdout.trim()).toBe('3000000');
   });
 
   test('a child in the background that keeps the output open does not hold us', async () => {
@@ -118,12 +108,10 @@ describe('output', () => {
   });
 
   test('the end of a very short command is never missed', async () => {
-    const connections = await Promise.all(
-      [0, 1, 2].map(async (index) => connectHost(await sandboxTarget(index), { timeoutMs: 60_000 })),
-    );
+    const connections = await Promise.all([0, 1, 2].map((index) => connectAs(index)));
     for (let round = 0; round < 100; round++) {
       const results = await Promise.all(
-        connections.map((connection) => connection.exec('echo x', { timeoutMs: 10_000, check: false })),
+        connections.map((connection) => connection.exec('echo x', { ...short, check: false })),
       );
       expect(results.map((result) => [result.exitCode, result.stdout])).toEqual(
         results.map(() => [0, 'x\n']),
@@ -204,13 +192,13 @@ describe('ending commands', () => {
 
   test('a command that was cancelled before it began never runs', async () => {
     await expect(
-      ddb.exec('touch /tmp/never', { timeoutMs: 10_000, signal: AbortSignal.abort() }),
+      ddb.exec('touch /tmp/never', { ...short, signal: AbortSignal.abort() }),
     ).rejects.toMatchObject({ code: 'SSH-CANCELLED' });
     expect(await onHost(0, 'ls /tmp/never 2>&1 || true')).toContain('No such file');
   });
 
   test('a command killed by a signal is not a success', async () => {
-    const result = await ddb.exec('kill -9 $$', { timeoutMs: 10_000, check: false });
+    const result = await ddb.exec('kill -9 $$', { ...short, check: false });
     expect(result.exitCode).not.toBe(0);
   });
 
@@ -241,8 +229,7 @@ describe('losing the connection', () => {
   ])(
     'a silent host (%s) is noticed in about 7 s, and what was left running there is ended when it is back',
     async (silence, end) => {
-      const other = await sandboxTarget(1, 'ddb');
-      const connection = await connectHost(other, { timeoutMs: 60_000 });
+      const connection = await connectAs(1, 'ddb');
       const running = connection.exec('sleep 9046.5', { timeoutMs: 5 * 60_000 }).catch((e) => e);
       await until(async () => (await sleepers(1, 9046.5)) === 1, 'running');
       await fault(1, silence);
@@ -261,26 +248,18 @@ describe('losing the connection', () => {
   );
 
   test('a host that dies in the middle of a command is SSH-LOST, never exit 0', async () => {
-    const connection = await connectHost(await sandboxTarget(1), { timeoutMs: 60_000 });
+    const connection = await connectAs(1);
     const running = connection.exec('sleep 9047.5', { timeoutMs: 60_000, check: false }).catch((e) => e);
     await until(async () => (await sleepers(1, 9047.5)) === 1, 'running');
-    await fault(1, 'kill');
-    try {
-      expect(await running).toMatchObject({ code: 'SSH-LOST' });
-    } finally {
-      await fault(1, 'start');
-    }
+    await faultInTest(1, 'kill');
+    expect(await running).toMatchObject({ code: 'SSH-LOST' });
   });
 });
 
 describe('root', () => {
   test('sudo with a password keeps the password out of input, output and the process list', async () => {
-    const dba = await connectHost(await sandboxTarget(0, 'dba'), { timeoutMs: 60_000 });
-    const result = await dba.exec('id -u; cat; ps -eo args', {
-      timeoutMs: 10_000,
-      root: true,
-      stdin: 'input\n',
-    });
+    const dba = await connectAs(0, 'dba');
+    const result = await dba.exec('id -u; cat; ps -eo args', { ...short, root: true, stdin: 'input\n' });
     expect(result.stdout.startsWith('0\ninput\n')).toBe(true);
     expect(result.stderr).toBe('');
     expect(result.stdout).not.toContain(process.env.SANDBOX_DBA_PASSWORD);
@@ -288,20 +267,14 @@ describe('root', () => {
   });
 
   test('the password is not given to a command when sudo does not ask for it', async () => {
-    const open = await connectHost(
-      { ...target, sudo: 'password', sudoPassword: 'planted-Sudo-9' },
-      { timeoutMs: 10_000 },
-    );
-    const result = await open.exec('id -u; cat', { timeoutMs: 10_000, root: true });
+    const open = await connectAs(0, 'ddb', { sudo: 'password', sudoPassword: 'planted-Sudo-9' });
+    const result = await open.exec('id -u; cat', { ...short, root: true });
     expect(result.stdout).toBe('0\n');
     open.close();
   });
 
   test('a wrong sudo password is SSH-SUDO-PASSWORD, tried once, and never mixed with the input', async () => {
-    const dba = await connectHost(
-      { ...(await sandboxTarget(0, 'dba')), sudoPassword: 'wrong' },
-      { timeoutMs: 10_000 },
-    );
+    const dba = await connectAs(0, 'dba', { sudoPassword: 'wrong' });
     const run = dba.exec('cat', { timeoutMs: 60_000, root: true, stdin: 'a\nb\nc\n' });
     await expect(run).rejects.toMatchObject({ code: 'SSH-SUDO-PASSWORD' });
     dba.close();
@@ -310,13 +283,8 @@ describe('root', () => {
   test('users without sudo get SSH-NO-SUDO, whether the credential says so or the host does', async () => {
     const ops = await sandboxTarget(0, 'ops');
     for (const sudo of ['none', 'nopasswd', 'password'] as const) {
-      const connection = await connectHost(
-        { ...ops, sudo, sudoPassword: ops.password },
-        { timeoutMs: 10_000 },
-      );
-      await expect(connection.exec('true', { timeoutMs: 10_000, root: true })).rejects.toMatchObject({
-        code: 'SSH-NO-SUDO',
-      });
+      const connection = await connectAs(0, 'ops', { sudo, sudoPassword: ops.password });
+      expect(await outcome(connection.exec('true', { ...short, root: true }))).toBe('SSH-NO-SUDO');
       connection.close();
     }
   });
@@ -324,10 +292,7 @@ describe('root', () => {
   test.each(['root', 'ddb', 'dba'] as const)(
     '%s works as another user where the credential says so, and is root only where that is asked for',
     async (login) => {
-      const other = await connectHost(
-        { ...(await sandboxTarget(0, login)), workAs: 'ops' },
-        { timeoutMs: 60_000 },
-      );
+      const other = await connectAs(0, login, { workAs: 'ops' });
       const [file, options] = [`/tmp/of-ops-${login}`, { timeoutMs: 60_000 }];
       await other.writeFile(file, 'x', options);
       const command = `id -un; stat -c %U ${file}; pwd; cat`;
@@ -342,8 +307,6 @@ describe('root', () => {
   );
 
   test('root finds the administration tools', async () => {
-    expect(
-      (await ddb.exec('command -v ip; command -v ldconfig', { timeoutMs: 10_000, root: true })).exitCode,
-    ).toBe(0);
+    expect((await ddb.exec('command -v ip; command -v ldconfig', { ...short, root: true })).exitCode).toBe(0);
   });
 });

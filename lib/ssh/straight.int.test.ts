@@ -1,7 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { connectHost } from './connect';
 import { pipeStraight } from './straight';
-import { onHost, sandboxHost, sandboxTarget } from './test-sandbox';
+import { connectAs, onHost, sandboxHost } from './test-sandbox';
 import type { HostConnection } from './types';
 
 const SIZE = 3_000_000;
@@ -14,9 +13,7 @@ const traces = () =>
 let before: string[];
 
 beforeAll(async () => {
-  [from, to] = await Promise.all(
-    [0, 1].map(async (host) => connectHost(await sandboxTarget(host, 'ddb'), { timeoutMs: 60_000 })),
-  );
+  [from, to] = await Promise.all([0, 1].map((host) => connectAs(host, 'ddb')));
   before = await traces();
 });
 afterEach(async () => expect(await traces()).toEqual(before));

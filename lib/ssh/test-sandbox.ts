@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { entering } from '@/e2e/sandbox/hosts/enter';
+import { connectHost } from './connect';
 import { probeHostKey } from './host-key';
-import type { SshTarget } from './types';
+import type { HostConnection, SshTarget } from './types';
 
 const run = promisify(execFile);
 
@@ -25,11 +26,10 @@ export function sandboxHost(index: number): string {
   return address;
 }
 
+type Account = 'root' | 'ddb' | 'ops' | 'dba';
+
 /** Gives a target for a sandbox account: root and ddb by key, dba (sudo with password) and ops (no sudo) by password; the key it shows now is pinned. */
-export async function sandboxTarget(
-  index: number,
-  user: 'root' | 'ddb' | 'ops' | 'dba' = 'root',
-): Promise<SshTarget> {
+export async function sandboxTarget(index: number, user: Account = 'root'): Promise<SshTarget> {
   const address = sandboxHost(index);
   const { fingerprint } = await probeHostKey(address, 22, { timeoutMs });
   const base = { address, port: 22, username: user, hostKey: fingerprint };
@@ -40,6 +40,18 @@ export async function sandboxTarget(
   }
   return { ...base, privateKey: readFileSync(sandboxEnv('SANDBOX_KEY'), 'utf8'), sudo: 'nopasswd' };
 }
+
+/** Connects to a host with such an account; `change` replaces parts of its target. */
+export async function connectAs(
+  index: number,
+  user?: Account,
+  change: Partial<SshTarget> = {},
+): Promise<HostConnection> {
+  return connectHost({ ...(await sandboxTarget(index, user)), ...change }, { timeoutMs: 60_000 });
+}
+
+/** The longest deadline with which a command is sent as it is; the session of longer ones is watched on the host. */
+export const short = { timeoutMs: 20_000 };
 
 /** Runs a shell line as root inside a host, without SSH, and gives its output. */
 export async function onHost(index: number, line: string): Promise<string> {
@@ -63,7 +75,7 @@ export async function fault(index: number, kind: string, ...args: string[]): Pro
 const timeoutMs = 5 * 60_000;
 
 /** Waits until `look` gives something true and gives it; throws when that never comes. */
-export async function until<T>(look: () => Promise<T>, what: string): Promise<T> {
+export async function until<T>(look: () => Promise<T>, what: string): Promise<NonNullable<T>> {
   const deadline = Date.now() + timeoutMs;
   for (;;) {
     const asked = Date.now();

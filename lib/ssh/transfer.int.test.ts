@@ -4,8 +4,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { sha256 } from '@/lib/sha256';
+import { faultInTest } from '@/lib/testing/faults';
+import { outcome } from '@/lib/testing/outcome';
 import { connectHost } from './connect';
-import { fault, onHost, sandboxTarget, until } from './test-sandbox';
+import { connectAs, fault, onHost, sandboxTarget, short, until } from './test-sandbox';
 import type { HostConnection, UploadOptions } from './types';
 
 const MB = 1024 * 1024;
@@ -13,7 +15,7 @@ const folder = mkdtempSync(path.join(tmpdir(), 'deck-transfer-'));
 let ddb: HostConnection;
 
 beforeAll(async () => {
-  ddb = await connectHost(await sandboxTarget(0, 'ddb'), { timeoutMs: 60_000 });
+  ddb = await connectAs(0, 'ddb');
   await onHost(0, 'install -d -o ddb /srv/deck; install -d /srv/rootonly');
 });
 afterAll(async () => {
@@ -34,55 +36,51 @@ const namesIn = (host: number, dir: string) => onHost(host, `ls -A ${dir}`);
 describe('small files', () => {
   test('any bytes and any mode arrive, also over an older file, and no temporary file stays', async () => {
     const content = Buffer.concat([randomBytes(100_000), Buffer.from('\r\n控制节点\0')]);
-    await ddb.writeFile('/srv/deck/a file', 'old', { timeoutMs: 10_000 });
-    await ddb.writeFile('/srv/deck/a file', content, { timeoutMs: 10_000, mode: 0o640 });
-    expect(await ddb.readFile('/srv/deck/a file', { timeoutMs: 10_000 })).toEqual(content);
+    await ddb.writeFile('/srv/deck/a file', 'old', short);
+    await ddb.writeFile('/srv/deck/a file', content, { ...short, mode: 0o640 });
+    expect(await ddb.readFile('/srv/deck/a file', short)).toEqual(content);
     expect(await onHost(0, "stat -c '%a %U' '/srv/deck/a file'")).toBe('640 ddb');
     expect(await namesIn(0, '/srv/deck')).toBe('a file');
   });
 
   test('an empty file can be written and read', async () => {
-    await ddb.writeFile('/srv/deck/empty', '', { timeoutMs: 10_000 });
-    expect(await ddb.readFile('/srv/deck/empty', { timeoutMs: 10_000 })).toEqual(Buffer.alloc(0));
+    await ddb.writeFile('/srv/deck/empty', '', short);
+    expect(await ddb.readFile('/srv/deck/empty', short)).toEqual(Buffer.alloc(0));
   });
 
   test('a file that is not there reads as undefined, one above the limit is an error', async () => {
-    expect(await ddb.readFile('/srv/deck/none', { timeoutMs: 10_000 })).toBeUndefined();
-    expect(await ddb.readFile('/srv/rootonly/none', { timeoutMs: 10_000, root: true })).toBeUndefined();
-    await ddb.writeFile('/srv/deck/big', 'x'.repeat(2000), { timeoutMs: 10_000 });
+    expect(await ddb.readFile('/srv/deck/none', short)).toBeUndefined();
+    expect(await ddb.readFile('/srv/rootonly/none', { ...short, root: true })).toBeUndefined();
+    await ddb.writeFile('/srv/deck/big', 'x'.repeat(2000), short);
     for (const root of [false, true]) {
-      await expect(
-        ddb.readFile('/srv/deck/big', { timeoutMs: 10_000, maxBytes: 1999, root }),
-      ).rejects.toMatchObject({ code: 'SSH-FILE' });
-      expect((await ddb.readFile('/srv/deck/big', { timeoutMs: 10_000, maxBytes: 2000, root }))?.length).toBe(
-        2000,
-      );
+      await expect(ddb.readFile('/srv/deck/big', { ...short, maxBytes: 1999, root })).rejects.toMatchObject({
+        code: 'SSH-FILE',
+      });
+      expect((await ddb.readFile('/srv/deck/big', { ...short, maxBytes: 2000, root }))?.length).toBe(2000);
     }
   });
 
   test('files of /proc, which have no size, can be read', async () => {
-    expect((await ddb.readFile('/proc/version', { timeoutMs: 10_000 }))?.toString()).toContain('Linux');
+    expect((await ddb.readFile('/proc/version', short))?.toString()).toContain('Linux');
   });
 
   test('a directory that is missing or not ours is SSH-FILE and says why', async () => {
-    await expect(ddb.writeFile('/srv/nowhere/x', 'x', { timeoutMs: 10_000 })).rejects.toMatchObject({
-      code: 'SSH-FILE',
-    });
-    await expect(ddb.writeFile('/srv/rootonly/x', 'x', { timeoutMs: 10_000 })).rejects.toMatchObject({
+    expect(await outcome(ddb.writeFile('/srv/nowhere/x', 'x', short))).toBe('SSH-FILE');
+    await expect(ddb.writeFile('/srv/rootonly/x', 'x', short)).rejects.toMatchObject({
       code: 'SSH-FILE',
       detail: { seen: expect.stringMatching(/permission denied/i) },
     });
   });
 
   test('as root a file goes where the user may not write', async () => {
-    const dba = await connectHost(await sandboxTarget(0, 'dba'), { timeoutMs: 60_000 });
+    const dba = await connectAs(0, 'dba');
     const content = randomBytes(5000);
-    await dba.writeFile('/srv/rootonly/x', content, { timeoutMs: 10_000, root: true, mode: 0o600 });
-    expect(await dba.readFile('/srv/rootonly/x', { timeoutMs: 10_000, root: true })).toEqual(content);
+    await dba.writeFile('/srv/rootonly/x', content, { ...short, root: true, mode: 0o600 });
+    expect(await dba.readFile('/srv/rootonly/x', { ...short, root: true })).toEqual(content);
     expect(await onHost(0, "stat -c '%a %U' /srv/rootonly/x")).toBe('600 root');
-    await expect(
-      dba.writeFile('/srv/nowhere/x', content, { timeoutMs: 10_000, root: true }),
-    ).rejects.toMatchObject({ code: 'SSH-FILE' });
+    await expect(dba.writeFile('/srv/nowhere/x', content, { ...short, root: true })).rejects.toMatchObject({
+      code: 'SSH-FILE',
+    });
     dba.close();
   });
 
@@ -94,29 +92,25 @@ describe('small files', () => {
 
   test('a full disk is SSH-NO-SPACE with the figures', async () => {
     await onHost(0, 'install -d -o ddb /srv/full');
-    await fault(0, 'smalldisk', '64k', '/srv/full');
-    try {
-      for (const root of [false, true]) {
-        const error = await ddb
-          .writeFile('/srv/full/x', randomBytes(100_000), { timeoutMs: 10_000, root })
-          .catch((e) => e);
-        expect(error.code).toBe('SSH-NO-SPACE');
-        expect(error.text.en).toContain('100000 bytes needed');
-      }
-      await until(async () => (await namesIn(0, '/srv/full')) === '', 'temporary file removed');
-    } finally {
-      await fault(0, 'bigdisk', '/srv/full');
+    await faultInTest(0, 'smalldisk', '64k', '/srv/full');
+    for (const root of [false, true]) {
+      const error = await ddb
+        .writeFile('/srv/full/x', randomBytes(100_000), { ...short, root })
+        .catch((e) => e);
+      expect(error.code).toBe('SSH-NO-SPACE');
+      expect(error.text.en).toContain('100000 bytes needed');
     }
+    await until(async () => (await namesIn(0, '/srv/full')) === '', 'temporary file removed');
   });
 
   test('a host without SFTP gets its files through the shell', async () => {
     await onHost(1, "sed -i 's/^Subsystem/#Subsystem/' /etc/ssh/sshd_config; systemctl reload ssh");
     try {
       const target = await until(() => sandboxTarget(1).catch(() => undefined), 'sshd back');
-      const connection = await connectHost(target as NonNullable<typeof target>, { timeoutMs: 60_000 });
+      const connection = await connectHost(target, { timeoutMs: 60_000 });
       const content = randomBytes(200_000);
-      await connection.writeFile('/srv/shell', content, { timeoutMs: 10_000, mode: 0o600 });
-      expect(await connection.readFile('/srv/shell', { timeoutMs: 10_000 })).toEqual(content);
+      await connection.writeFile('/srv/shell', content, { ...short, mode: 0o600 });
+      expect(await connection.readFile('/srv/shell', short)).toEqual(content);
       expect(await onHost(1, 'stat -c %a /srv/shell; rm /srv/shell')).toBe('600');
       connection.close();
     } finally {
@@ -142,11 +136,9 @@ describe('large files', () => {
   });
 
   test('as root it goes where the user may not write', async () => {
-    const dba = await connectHost(await sandboxTarget(0, 'dba'), { timeoutMs: 60_000 });
+    const dba = await connectAs(0, 'dba');
     const { file, content, options } = localFile(5 * MB);
-    await expect(dba.upload(file, '/srv/rootonly/p.zip', options)).rejects.toMatchObject({
-      code: 'SSH-FILE',
-    });
+    expect(await outcome(dba.upload(file, '/srv/rootonly/p.zip', options))).toBe('SSH-FILE');
     await dba.upload(file, '/srv/rootonly/p.zip', { ...options, root: true });
     expect(await onHost(0, 'sha256sum < /srv/rootonly/p.zip')).toContain(sha256(content));
     dba.close();
@@ -162,51 +154,42 @@ describe('large files', () => {
 
   test('a file that does not fit is refused before it is sent', async () => {
     await onHost(0, 'install -d -o ddb /srv/full');
-    await fault(0, 'smalldisk', '8m', '/srv/full');
-    try {
-      const { file, options } = localFile(20 * MB);
-      let sent = 0;
-      const error = await ddb
-        .upload(file, '/srv/full/x', {
-          ...options,
-          onProgress: (n) => {
-            sent = n;
-          },
-        })
-        .catch((e) => e);
-      expect(error).toMatchObject({
-        code: 'SSH-NO-SPACE',
-        detail: { seen: expect.stringMatching(/free 8\d{6}, needed 20971520/) },
-      });
-      expect(sent).toBe(0);
-    } finally {
-      await fault(0, 'bigdisk', '/srv/full');
-    }
+    await faultInTest(0, 'smalldisk', '8m', '/srv/full');
+    const { file, options } = localFile(20 * MB);
+    let sent = 0;
+    const error = await ddb
+      .upload(file, '/srv/full/x', {
+        ...options,
+        onProgress: (n) => {
+          sent = n;
+        },
+      })
+      .catch((e) => e);
+    expect(error).toMatchObject({
+      code: 'SSH-NO-SPACE',
+      detail: { seen: expect.stringMatching(/free 8\d{6}, needed 20971520/) },
+    });
+    expect(sent).toBe(0);
   });
 
   test('a disk that fills up meanwhile is SSH-NO-SPACE and the piece is removed', async () => {
     await onHost(0, 'install -d -o ddb /srv/full');
-    await fault(0, 'smalldisk', '32m', '/srv/full');
-    try {
-      const { file, options } = localFile(30 * MB);
-      let filled: Promise<void> | undefined;
-      // so slow that the disk is full long before the file is there, however busy the machine is
-      await fault(0, 'slow', '5mbit');
-      const fill = async () => {
-        await onHost(0, 'head -c 32M /dev/zero > /srv/full/other 2>/dev/null || true');
-        await fault(0, 'fast');
-      };
-      const onProgress = () => {
-        filled ??= fill();
-      };
-      const error = await ddb.upload(file, '/srv/full/x', { ...options, onProgress }).catch((e) => e);
-      await filled;
-      expect(error).toMatchObject({ code: 'SSH-NO-SPACE' });
-      expect(await namesIn(0, '/srv/full')).toBe('other');
-    } finally {
+    await faultInTest(0, 'smalldisk', '32m', '/srv/full');
+    const { file, options } = localFile(30 * MB);
+    let filled: Promise<void> | undefined;
+    // so slow that the disk is full long before the file is there, however busy the machine is
+    await faultInTest(0, 'slow', '5mbit');
+    const fill = async () => {
+      await onHost(0, 'head -c 32M /dev/zero > /srv/full/other 2>/dev/null || true');
       await fault(0, 'fast');
-      await fault(0, 'bigdisk', '/srv/full');
-    }
+    };
+    const onProgress = () => {
+      filled ??= fill();
+    };
+    const error = await ddb.upload(file, '/srv/full/x', { ...options, onProgress }).catch((e) => e);
+    await filled;
+    expect(error).toMatchObject({ code: 'SSH-NO-SPACE' });
+    expect(await namesIn(0, '/srv/full')).toBe('other');
   });
 
   test('a file that became shorter while it was sent is no matter of space', async () => {
@@ -217,20 +200,16 @@ describe('large files', () => {
   });
 
   test('a slow line that needs longer than the keepalive is no loss', async () => {
-    await fault(1, 'slow', '4mbit');
-    try {
-      const connection = await connectHost(await sandboxTarget(1), { timeoutMs: 60_000 });
-      const { file, content, options } = localFile(6 * MB);
-      await connection.upload(file, '/srv/slow', options);
-      expect(await onHost(1, 'sha256sum < /srv/slow; rm /srv/slow')).toContain(sha256(content));
-      connection.close();
-    } finally {
-      await fault(1, 'fast');
-    }
+    await faultInTest(1, 'slow', '4mbit');
+    const connection = await connectAs(1);
+    const { file, content, options } = localFile(6 * MB);
+    await connection.upload(file, '/srv/slow', options);
+    expect(await onHost(1, 'sha256sum < /srv/slow; rm /srv/slow')).toContain(sha256(content));
+    connection.close();
   });
 
   test('a network cut during the upload is SSH-LOST, and nothing of it stays', async () => {
-    const connection = await connectHost(await sandboxTarget(1), { timeoutMs: 60_000 });
+    const connection = await connectAs(1);
     await onHost(1, 'mkdir -p /srv/cut');
     await fault(1, 'slow', '50mbit');
     const { file, options } = localFile(40 * MB);
@@ -250,23 +229,19 @@ describe('large files', () => {
   });
 
   test('cancelling stops the upload and removes the piece', async () => {
-    await fault(1, 'slow', '50mbit');
-    try {
-      await onHost(1, 'mkdir -p /srv/cancel');
-      const connection = await connectHost(await sandboxTarget(1), { timeoutMs: 60_000 });
-      const { file, options } = localFile(40 * MB);
-      const stop = new AbortController();
-      const onProgress = (sent: number) => {
-        if (sent > 5 * MB) stop.abort();
-      };
-      await expect(
-        connection.upload(file, '/srv/cancel/x', { ...options, signal: stop.signal, onProgress }),
-      ).rejects.toMatchObject({ code: 'SSH-CANCELLED' });
-      await until(async () => (await namesIn(1, '/srv/cancel')) === '', 'piece removed');
-      expect((await connection.exec('echo alive', { timeoutMs: 10_000 })).stdout).toBe('alive\n');
-      connection.close();
-    } finally {
-      await fault(1, 'fast');
-    }
+    await faultInTest(1, 'slow', '50mbit');
+    await onHost(1, 'mkdir -p /srv/cancel');
+    const connection = await connectAs(1);
+    const { file, options } = localFile(40 * MB);
+    const stop = new AbortController();
+    const onProgress = (sent: number) => {
+      if (sent > 5 * MB) stop.abort();
+    };
+    await expect(
+      connection.upload(file, '/srv/cancel/x', { ...options, signal: stop.signal, onProgress }),
+    ).rejects.toMatchObject({ code: 'SSH-CANCELLED' });
+    await until(async () => (await namesIn(1, '/srv/cancel')) === '', 'piece removed');
+    expect((await connection.exec('echo alive', short)).stdout).toBe('alive\n');
+    connection.close();
   });
 });

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { storePlaces } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
 import { emitRunEvent } from '@/lib/runs/events';
 import { withDatabase } from '@/lib/runs/fixtures/with-database';
 import { stopEngine } from '@/lib/runs/shutdown';
+import { storeCluster } from '@/lib/testing/rows';
 import { healthz } from './healthz';
 import { liveEventStream, setVisible } from './live-stream';
 import { startStatus } from './manager';
@@ -62,22 +62,11 @@ beforeAll(async () => {
   const nodes = controllers.sites.map((site) => ({ ...site, role: 'controller' }));
   const hosts = [{ name: 'local', address: '127.0.0.1' }];
   const spec = { ha: true, hosts, nodes, controllerSettings: {}, agentSettings: {}, nodeSettings: [] };
-  const credential = await db().credential.create({
-    data: { name: 'k', username: 'root', kind: 'password' },
-  });
-  const host = { name: 'local', address: '127.0.0.1', credentialId: credential.id };
-  const made = await db().cluster.create({
-    data: {
-      name: 'fake',
-      spec,
-      installDir: INSTALL_DIR,
-      createdBy: 'test',
-      deployedAt: new Date(),
-      hosts: { create: { position: 0, host: { create: host } } },
-    },
-  });
-  clusterId = made.id;
-  await storePlaces(db(), clusterId);
+  ({ clusterId } = await storeCluster(spec, {
+    name: 'fake',
+    installDir: INSTALL_DIR,
+    deployedAt: new Date(),
+  }));
   await db().cluster.create({ data: { name: 'draft', spec, createdBy: 'test' } });
   await startStatus();
 });

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type DdbSession, openSession } from '@/lib/dolphindb/session';
+import { scalar } from '@/lib/dolphindb/values';
 import { until } from '@/lib/ssh/test-sandbox';
 import { addresses, consoleAccount } from './sandbox';
 
@@ -8,16 +9,21 @@ export async function withNode<T>(
   port: number,
   use: (session: DdbSession) => Promise<T>,
   host = addresses[0] as string,
+  account?: { user: string; password: string },
 ): Promise<T> {
-  const session = await openSession({ host, port });
+  const session = await openSession({ host, port, timeoutMs: 60_000 });
   try {
-    const { user, password } = await consoleAccount();
+    const { user, password } = account ?? (await consoleAccount());
     await session.login(user, password);
     return await use(session);
   } finally {
     session.close();
   }
 }
+
+/** Runs a script on a node; gives a scalar's value. */
+export const askNode = (host: string | undefined, port: number, source: string) =>
+  withNode(port, async (session) => scalar(await session.run(source, { timeoutMs: 60_000 })), host);
 
 /** Runs a script on the data node of the second host, or of the only one; gives a scalar's value. */
 export async function script(source: string): Promise<unknown> {
@@ -26,14 +32,7 @@ export async function script(source: string): Promise<unknown> {
 }
 
 /** Waits until that data node answers. */
-export async function untilAnswering(): Promise<void> {
-  const answers = () =>
-    script('1').then(
-      () => true,
-      () => false,
-    );
-  await until(answers, 'a data node that answers');
-}
+export const untilAnswering = () => until(() => script('1').catch(() => false), 'a data node that answers');
 
 /** Makes the table `t` of a new database: twelve rows in as many partitions, whose values add up to 78. */
 export async function createTable(database: string): Promise<void> {

@@ -6,10 +6,8 @@ import { setSources } from '@/lib/clusters/sources';
 import { type BackupStore, setBackupStore } from '@/lib/operations/backup/backup-store';
 import type { DeployInput } from '@/lib/operations/deploy/plan';
 import { sha256 } from '@/lib/sha256';
-import { connectHost } from '@/lib/ssh/connect';
-import { probeHostKey } from '@/lib/ssh/host-key';
-import { onHost } from '@/lib/ssh/test-sandbox';
-import type { HostConnection, SshTarget } from '@/lib/ssh/types';
+import { connectAs, onHost } from '@/lib/ssh/test-sandbox';
+import type { HostConnection } from '@/lib/ssh/types';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 import { packageOf, sandboxVersion, zipOf } from './packages';
 
@@ -59,34 +57,6 @@ export function useSandboxBackups(own: Partial<BackupStore> = {}): void {
   });
 }
 
-/** Connects to a host of the sandbox. */
-export async function connectTo(address: string, user: Partial<SshTarget> = {}): Promise<HostConnection> {
-  const { fingerprint } = await probeHostKey(address, 22, { timeoutMs: 60_000 });
-  const privateKey = readFileSync(env('SANDBOX_KEY'), 'utf8');
-  const target: SshTarget = {
-    address,
-    port: 22,
-    username: 'root',
-    privateKey,
-    sudo: 'none',
-    hostKey: fingerprint,
-    ...user,
-  };
-  return connectHost(target, { timeoutMs: 60_000 });
-}
-
-/** Connects to all hosts, by the host ids of `deployInput`. */
-export async function connectAll(user: Partial<SshTarget> = {}): Promise<Map<string, HostConnection>> {
-  const pairs = addresses.map(
-    async (address): Promise<[string, HostConnection]> => [`host-${address}`, await connectTo(address, user)],
-  );
-  return new Map(await Promise.all(pairs));
-}
-
-export function closeAll(connections: Map<string, HostConnection> | undefined): void {
-  for (const connection of connections?.values() ?? []) connection.close();
-}
-
 /** Runs a shell line as root on every host; gives their outputs. */
 export const everywhere = (line: string) => Promise.all(addresses.map((_, host) => onHost(host, line)));
 
@@ -112,20 +82,23 @@ interface Connect {
   again(address: string): Promise<void>;
 }
 
-/** Empties the sandbox's hosts, at least so many, before the tests of a file and connects to them. */
+/** Connects to the sandbox's hosts, at least so many, and empties them before and after the tests and later hooks of a file. */
 export function sandboxHosts(least: number): Connect {
-  let connections: Map<string, HostConnection>;
+  const connections = new Map<string, HostConnection>();
+  const again = async (address: string) => {
+    connections.get(`host-${address}`)?.close();
+    connections.set(`host-${address}`, await connectAs(addresses.indexOf(address), 'root', { sudo: 'none' }));
+  };
   beforeAll(async () => {
     if (addresses.length < least) throw new Error(`needs the sandbox with ${least} hosts`);
     useSandboxSources();
-    connections = await connectAll();
+    await Promise.all(addresses.map(again));
     await emptyHosts();
   });
-  afterAll(() => closeAll(connections));
+  afterAll(async () => {
+    await emptyHosts();
+    for (const connection of connections.values()) connection.close();
+  });
   const connect = async (hostId: string) => connections.get(hostId) as HostConnection;
-  const again = async (address: string) => {
-    connections.get(`host-${address}`)?.close();
-    connections.set(`host-${address}`, await connectTo(address));
-  };
   return Object.assign(connect, { again });
 }

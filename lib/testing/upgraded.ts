@@ -1,10 +1,10 @@
-import { storePlaces } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
 import { allActions } from '@/lib/operations';
 import { freshDatabase } from '@/lib/runs/fixtures/database';
 import { registerAction } from '@/lib/runs/registry';
 import { json } from '@/lib/runs/store';
 import { defaultHaSpec } from '@/lib/topology/defaults';
+import { storeCluster } from './rows';
 import { planUpgrade, settings } from './upgrade-plans';
 
 /** Nothing listens there. */
@@ -12,17 +12,7 @@ export const addresses = ['127.0.0.5', '127.0.0.6', '127.0.0.7'];
 const spec = defaultHaSpec(addresses.map((address, at) => ({ name: `P${at + 1}`, address })));
 
 /** A cluster in a fresh database whose upgrades are rows alone: no run is executed. */
-export interface UpgradeWorld {
-  clusterId: string;
-  /** Ids of the old and the new package. */
-  packages: [string, string];
-  /** The cluster as planners take it. */
-  planned: {
-    cluster: { id: string; name: string; installDir: string; spec: typeof spec };
-    hosts: { id: string; address: string }[];
-  };
-  remove(): Promise<void>;
-}
+export type UpgradeWorld = Awaited<ReturnType<typeof upgradeWorld>>;
 
 async function addPackage(version: string): Promise<string> {
   const fileName = `DolphinDB_Linux64_V${version}.zip`;
@@ -33,24 +23,12 @@ async function addPackage(version: string): Promise<string> {
   return made.id;
 }
 
-/** Makes such a world, with all actions registered. */
-export async function upgradeWorld(): Promise<UpgradeWorld> {
+/** Makes such a world, with all actions registered; `packages` are the ids of the old and the new one, `planned` is the cluster as planners take it. */
+export async function upgradeWorld() {
   const remove = await freshDatabase();
   for (const action of allActions) registerAction(action);
   const packages: [string, string] = [await addPackage('2.00.11.3'), await addPackage('2.00.12.1')];
-  const credential = await db().credential.create({
-    data: { name: 'c', username: 'root', kind: 'password' },
-  });
-  const { id: clusterId } = await db().cluster.create({
-    data: { name: 'demo', spec: json(spec), packageId: packages[0], createdBy: 'anna' },
-  });
-  for (const [position, address] of addresses.entries()) {
-    const host = await db().host.create({
-      data: { name: address, address, credentialId: credential.id },
-    });
-    await db().clusterHost.create({ data: { clusterId, hostId: host.id, position } });
-  }
-  await storePlaces(db(), clusterId);
+  const { clusterId } = await storeCluster(spec, { packageId: packages[0] });
   const planned = {
     cluster: { id: clusterId, name: 'demo', installDir: '/opt/dolphindb', spec },
     hosts: addresses.map((address) => ({ id: address, address })),

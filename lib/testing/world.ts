@@ -1,24 +1,37 @@
 import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll } from 'vitest';
 import { typedPassword } from '@/lib/clusters/console-account';
 import { storePlaces } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
 import { createCredential } from '@/lib/hosts/credentials';
 import { savePlaces } from '@/lib/hosts/ties';
 import { allActions } from '@/lib/operations';
+import { setupRecords } from '@/lib/operations/nodes/record';
+import { setSetupStore } from '@/lib/operations/nodes/setup-store';
+import type { Action } from '@/lib/runs/action';
 import { startEngine } from '@/lib/runs/boot';
+import { cancelRun } from '@/lib/runs/cancel';
 import { createRun } from '@/lib/runs/create';
 import { freshDatabase } from '@/lib/runs/fixtures/database';
-import { anna, ended } from '@/lib/runs/fixtures/plans';
+import { anna, ended, untilStopped } from '@/lib/runs/fixtures/plans';
 import { registerAction } from '@/lib/runs/registry';
 import { stopEngine } from '@/lib/runs/shutdown';
 import { json } from '@/lib/runs/store';
 import { probeHostKey } from '@/lib/ssh/host-key';
 import type { ClusterSpec } from '@/lib/topology/spec';
 import { planDeploy } from './case';
-import { addresses, deployInput, licenceFile, useSandboxSources as setSandboxSources } from './sandbox';
+import {
+  addresses,
+  deployInput,
+  emptyHosts,
+  licenceFile,
+  useSandboxSources as setSandboxSources,
+  useSandboxBackups,
+} from './sandbox';
 
 export { beginAccepting } from './case';
 
+export const admin = { ...anna, role: 'administrator' } as const;
 export const bert = { userId: 'u2', userName: 'bert' };
 
 async function addHosts(): Promise<void> {
@@ -103,6 +116,40 @@ export async function openWorld(): Promise<() => Promise<void>> {
     await stopEngine();
     await close();
   };
+}
+
+/** Gives a test file that world over empty hosts, there before its later hooks; `tidy` comes between its end and the emptying. */
+export function withWorld(tidy?: () => Promise<unknown>): void {
+  let close = async () => {};
+  beforeAll(async () => {
+    await emptyHosts();
+    close = await openWorld();
+  });
+  afterAll(async () => {
+    await close();
+    await tidy?.();
+    await emptyHosts();
+  });
+}
+
+/** The same for changes of nodes, which are recorded; their backups are listed nowhere. */
+export function withNodesWorld(tidy?: () => Promise<unknown>): void {
+  withWorld(tidy);
+  beforeAll(() => {
+    useSandboxBackups();
+    setSetupStore(setupRecords);
+  });
+}
+
+/** Has runs be cancelled when they come to an action, until that is registered again. */
+export function cancelAt<A>(action: Action<A>): void {
+  registerAction({
+    ...action,
+    apply: async ({ runId, signal }) => {
+      await cancelRun({ runId, actor: anna });
+      await untilStopped(signal);
+    },
+  });
 }
 
 /** Gives the lines that a run has logged. */

@@ -1,9 +1,8 @@
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { AppError } from '@/lib/errors';
 import { startEngine } from '@/lib/runs/boot';
-import { createRun } from '@/lib/runs/create';
-import { newCluster } from '@/lib/runs/fixtures/database';
-import { anna, ended, FakeWorld, fakeDeps, planOf } from '@/lib/runs/fixtures/plans';
+import { startRun } from '@/lib/runs/fixtures/engine';
+import { ended, FakeWorld, fakeDeps, planOf } from '@/lib/runs/fixtures/plans';
 import { withDatabase } from '@/lib/runs/fixtures/with-database';
 import { stopEngine } from '@/lib/runs/shutdown';
 import { GET as events } from './[runId]/events/route';
@@ -27,7 +26,7 @@ beforeAll(async () => {
   });
   await startEngine(fakeDeps);
   const plan = planOf({ steps: [{ key: 'a', host: '10.0.0.80' }] });
-  runId = await createRun({ clusterId: await newCluster(), kind: 'deploy', plan, actor: anna });
+  runId = await startRun(plan);
   await ended(runId);
 });
 afterAll(() => stopEngine());

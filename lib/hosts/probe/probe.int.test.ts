@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { connectHost } from '@/lib/ssh/connect';
-import { fault, onHost, sandboxHost, sandboxTarget, until } from '@/lib/ssh/test-sandbox';
+import { connectAs, onHost, sandboxHost, until } from '@/lib/ssh/test-sandbox';
 import type { HostConnection } from '@/lib/ssh/types';
+import { afterTest, faultInTest } from '@/lib/testing/faults';
 import { type BetweenHost, checkBetween } from './between';
 import { HostFacts } from './facts-schema';
 import { applyFix } from './fix';
@@ -10,7 +10,7 @@ import { preChecks } from './pre-checks';
 
 let ddb: HostConnection;
 beforeAll(async () => {
-  ddb = await connectHost(await sandboxTarget(0, 'ddb'), { timeoutMs: 60_000 });
+  ddb = await connectAs(0, 'ddb');
 });
 afterAll(() => ddb?.close());
 
@@ -35,7 +35,7 @@ describe('facts', () => {
   });
 
   test('a user without sudo still gets facts, and root is told as not possible', async () => {
-    const ops = await connectHost(await sandboxTarget(0, 'ops'), { timeoutMs: 60_000 });
+    const ops = await connectAs(0, 'ops');
     const facts = await gatherFacts(ops);
     expect(facts.root).toBe('no');
     expect(facts.listening).toContainEqual({ address: '0.0.0.0', port: 22 });
@@ -44,14 +44,11 @@ describe('facts', () => {
 
   test('sudo that asks for a terminal is told in its own words, with the line that ends it', async () => {
     await onHost(0, "echo 'Defaults:ddb requiretty' >/etc/sudoers.d/tty; chmod 440 /etc/sudoers.d/tty");
-    try {
-      expect(preChecks(await gatherFacts(ddb)).find(({ rule }) => rule === 'H-SUD-01')).toMatchObject({
-        seen: 'sudo: sorry, you must have a tty to run sudo',
-        remedy: { en: expect.stringContaining('Defaults:ddb !requiretty') },
-      });
-    } finally {
-      await onHost(0, 'rm /etc/sudoers.d/tty');
-    }
+    afterTest(0, 'rm /etc/sudoers.d/tty');
+    expect(preChecks(await gatherFacts(ddb)).find(({ rule }) => rule === 'H-SUD-01')).toMatchObject({
+      seen: 'sudo: sorry, you must have a tty to run sudo',
+      remedy: { en: expect.stringContaining('Defaults:ddb !requiretty') },
+    });
   });
 
   test('running servers are found with installation and mode, and the ports with their owner', async () => {
@@ -63,25 +60,22 @@ describe('facts', () => {
       0,
       'cd /srv/inst/server/clusterDemo && (setsid ./../dolphindb -m http.server 18800 -mode controller </dev/null >/dev/null 2>&1 &) ; setsid ./../dolphindb -c \'import http.server,socketserver; socketserver.TCPServer(("",18801),http.server.SimpleHTTPRequestHandler).serve_forever()\' -mode agent </dev/null >/dev/null 2>&1 &',
     );
-    try {
-      const planned = { installDir: '/srv/inst', ports: [18801, 18802] };
-      const facts = await until(async () => {
-        const seen = await gatherFacts(ddb, { directories: ['/srv/inst'] });
-        // `ss` looks for owners before it looks for sockets: of one that came in between it knows none.
-        return seen.listening.some((at) => at.port === 18801 && at.process) ? seen : undefined;
-      }, 'the server listens and has an owner');
-      const findings = preChecks(facts as HostFacts, planned);
-      expect(rules(findings)).toEqual(expect.arrayContaining(['H-DIR-01', 'H-PRC-01', 'H-PRT-01']));
-      expect(findings.find(({ rule }) => rule === 'H-PRC-01')?.seen).toMatch(
-        /pid \d+ root agent \/srv\/inst\/server\/dolphindb/,
-      );
-      expect(findings.find(({ rule }) => rule === 'H-PRT-01')).toMatchObject({
-        severity: 'error',
-        seen: expect.stringContaining('0.0.0.0:18801 dolphindb (pid '),
-      });
-    } finally {
-      await onHost(0, 'pkill -f "^./../dolphindb" ; rm -rf /srv/inst');
-    }
+    afterTest(0, 'pkill -f "^./../dolphindb" ; rm -rf /srv/inst');
+    const planned = { installDir: '/srv/inst', ports: [18801, 18802] };
+    const facts = await until(async () => {
+      const seen = await gatherFacts(ddb, { directories: ['/srv/inst'] });
+      // `ss` looks for owners before it looks for sockets: of one that came in between it knows none.
+      return seen.listening.some((at) => at.port === 18801 && at.process) ? seen : undefined;
+    }, 'the server listens and has an owner');
+    const findings = preChecks(facts, planned);
+    expect(rules(findings)).toEqual(expect.arrayContaining(['H-DIR-01', 'H-PRC-01', 'H-PRT-01']));
+    expect(findings.find(({ rule }) => rule === 'H-PRC-01')?.seen).toMatch(
+      /pid \d+ root agent \/srv\/inst\/server\/dolphindb/,
+    );
+    expect(findings.find(({ rule }) => rule === 'H-PRT-01')).toMatchObject({
+      severity: 'error',
+      seen: expect.stringContaining('0.0.0.0:18801 dolphindb (pid '),
+    });
   });
 });
 
@@ -124,7 +118,7 @@ describe('remedies', () => {
     if (possible) await outcome;
     else await expect(outcome).rejects.toMatchObject({ code: 'HOST-FIX-FAILED' });
     expect(await onHost(0, `[ -e ${file} ] && echo there || echo none`)).toBe(possible ? 'there' : 'none');
-    const again = await connectHost(await sandboxTarget(0, 'ddb'), { timeoutMs: 60_000 });
+    const again = await connectAs(0, 'ddb');
     const soft = (await gatherFacts(again)).openFiles.soft ?? Number.POSITIVE_INFINITY;
     if (possible) expect(soft).toBeGreaterThanOrEqual(102_400);
     again.close();
@@ -134,15 +128,12 @@ describe('remedies', () => {
   test('unzip that is there is not installed again; without a package source the failure is told', async () => {
     await applyFix(ddb, 'install-unzip');
     await onHost(0, 'mv /usr/bin/unzip /usr/bin/unzip.away');
-    try {
-      const findings = preChecks(await gatherFacts(ddb));
-      expect(findings.find(({ rule }) => rule === 'H-TLS-02')).toMatchObject({
-        severity: 'warning',
-        fix: 'install-unzip',
-      });
-    } finally {
-      await onHost(0, 'mv /usr/bin/unzip.away /usr/bin/unzip');
-    }
+    afterTest(0, 'mv /usr/bin/unzip.away /usr/bin/unzip');
+    const findings = preChecks(await gatherFacts(ddb));
+    expect(findings.find(({ rule }) => rule === 'H-TLS-02')).toMatchObject({
+      severity: 'warning',
+      fix: 'install-unzip',
+    });
   });
 
   test('where neither firewalld nor ufw is active no port is opened', async () => {
@@ -159,7 +150,7 @@ describe('between hosts', () => {
       [0, 1, 2].map(async (index) => ({
         hostId: `h${index}`,
         address: sandboxHost(index),
-        conn: await connectHost(await sandboxTarget(index, 'ddb'), { timeoutMs: 60_000 }),
+        conn: await connectAs(index, 'ddb'),
       })),
     );
   });
@@ -209,24 +200,19 @@ describe('between hosts', () => {
   });
 
   test('a port that a packet filter drops or rejects is named with the filter, on the right host', async () => {
-    await fault(1, 'firewall', '18800', 'drop');
-    await fault(2, 'firewall', '18801', 'reject');
-    try {
-      const result = await checkBetween(hosts, planned([18800, 18801]));
-      const bad = result.reaches
-        .filter((reach) => reach.result !== 'ok')
-        .map(({ to, port, result: how }) => `${to} ${port} ${how}`);
-      expect(new Set(bad)).toEqual(
-        new Set([`${sandboxHost(1)} 18800 filtered`, `${sandboxHost(2)} 18801 refused`]),
-      );
-      const [dropped, rejected] = result.findings;
-      expect(dropped).toMatchObject({ rule: 'V-NET-09', severity: 'error', host: sandboxHost(1) });
-      expect(dropped?.message.en).toMatch(/packet filter of 10\.0\.0\.81 \(.*(iptables|nftables)/);
-      expect(rejected).toMatchObject({ host: sandboxHost(2) });
-    } finally {
-      await fault(1, 'unfirewall', '18800');
-      await fault(2, 'unfirewall', '18801');
-    }
+    await faultInTest(1, 'firewall', '18800', 'drop');
+    await faultInTest(2, 'firewall', '18801', 'reject');
+    const result = await checkBetween(hosts, planned([18800, 18801]));
+    const bad = result.reaches
+      .filter((reach) => reach.result !== 'ok')
+      .map(({ to, port, result: how }) => `${to} ${port} ${how}`);
+    expect(new Set(bad)).toEqual(
+      new Set([`${sandboxHost(1)} 18800 filtered`, `${sandboxHost(2)} 18801 refused`]),
+    );
+    const [dropped, rejected] = result.findings;
+    expect(dropped).toMatchObject({ rule: 'V-NET-09', severity: 'error', host: sandboxHost(1) });
+    expect(dropped?.message.en).toMatch(/packet filter of 10\.0\.0\.81 \(.*(iptables|nftables)/);
+    expect(rejected).toMatchObject({ host: sandboxHost(2) });
   });
 
   test('ports that may not be listened on are told as not tested', async () => {
@@ -237,12 +223,8 @@ describe('between hosts', () => {
 
   test('a passed deadline ends it and leaves nothing behind', async () => {
     const stop = AbortSignal.timeout(300);
-    await fault(1, 'firewall', '18800', 'drop');
-    try {
-      await checkBetween(hosts, planned([18800]), { signal: stop }).catch(() => {});
-      await until(async () => (await onHost(1, "ss -Hltn 'sport = :18800'")) === '', 'listener gone');
-    } finally {
-      await fault(1, 'unfirewall', '18800');
-    }
+    await faultInTest(1, 'firewall', '18800', 'drop');
+    await checkBetween(hosts, planned([18800]), { signal: stop }).catch(() => {});
+    await until(async () => (await onHost(1, "ss -Hltn 'sport = :18800'")) === '', 'listener gone');
   });
 });

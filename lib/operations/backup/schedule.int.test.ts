@@ -1,14 +1,15 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { placedCluster, storePlaces } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
-import { isAppError } from '@/lib/errors';
 import { keyOf } from '@/lib/finding';
 import { allActions } from '@/lib/operations';
-import { freshDatabase } from '@/lib/runs/fixtures/database';
+import { withDatabase } from '@/lib/runs/fixtures/with-database';
 import type { Plan } from '@/lib/runs/plan';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeRun } from '@/lib/runs/resume';
 import { json } from '@/lib/runs/store';
+import { outcome } from '@/lib/testing/outcome';
+import { storeCluster } from '@/lib/testing/rows';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 import { begin, decide } from '../operation';
 import { takeDueBackups } from './job';
@@ -24,33 +25,19 @@ const addresses = ['127.0.0.5', '127.0.0.6', '127.0.0.7'];
 const spec = defaultHaSpec(addresses.map((address, at) => ({ name: `P${at + 1}`, address })));
 const HOUR = 3_600_000;
 
-let removeDatabase: () => Promise<void>;
 let clusterId: string;
 let hostIds: string[];
 
-beforeAll(async () => {
-  removeDatabase = await freshDatabase();
+withDatabase();
+beforeAll(() => {
   for (const action of allActions) registerAction(action);
 });
-afterAll(() => removeDatabase());
 
 beforeEach(async () => {
   await db().setting.deleteMany();
-  const unique = `${Date.now()}-${Math.random()}`;
-  const credential = await db().credential.create({
-    data: { name: unique, username: 'root', kind: 'password' },
-  });
   await db().cluster.deleteMany();
   await db().host.deleteMany();
-  const cluster = await db().cluster.create({ data: { name: 'demo', spec: json(spec), createdBy: 'anna' } });
-  clusterId = cluster.id;
-  hostIds = [];
-  for (const [position, address] of addresses.entries()) {
-    const host = await db().host.create({ data: { name: address, address, credentialId: credential.id } });
-    hostIds.push(host.id);
-    await db().clusterHost.create({ data: { clusterId, hostId: host.id, position } });
-  }
-  await storePlaces(db(), clusterId);
+  ({ clusterId, hostIds } = await storeCluster(spec));
   const revision = { kind: 'first', status: 'applied', documents: [], changes: [], restart: [] };
   await db().configRevision.create({
     data: { clusterId, number: 1, author: 'anna', appliedAt: new Date(), ...revision },
@@ -72,11 +59,6 @@ async function planNow(input: TakeRequest): Promise<Plan> {
   return decide(operation, { id: 'next', at: '', cluster, input, facts }).plan;
 }
 const soon = (hours: number) => new Date(Date.now() + hours * HOUR);
-const codeOf = (work: Promise<unknown>) =>
-  work.then(
-    () => 'done',
-    (error: unknown) => (isAppError(error) ? error.code : String(error)),
-  );
 const deleted = (plan: Plan) =>
   plan.stages
     .flatMap(({ steps }) => steps)
@@ -171,10 +153,10 @@ describe('the schedule', () => {
       });
     const { id } = await make('start', 3);
     await make('scheduled-backup', 2);
-    expect(await codeOf(resumeRun({ runId: id, actor: anna }))).toBe('done');
+    expect(await outcome(resumeRun({ runId: id, actor: anna }))).toBe('done');
     await ended(id, 'failed');
     await make('stop', 1);
-    expect(await codeOf(resumeRun({ runId: id, actor: anna }))).toBe('RUN-SUPERSEDED');
+    expect(await outcome(resumeRun({ runId: id, actor: anna }))).toBe('RUN-SUPERSEDED');
   });
 });
 
@@ -212,15 +194,14 @@ describe('retention', () => {
 
 test('a backup is deleted only with the name typed, and never while an upgrade could be rolled back with it', async () => {
   await listed('b', 'upgrade', 1);
-  const outcome = (typed: string) => codeOf(removal('b', typed));
-  expect(await outcome('Demo')).toBe('BACKUP-TYPED');
+  expect(await outcome(removal('b', 'Demo'))).toBe('BACKUP-TYPED');
   for (const state of ['running', 'verify-needed', 'rolling-back']) {
     await upgrade('b', state);
-    expect(await outcome('demo')).toBe('BACKUP-NEEDED');
+    expect(await outcome(removal('b', 'demo'))).toBe('BACKUP-NEEDED');
     await db().upgrade.deleteMany();
   }
   await upgrade('b', 'finalized');
-  expect(await outcome('demo')).toBe('done');
+  expect(await outcome(removal('b', 'demo'))).toBe('done');
 });
 
 test('a directory of one’s own holds clusters, hosts and installations apart, so that it may be a network drive', async () => {

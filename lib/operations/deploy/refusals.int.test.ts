@@ -1,9 +1,10 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { fault, onHost } from '@/lib/ssh/test-sandbox';
-import type { HostConnection, SshTarget } from '@/lib/ssh/types';
+import { connectAs, fault, onHost } from '@/lib/ssh/test-sandbox';
+import type { HostConnection } from '@/lib/ssh/types';
 import { planDeploy } from '@/lib/testing/case';
+import { takePort } from '@/lib/testing/faults';
 import { type Outcome, runPlan } from '@/lib/testing/run-plan';
-import { addresses, closeAll, connectTo, deployInput, emptyHosts, sandboxHosts } from '@/lib/testing/sandbox';
+import { addresses, deployInput, emptyHosts, everywhere, sandboxHosts } from '@/lib/testing/sandbox';
 import type { DeployInput } from './plan';
 
 const connect = sandboxHosts(3);
@@ -35,10 +36,7 @@ describe('before anything is changed', () => {
   });
 
   test('a planned port that another process holds is refused, and its owner is named', async () => {
-    await onHost(
-      2,
-      'setsid python3 -m http.server 8802 --bind 127.0.0.1 </dev/null >/dev/null 2>&1 & until ss -ltn | grep -q 8802; do sleep 0.1; done',
-    );
+    await takePort(2, 8802, '--bind 127.0.0.1');
     const outcome = await deploy(deployInput(), 'distribute');
     await onHost(2, 'pkill -f [h]ttp.server');
     expect(errorOf(outcome, third)).toMatchObject({
@@ -143,22 +141,13 @@ describe('after a run that was cut off while it wrote a file', () => {
 });
 
 describe('for users other than root', () => {
-  const ops = { username: 'ops', password: process.env.SANDBOX_OPS_PASSWORD, privateKey: undefined };
-  const password = process.env.SANDBOX_DBA_PASSWORD;
-  const users: Partial<SshTarget>[] = [
-    { username: 'ddb', sudo: 'nopasswd' },
-    { username: 'dba', password, privateKey: undefined, sudo: 'password', sudoPassword: password },
-    ops,
-  ];
+  const users = ['ddb', 'dba', 'ops'] as const;
 
   test('without sudo, a directory below the root of the system is refused before anything is sent; with one of its own, and elsewhere with sudo, each user has the directory and all that runs', async () => {
     const pairs = users.map(
-      async (user, at): Promise<[string, HostConnection]> => [
-        `host-${addresses[at]}`,
-        await connectTo(addresses[at] as string, user),
-      ],
+      async (user, at) => [`host-${addresses[at]}`, await connectAs(at, user)] as const,
     );
-    const own = new Map(await Promise.all(pairs));
+    const own = new Map<string, HostConnection>(await Promise.all(pairs));
     const run = (end?: string) =>
       runPlan(planDeploy(deployInput()), {
         connect: async (id) => own.get(id) as HostConnection,
@@ -169,11 +158,9 @@ describe('for users other than root', () => {
     ]);
     await onHost(2, 'rm -rf /opt/dolphindb; install -d -o ops -g ops /opt/dolphindb');
     expect((await run()).errors).toEqual([]);
-    closeAll(own);
+    for (const connection of own.values()) connection.close();
     const owners =
       "stat -c %U /opt/dolphindb /opt/dolphindb/server; ps -o user= -p $(pgrep -d, -f 'dolphindb.*-mode [cad]') | sort -u";
-    expect(await Promise.all(addresses.map((_, host) => onHost(host, owners)))).toEqual(
-      users.map(({ username }) => [username, username, username].join('\n')),
-    );
+    expect(await everywhere(owners)).toEqual(users.map((user) => [user, user, user].join('\n')));
   });
 });

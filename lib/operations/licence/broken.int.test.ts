@@ -1,36 +1,22 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { db } from '@/lib/db/client';
-import { freshDatabase, newCluster } from '@/lib/runs/fixtures/database';
+import { newCluster } from '@/lib/runs/fixtures/database';
+import { planOf } from '@/lib/runs/fixtures/plans';
+import { withDatabase } from '@/lib/runs/fixtures/with-database';
+import { json } from '@/lib/runs/store';
 import { brokenReplacement } from './broken';
 
-let remove: () => Promise<void>;
 let clusterId: string;
 
-beforeAll(async () => {
-  remove = await freshDatabase();
-});
-afterAll(() => remove());
+withDatabase();
 beforeEach(async () => {
   clusterId = await newCluster();
 });
 
-const title = { en: 'x', zh: 'x' };
-
 /** A run of a replacement as the planner stores it, ended in some way. */
 async function replacement(licenceId: string, status: string, kind = 'licence'): Promise<string> {
-  const step = {
-    key: 'record-licence',
-    action: 'record-licence',
-    title,
-    timeoutMs: 1000,
-    args: { clusterId, licenceId },
-  };
-  const plan = {
-    version: 1,
-    kind,
-    title,
-    stages: [{ key: 'record-licence', title, parallelism: 1, steps: [step] }],
-  };
+  const step = { key: 'record-licence', action: 'record-licence', args: { clusterId, licenceId } };
+  const plan = json({ ...planOf({ steps: [step] }), kind });
   const { id } = await db().run.create({ data: { clusterId, kind, status, plan, requestedBy: 'anna' } });
   return id;
 }

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { setSources } from '@/lib/clusters/sources';
 import { loadedLicence } from '@/lib/dolphindb/licence';
@@ -16,7 +16,6 @@ import {
   addresses,
   consoleAccount,
   deployInput,
-  emptyHosts,
   everywhere,
   licenceFile,
   sandboxHosts,
@@ -93,7 +92,6 @@ beforeAll(async () => {
     consoleAccount,
   });
 });
-afterAll(() => emptyHosts());
 
 test('a better licence is loaded by every node without a restart, the old file kept; done again nothing happens', async () => {
   const before = await processes();

@@ -1,17 +1,16 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { severalServers } from '@/e2e/support/by-hand';
 import { removeByHand, setUpByHand } from '@/e2e/support/typing';
 import { db } from '@/lib/db/client';
-import { openSession } from '@/lib/dolphindb/session';
-import { scalar } from '@/lib/dolphindb/values';
 import { type Finding, keyOf } from '@/lib/finding';
 import { operate } from '@/lib/operations/operate/operation';
 import { lookForClusters } from '@/lib/operations/take-over/look';
 import { reviewTakeOver, takeOver } from '@/lib/operations/take-over/take-over';
 import { ended } from '@/lib/runs/fixtures/plans';
 import { fault, onHost } from '@/lib/ssh/test-sandbox';
-import { addresses, useSandboxBackups } from '@/lib/testing/sandbox';
-import { beginAccepting, giveProgram, openWorld } from '@/lib/testing/world';
+import { askNode } from '@/lib/testing/data';
+import { addresses } from '@/lib/testing/sandbox';
+import { admin, beginAccepting, giveProgram, withNodesWorld } from '@/lib/testing/world';
 import type { NodesWish } from '@/lib/topology/change-nodes';
 import { suggestNode } from '@/lib/topology/change-nodes-defaults';
 import { withMoves } from '@/lib/topology/change-nodes-moves';
@@ -19,26 +18,14 @@ import { rebuilt } from '@/lib/topology/migrations';
 import { forecast, review } from '../operation';
 import { finalizeMoves } from './finalize';
 import { nodes } from './operation';
-import { setupRecords } from './record';
-import { setSetupStore } from './setup-store';
 import { setupView } from './view';
 
-const admin = { userId: 'u1', userName: 'anna', role: 'administrator' } as const;
 const [first = '', second = '', third = ''] = addresses;
 const made = severalServers([first, second]);
 const nothing: NodesWish = { hosts: [], add: [], remove: [] };
-let close: () => Promise<void>;
 let id: string;
 
-async function ask(host: string, script: string, port = 8961): Promise<unknown> {
-  const session = await openSession({ host, port, timeoutMs: 60_000 });
-  try {
-    await session.login('admin', '123456');
-    return scalar(await session.run(script, { timeoutMs: 60_000 }));
-  } finally {
-    session.close();
-  }
-}
+const ask = (host: string, script: string, port = 8961) => askNode(host, port, script);
 
 const asked = (wish: Partial<NodesWish>) => ({
   clusterId: id,
@@ -61,10 +48,11 @@ async function change(wish: Partial<NodesWish>): Promise<void> {
   expect((await ended(await beginAccepting(nodes, asked(wish), admin))).error).toBeUndefined();
 }
 
+withNodesWorld(async () => {
+  await fault(2, 'mend');
+  await removeByHand(addresses, [made]);
+});
 beforeAll(async () => {
-  close = await openWorld();
-  useSandboxBackups();
-  setSetupStore(setupRecords);
   await removeByHand(addresses, [made]);
   await setUpByHand(made);
   const hostIds = [first, second].map((address) => `host-${address}`);
@@ -78,11 +66,6 @@ beforeAll(async () => {
   await db().package.deleteMany();
   await db().licence.deleteMany();
   await giveProgram(id);
-});
-afterAll(async () => {
-  await close();
-  await fault(2, 'mend');
-  await removeByHand(addresses, [made]);
 });
 
 test('a cluster that was set up by hand gets a node, and a new server for an old one, in its own directories and by its own commands', async () => {

@@ -1,17 +1,23 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { db } from '@/lib/db/client';
 import { findLeader } from '@/lib/dolphindb/leader';
 import { forbids } from '@/lib/finding';
 import { operate } from '@/lib/operations/operate/operation';
 import { review } from '@/lib/operations/operation';
-import { cancelRun } from '@/lib/runs/cancel';
-import { ended, untilStopped } from '@/lib/runs/fixtures/plans';
+import { ended } from '@/lib/runs/fixtures/plans';
 import { getRunView } from '@/lib/runs/queries';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeRun } from '@/lib/runs/resume';
 import { crash, onHost } from '@/lib/ssh/test-sandbox';
-import { addresses, emptyHosts, useSandboxBackups } from '@/lib/testing/sandbox';
-import { beginAccepting, deployCluster, giveProgram, openWorld } from '@/lib/testing/world';
+import { addresses } from '@/lib/testing/sandbox';
+import {
+  admin,
+  beginAccepting,
+  cancelAt,
+  deployCluster,
+  giveProgram,
+  withNodesWorld,
+} from '@/lib/testing/world';
 import { changedSpec } from '@/lib/topology/change-nodes';
 import { suggestHostNodes } from '@/lib/topology/change-nodes-defaults';
 import { defaultHaSpec } from '@/lib/topology/defaults';
@@ -19,14 +25,10 @@ import { nodesOf } from '@/lib/topology/nodes';
 import { ClusterSpec } from '@/lib/topology/spec';
 import { unpackPackage } from '../deploy/unpack-package';
 import { nodes } from './operation';
-import { setupRecords } from './record';
 import { replaceFiles } from './replace-files';
 import type { SetupInput } from './schemas';
-import { setSetupStore } from './setup-store';
 import { setupView } from './view';
 
-const admin = { userId: 'u1', userName: 'anna', role: 'administrator' } as const;
-let close: () => Promise<void>;
 let id: string;
 
 const [first = '', ...others] = addresses;
@@ -47,15 +49,7 @@ function growth(): SetupInput {
 }
 
 /** Cancels the run as soon as it replaces files: everything is stopped, and the group's list has the new nodes. */
-function cancelAtFiles(): void {
-  registerAction({
-    ...replaceFiles,
-    apply: async ({ runId, signal }) => {
-      await cancelRun({ runId, actor: admin });
-      await untilStopped(signal);
-    },
-  });
-}
+const cancelAtFiles = () => cancelAt(replaceFiles);
 
 const start = async () => ended(await beginAccepting(operate('start'), { clusterId: id }, admin));
 const apply = async (input: SetupInput) => ended(await beginAccepting(nodes, input, admin));
@@ -72,17 +66,10 @@ async function online(spec: ClusterSpec): Promise<string[]> {
 }
 const aliases = ({ nodes }: ClusterSpec) => nodes.map(({ alias }) => alias).sort();
 
+withNodesWorld();
 beforeAll(async () => {
-  await emptyHosts();
-  close = await openWorld();
-  useSandboxBackups();
-  setSetupStore(setupRecords);
   id = await deployCluster('one', '/opt/dolphindb', before);
   await giveProgram(id);
-});
-afterAll(async () => {
-  await close();
-  await emptyHosts();
 });
 
 const errorsOf = async (input: SetupInput) =>

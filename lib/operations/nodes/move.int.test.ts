@@ -1,16 +1,16 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { db } from '@/lib/db/client';
 import { findLeader } from '@/lib/dolphindb/leader';
-import { openSession } from '@/lib/dolphindb/session';
-import { scalar } from '@/lib/dolphindb/values';
 import { operate } from '@/lib/operations/operate/operation';
 import { cancelRun } from '@/lib/runs/cancel';
 import { ended, untilStopped } from '@/lib/runs/fixtures/plans';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeRun } from '@/lib/runs/resume';
 import { crash, fault, onHost } from '@/lib/ssh/test-sandbox';
-import { addresses, emptyHosts, everywhere, useSandboxBackups } from '@/lib/testing/sandbox';
-import { beginAccepting, deployCluster, giveProgram, openWorld } from '@/lib/testing/world';
+import { askNode } from '@/lib/testing/data';
+import { outcome } from '@/lib/testing/outcome';
+import { addresses, everywhere } from '@/lib/testing/sandbox';
+import { admin, beginAccepting, deployCluster, giveProgram, withNodesWorld } from '@/lib/testing/world';
 import { changedSpec } from '@/lib/topology/change-nodes';
 import { withMoves } from '@/lib/topology/change-nodes-moves';
 import { defaultHaSpec } from '@/lib/topology/defaults';
@@ -18,12 +18,9 @@ import { nodesOf } from '@/lib/topology/nodes';
 import type { ClusterSpec } from '@/lib/topology/spec';
 import { carryNode } from './carry-node';
 import { nodes } from './operation';
-import { setupRecords } from './record';
 import { replaceFiles } from './replace-files';
-import { setSetupStore } from './setup-store';
 import { setupView } from './view';
 
-const admin = { userId: 'u1', userName: 'anna', role: 'administrator' } as const;
 const [first, ...others] = addresses.slice(0, 3).map((address, at) => ({ name: `P${at + 1}`, address }));
 const one = defaultHaSpec(first ? [first] : [], { controllers: 3 });
 const nothing = { hosts: [], add: [], remove: [] };
@@ -33,18 +30,11 @@ const wish = withMoves(one, nothing, {
 });
 const three = changedSpec(one, wish);
 const data = '/opt/dolphindb_1/server/clusterDemo/data';
-let close: () => Promise<void>;
 let id: string;
 
 async function ask(spec: ClusterSpec, alias: string, script: string): Promise<unknown> {
   const node = spec.nodes.find((each) => each.alias === alias);
-  const session = await openSession({ host: node?.host ?? '', port: node?.port ?? 0, timeoutMs: 60_000 });
-  try {
-    await session.login('admin', '123456');
-    return scalar(await session.run(script, { timeoutMs: 60_000 }));
-  } finally {
-    session.close();
-  }
+  return askNode(node?.host, node?.port ?? 0, script);
 }
 
 async function expectRows(spec: ClusterSpec): Promise<void> {
@@ -59,20 +49,12 @@ const change = (how: object) =>
     admin,
   );
 
+withNodesWorld(() => everywhere(`umount ${data}/node2 ${data}/node3/storage 2>/dev/null; true`));
 beforeAll(async () => {
-  await emptyHosts();
-  close = await openWorld();
-  useSandboxBackups();
-  setSetupStore(setupRecords);
   id = await deployCluster('one', '/opt/dolphindb', one);
   await giveProgram(id);
   const table = 't = table(1..8 as id, double(1..8) as v); pt = createPartitionedTable(db, t, "pt", "id")';
   await ask(one, 'node1', `db = database("dfs://kept", VALUE, 1..8); ${table}; pt.append!(t)`);
-});
-afterAll(async () => {
-  await close();
-  await everywhere(`umount ${data}/node2 ${data}/node3/storage 2>/dev/null; true`);
-  await emptyHosts();
 });
 
 test('a cluster whose new host dies for good, after everything has gone there, returns to its old one with every row', async () => {
@@ -85,9 +67,7 @@ test('a cluster whose new host dies for good, after everything has gone there, r
   });
   expect((await ended(await change(wish))).status).toBe('failed');
   registerAction(replaceFiles);
-  await expect(beginAccepting(operate('start'), { clusterId: id }, admin)).rejects.toMatchObject({
-    code: 'SETUP-SWITCHED',
-  });
+  expect(await outcome(beginAccepting(operate('start'), { clusterId: id }, admin))).toBe('SETUP-SWITCHED');
   const { half } = await setupView(id);
   expect((await ended(await change({ undoes: half?.origin }))).error).toBeUndefined();
   await expectRows(one);

@@ -1,10 +1,10 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { findLeader } from '@/lib/dolphindb/leader';
-import { openSession } from '@/lib/dolphindb/session';
 import { texts } from '@/lib/dolphindb/values';
 import { withLeader } from '@/lib/dolphindb/with-leader';
 import { crash, onHost } from '@/lib/ssh/test-sandbox';
 import { planDeploy } from '@/lib/testing/case';
+import { askNode } from '@/lib/testing/data';
 import { decideNodes } from '@/lib/testing/nodes';
 import { type RunOptions, runPlan } from '@/lib/testing/run-plan';
 import {
@@ -32,7 +32,7 @@ const host = (at: number) => ({ name: `P${at + 1}`, address: addresses[at] ?? ''
 const sites = () =>
   nodesOf(spec, 'controller').map((node) => ({ host: node.host, port: node.port, alias: node.alias }));
 
-async function setup(wish: Partial<NodesWish>, options: Partial<RunOptions> = {}) {
+function setup(wish: Partial<NodesWish>, options: Partial<RunOptions> = {}) {
   const { plan } = decideNodes(deployInput({ spec }), wish);
   return { plan, run: () => runPlan(plan, { connect, ...options }) };
 }
@@ -64,7 +64,6 @@ beforeAll(() => {
     },
   });
 });
-afterAll(() => emptyHosts());
 
 test('a cluster of two hosts grows to a third one while it runs, and shrinks again', async () => {
   await deploy(defaultHaSpec([host(0), host(1)], { ha: false }));
@@ -74,7 +73,7 @@ test('a cluster of two hosts grows to a third one while it runs, and shrinks aga
     add: suggestHostNodes(spec, third.address, { controller: 0, datanode: 1, computenode: 1 }),
   };
   const before = await onHost(0, 'pgrep -f "[d]olphindb.*-mode " | sort | tr "\\n" " "');
-  const growth = await setup(wish);
+  const growth = setup(wish);
   const grown = await growth.run();
   expect(grown.errors).toEqual([]);
   expect(await online()).toEqual(expect.arrayContaining(['agent3', 'datanode3', 'computenode3']));
@@ -92,12 +91,12 @@ test('a cluster of two hosts grows to a third one while it runs, and shrinks aga
   );
   expect(recorded).toHaveLength(1);
 
-  const compute = await (await setup({ remove: ['computenode3'] })).run();
+  const compute = await setup({ remove: ['computenode3'] }).run();
   expect(compute.errors).toEqual([]);
   expect((await listed()).map(({ alias }) => alias)).not.toContain('computenode3');
   expect(await onHost(2, 'pgrep -fc "[c]omputenode3" || true')).toBe('0');
 
-  const rest = await (await setup({ remove: ['datanode3', 'agent3'] })).run();
+  const rest = await setup({ remove: ['datanode3', 'agent3'] }).run();
   expect(rest.errors).toEqual([]);
   expect((await rows()).join('\n')).not.toContain(third.address);
   // Online only compute nodes leave: the controller lists the others until it has been restarted.
@@ -123,23 +122,20 @@ test('nodes join a high-availability cluster whose leader dies in the middle as 
     );
     return true;
   };
-  const joined = await (await setup(wish, { beforeStage: restartLeader })).run();
+  const joined = await setup(wish, { beforeStage: restartLeader }).run();
   expect(joined.errors).toEqual([]);
   expect(await online()).toEqual(expect.arrayContaining(['datanode4', 'computenode4']));
   expect((await rows()).filter((row) => /datanode4|computenode4/.test(row))).toHaveLength(2);
 
-  const session = await openSession({ host: addresses[0] ?? '', port: 8804, timeoutMs: 60_000 });
-  const { user, password } = await consoleAccount();
-  await session.login(user, password);
-  await session.run(
+  await askNode(
+    addresses[0],
+    8804,
     'db = database("dfs://kept", VALUE, 1..4); t = table(1..4 as id, double(1..4) as v); pt = createPartitionedTable(db, t, "pt", "id"); pt.append!(t)',
-    { timeoutMs: 60_000 },
   );
-  session.close();
   const gone = ['datanode1', 'datanode2', 'datanode3'];
   await withLeader(sites(), await consoleAccount(), (leader) => leader.call('stopDataNode', [gone]));
   await expect.poll(async () => (await online()).filter((alias) => gone.includes(alias))).toEqual([]);
-  const refused = await (await setup({ remove: gone })).run();
+  const refused = await setup({ remove: gone }).run();
   expect(refused.errors.map(({ code, seen }) => (code.startsWith('SETUP') ? code : seen))).toEqual([
     'SETUP-LAST-REPLICA',
   ]);
@@ -152,7 +148,7 @@ test('another controller takes a place in the Raft group with everything stopped
     add: [{ alias: 'controller4', role: 'controller' as const, host: addresses[2] ?? '', port: 8810 }],
     remove: ['controller3'],
   };
-  const change = await setup(wish);
+  const change = setup(wish);
   const cut = await runPlan(change.plan, { connect, beforeStage: (key) => key !== 'files' });
   expect(cut.errors).toEqual([]);
   expect(await onHost(0, 'pgrep -fc "[d]olphindb.*-mode " || true')).toBe('0');

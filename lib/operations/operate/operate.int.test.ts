@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { wholeCluster } from '@/e2e/faults/cluster';
 import { processesOf } from '@/e2e/support/hosts';
 import { SteadyClients } from '@/e2e/support/steady';
@@ -8,16 +8,10 @@ import { operateFacts } from '@/lib/rollout/away';
 import { onHost, until } from '@/lib/ssh/test-sandbox';
 import { clusterContext, planDeploy } from '@/lib/testing/case';
 import { createTable, dropTable, untilAnswering } from '@/lib/testing/data';
+import { takePort } from '@/lib/testing/faults';
 import { allowedOperation, decided, type Wish } from '@/lib/testing/operate';
 import { mustRun, type Outcome, runPlan } from '@/lib/testing/run-plan';
-import {
-  addresses,
-  consoleAccount,
-  deployInput,
-  emptyHosts,
-  everywhere,
-  sandboxHosts,
-} from '@/lib/testing/sandbox';
+import { addresses, consoleAccount, deployInput, everywhere, sandboxHosts } from '@/lib/testing/sandbox';
 
 const connect = sandboxHosts(3);
 const refusals = async (wish: Wish) =>
@@ -36,7 +30,6 @@ beforeAll(async () => {
   await mustRun(planDeploy(deployInput()), { connect });
   await untilAnswering();
 });
-afterAll(() => emptyHosts());
 
 describe('a restart', () => {
   test('of all nodes, one by one under a steady writer and reader, loses no row, and its log proves every gate', async () => {
@@ -147,10 +140,7 @@ test('a leader that starts nodes again is pointed out before a stop', async () =
 describe('a start that cannot succeed', () => {
   test('because the port is taken quotes the owner and the cause', async () => {
     expect((await run({ operation: 'stop', aliases: ['datanode3'] })).errors).toEqual([]);
-    await onHost(
-      2,
-      'setsid python3 -m http.server 8802 </dev/null >/dev/null 2>&1 & until ss -ltn | grep -q 8802; do sleep 0.1; done',
-    );
+    await takePort(2, 8802);
     const { errors } = await run({ operation: 'start', aliases: ['datanode3'] });
     await onHost(2, 'kill $(pgrep -f "[h]ttp.server 8802")');
     expect(errors).toMatchObject([

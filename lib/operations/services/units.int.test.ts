@@ -4,18 +4,11 @@ import { holdPath } from '@/lib/installations/systemd-unit';
 import { backup } from '@/lib/operations/backup/operation';
 import type { Operation } from '@/lib/rollout/operate-facts';
 import type { Plan } from '@/lib/runs/plan';
-import { fault, onHost, sandboxEnv, until } from '@/lib/ssh/test-sandbox';
+import { connectAs, fault, onHost, until } from '@/lib/ssh/test-sandbox';
 import { caseOf, clusterContext, planDeploy } from '@/lib/testing/case';
 import { allowedOperation } from '@/lib/testing/operate';
 import { mustRun, type Outcome, runPlan } from '@/lib/testing/run-plan';
-import {
-  addresses,
-  connectTo,
-  deployInput,
-  emptyHosts,
-  sandboxHosts,
-  useSandboxBackups,
-} from '@/lib/testing/sandbox';
+import { addresses, deployInput, sandboxHosts, useSandboxBackups } from '@/lib/testing/sandbox';
 import { decide } from '../operation';
 import { services, type UnitOperation } from './operation';
 import { serviceNodes } from './services';
@@ -49,7 +42,6 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await onHost(0, 'systemctl stop "ddb*" ; rm -f /etc/systemd/system/ddb*.service; systemctl daemon-reload');
-  await emptyHosts();
 });
 
 test('installing writes and enables both units, leaves the processes alone, and is skipped the second time', async () => {
@@ -134,14 +126,7 @@ test('a unit file that somebody changed is noticed, and installing renews it', a
 });
 
 test('without root the error says so', async () => {
-  const ops = await connectTo(
-    addresses[0] as string,
-    {
-      username: 'ops',
-      privateKey: undefined,
-      password: sandboxEnv('SANDBOX_OPS_PASSWORD'),
-    } as never,
-  );
+  const ops = await connectAs(0, 'ops');
   const { errors } = await runPlan(planned('disable'), { connect: async () => ops });
   ops.close();
   expect(errors[0]).toMatchObject({ code: 'SYSTEMD-NEEDS-ROOT' });

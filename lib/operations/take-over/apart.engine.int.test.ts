@@ -4,13 +4,14 @@ import { quote } from '@/lib/commands/quote';
 import { isDataNodeReady, startNodes } from '@/lib/dolphindb/nodes';
 import type { DdbSession } from '@/lib/dolphindb/session';
 import { scalar } from '@/lib/dolphindb/values';
-import { onHost, sandboxEnv, sandboxHost, until } from '@/lib/ssh/test-sandbox';
+import { connectAs, onHost, sandboxEnv, until } from '@/lib/ssh/test-sandbox';
 import type { HostConnection } from '@/lib/ssh/types';
 import { withNode } from '@/lib/testing/data';
 import { localHaProject, quickProject } from '@/lib/testing/foreign-projects';
 import { emptyEngine, hasEngine, imageOf } from '@/lib/testing/images';
+import { outcome } from '@/lib/testing/outcome';
 import { mustRun } from '@/lib/testing/run-plan';
-import { connectTo, licenceFile, useSandboxSources } from '@/lib/testing/sandbox';
+import { licenceFile, useSandboxSources } from '@/lib/testing/sandbox';
 import { groupAtHost } from './apart-files';
 import { askFound } from './ask';
 import { clustersIn, withGroup } from './clusters';
@@ -38,17 +39,9 @@ interface Project {
 
 /** As somebody does it in the controller's page. */
 async function startDataNodes({ controllers, nodes }: Project): Promise<void> {
+  const start = (leader: DdbSession) => startNodes(leader, Object.keys(nodes));
   const started = async () => {
-    for (const port of controllers) {
-      const start = (leader: DdbSession) => startNodes(leader, Object.keys(nodes));
-      if (
-        await withNode(port, start).then(
-          () => true,
-          () => false,
-        )
-      )
-        return true;
-    }
+    for (const port of controllers) if ((await outcome(withNode(port, start))) === 'done') return true;
     return false;
   };
   await until(started, 'a controller that starts the data nodes');
@@ -125,7 +118,7 @@ t = table(1..3 as k, 10..12 as v)
 db.createPartitionedTable(t, "t", "k").append!(t)`),
     );
 
-    const conn = await connectTo(sandboxHost(0));
+    const conn = await connectAs(0, 'root', { sudo: 'none' });
     try {
       await takeOver(conn);
       expect(await sum(project)).toBe(33);

@@ -11,12 +11,12 @@ import { seeHost } from '@/lib/operations/take-over/look';
 import { storedFrom } from '@/lib/operations/take-over/stored';
 import { startStages } from '@/lib/rollout/start-stages';
 import { stopStages } from '@/lib/rollout/stop-stages';
-import { onHost, sandboxEnv, sandboxHost, until } from '@/lib/ssh/test-sandbox';
+import { connectAs, onHost, sandboxEnv, sandboxHost, until } from '@/lib/ssh/test-sandbox';
 import type { HostConnection } from '@/lib/ssh/types';
 import { withNode } from '@/lib/testing/data';
 import { emptyEngine, hasEngine, imageOf } from '@/lib/testing/images';
 import { mustRun } from '@/lib/testing/run-plan';
-import { connectTo, useSandboxSources } from '@/lib/testing/sandbox';
+import { useSandboxSources } from '@/lib/testing/sandbox';
 import { renderContainers } from '@/lib/topology/compose';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 
@@ -46,7 +46,7 @@ async function dataNode(conn: HostConnection, at: InstalledAt): Promise<number |
 /** What Deck does with such a cluster once it has taken it over: it finds it, restarts the agent beside its node, and stops and starts all. */
 async function asDeck(): Promise<void> {
   const host = { id: 'h1', name: 'P1', address: sandboxHost(0) };
-  const conn = await connectTo(host.address);
+  const conn = await connectAs(0, 'root', { sudo: 'none' });
   try {
     const seen = await seeHost(conn, host);
     const [cluster] = clustersIn([seen]);

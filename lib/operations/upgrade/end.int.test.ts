@@ -9,6 +9,7 @@ import { requireNotHeld } from '@/lib/runs/held';
 import { getRunPlan } from '@/lib/runs/queries';
 import { resumeRun } from '@/lib/runs/resume';
 import { planStart } from '@/lib/testing/case';
+import { outcome } from '@/lib/testing/outcome';
 import { addBackup, addresses, addUpgrade, type UpgradeWorld, upgradeWorld } from '@/lib/testing/upgraded';
 import { beginAccepting } from '@/lib/testing/world';
 import { RecordUpgradeArgs } from './args';
@@ -125,9 +126,7 @@ describe('an upgrade that has changed hosts, of which one is lost for good', () 
     expect(await programs()).toEqual(['new', 'new', 'unknown']);
     await expect(endIt(operator)).rejects.toMatchObject({ code: 'AUTH-FORBIDDEN' });
     const accepted = findings.map(keyOf);
-    await expect(begin(end, which(), { accepted }, administrator)).rejects.toMatchObject({
-      code: 'UPGRADE-CONFIRM',
-    });
+    expect(await outcome(begin(end, which(), { accepted }, administrator))).toBe('UPGRADE-CONFIRM');
     await expect(requireNoneOpen(world.clusterId)).rejects.toMatchObject({ code: 'UPGRADE-OPEN' });
     expect(await endIt(administrator)).toEqual(
       addresses.slice(0, 2).map((address) => `release-services@${address}`),
@@ -193,9 +192,7 @@ describe('an upgrade that has changed hosts, of which one is lost for good', () 
 
   test('stays in Deck with its way back: the cluster is not removed before', async () => {
     await failed(untilReplaced);
-    await expect(deleteCluster({ id: world.clusterId, typed: 'demo' }, anna)).rejects.toMatchObject({
-      code: 'UPGRADE-OPEN',
-    });
+    expect(await outcome(deleteCluster({ id: world.clusterId, typed: 'demo' }, anna))).toBe('UPGRADE-OPEN');
     expect(await db().upgrade.count({ where: { id } })).toBe(1);
   });
 });

@@ -8,6 +8,7 @@ import { createRun } from '@/lib/runs/create';
 import { requireNotHeld } from '@/lib/runs/held';
 import { resumeRun } from '@/lib/runs/resume';
 import { planStart } from '@/lib/testing/case';
+import { outcome } from '@/lib/testing/outcome';
 import { addBackup, addUpgrade, type UpgradeWorld, upgradeWorld } from '@/lib/testing/upgraded';
 import { beginAccepting } from '@/lib/testing/world';
 import type { RecordUpgradeArgs } from './args';
@@ -65,9 +66,7 @@ describe('an upgrade that has succeeded', () => {
     await expect(deletePackage(packages[0] ?? '', anna)).rejects.toMatchObject({ code: 'PACKAGE-IN-USE' });
     await expect(requireNotHeld(clusterId, 'setup')).rejects.toMatchObject({ code: 'UPGRADE-OPEN' });
     await expect(requireNotHeld(clusterId, 'restart')).resolves.toBeUndefined();
-    await expect(beginAccepting(continueUpgrade, which('u1'), anna)).rejects.toMatchObject({
-      code: 'UPGRADE-STATE',
-    });
+    expect(await outcome(beginAccepting(continueUpgrade, which('u1'), anna))).toBe('UPGRADE-STATE');
     expect(await evidence('u1')).toBe('not-replaced');
     await addBackup(world, 'bu1');
     await noteDataState('u1', 'before', stored(1));
@@ -124,9 +123,7 @@ describe('an upgrade that has failed', () => {
     });
     expect(await evidence('u2')).toBe('written');
     expect((await review(rollback, which('u2'))).word).toBe('demo');
-    await expect(begin(rollback, which('u2'), { accepted: [] }, anna)).rejects.toMatchObject({
-      code: 'ROLLBACK-NEW-DATA',
-    });
+    expect(await outcome(begin(rollback, which('u2'), { accepted: [] }, anna))).toBe('ROLLBACK-NEW-DATA');
     await record('u2', 'rolling-back');
     // Until all is stopped clients may write, and only a new rollback looks for that.
     expect((await getUpgrade(which('u2'))).view.offers).toEqual(['roll-back', 'end']);

@@ -1,12 +1,12 @@
 import { execFileSync } from 'node:child_process';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { ownPathsOf, pathsOf } from '@/lib/installations/places';
 import type { ActionContext } from '@/lib/runs/action';
 import { onHost, until } from '@/lib/ssh/test-sandbox';
 import { planDeploy } from '@/lib/testing/case';
 import { buildPackage, packageOf, sandboxVersion, zipOf } from '@/lib/testing/packages';
 import { mustRun, type Outcome, runPlan } from '@/lib/testing/run-plan';
-import { addresses, deployInput, emptyHosts, everywhere, sandboxHosts } from '@/lib/testing/sandbox';
+import { addresses, deployInput, everywhere, sandboxHosts } from '@/lib/testing/sandbox';
 import { planUpgrade } from '@/lib/testing/upgrade-plans';
 import type { UpgradeInput } from './plan';
 import { runUpgradeScript } from './run-upgrade-script';
@@ -53,7 +53,6 @@ beforeAll(async () => {
   const before = deploy.stages.findIndex(({ key }) => key === 'controllers');
   await mustRun({ ...deploy, stages: deploy.stages.slice(0, before) }, { connect });
 });
-afterAll(() => emptyHosts());
 
 describe('before anything is changed', () => {
   test('a version that cannot be downloaded is refused', async () => {

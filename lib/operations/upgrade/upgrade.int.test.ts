@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { pathsOf } from '@/lib/installations/places';
 import { holdPath } from '@/lib/installations/systemd-unit';
 import type { Plan } from '@/lib/runs/plan';
@@ -7,14 +7,7 @@ import { planDeploy } from '@/lib/testing/case';
 import { appendRows, createTable, rowsIn, untilAnswering } from '@/lib/testing/data';
 import { buildPackage, packageOf, sandboxVersion } from '@/lib/testing/packages';
 import { mustRun, type Outcome, outsideDeck, type RunOptions, runPlan } from '@/lib/testing/run-plan';
-import {
-  addresses,
-  deployInput,
-  emptyHosts,
-  everywhere,
-  sandboxHosts,
-  useSandboxBackups,
-} from '@/lib/testing/sandbox';
+import { addresses, deployInput, everywhere, sandboxHosts, useSandboxBackups } from '@/lib/testing/sandbox';
 import { planRollback, planUpgrade, settings } from '@/lib/testing/upgrade-plans';
 
 const dir = '/opt/dolphindb';
@@ -53,7 +46,6 @@ beforeAll(async () => {
   await createTable('dfs://ops');
   await everywhere(`mkdir -p ${dir}/server/plugins/own && echo mine > ${dir}/server/plugins/own/x`);
 });
-afterAll(() => emptyHosts());
 
 describe('a full upgrade in Deck’s own way', () => {
   test('cut off in the middle of the replacement goes on, replaces every program and leaves what is the user’s own', async () => {
