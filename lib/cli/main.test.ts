@@ -1,27 +1,25 @@
 import { spawnSync } from 'node:child_process';
-import { lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { lstatSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { dirForFile } from '@/lib/testing/temp-dir';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-let work: string;
+const work = dirForFile('deck-cli-');
 
 const source = 'lib/cli/main.ts';
 const bundle = () => path.join(work, 'deck.mjs');
 
 // Translating the sources takes most of a call's time, so it is done once for all.
 beforeAll(async () => {
-  work = mkdtempSync(path.join(tmpdir(), 'deck-cli-'));
   const banner = {
     js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
   };
   const how = { bundle: true, platform: 'node', format: 'esm', logLevel: 'error', banner } as const;
   await build({ ...how, absWorkingDir: root, entryPoints: [source], outfile: bundle() });
 });
-afterAll(() => rmSync(work, { recursive: true, force: true }));
 
 function call(program: string[], args: string[]) {
   const result = spawnSync(process.execPath, [...program, ...args], { cwd: root, encoding: 'utf8' });

@@ -3,19 +3,17 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 // biome-ignore lint/style/noRestrictedImports: the tests look at what the commands did
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { sha256 } from '@/lib/sha256';
+import { dirForFile } from '@/lib/testing/temp-dir';
 import { describeDirectories, parseDirectories } from './directories';
 import { readAsBase64, receiveFile, receiveUpload } from './files';
 import { isServer, listProcesses, parseProcesses, terminateProcesses } from './processes';
 
-const { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } =
-  fs;
-const root = mkdtempSync(path.join(tmpdir(), "deck commands ' "));
-afterAll(() => rmSync(root, { recursive: true }));
+const { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } = fs;
+const root = dirForFile("deck commands ' ");
 
 const sh = (command: string, input?: Buffer) => spawnSync('sh', ['-c', command], { input, encoding: 'utf8' });
 /** Ends a process group, if there still is one. */

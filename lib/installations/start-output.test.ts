@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { dirForTest } from '@/lib/testing/temp-dir';
 import { diagnose } from './diagnosis';
 import { logOf, pathsOf } from './places';
 import { fullDisksCommand, outputFiles, parseFullDisks, startOutputCommand } from './start-output';
@@ -25,10 +25,9 @@ const ended = (seconds: number) =>
 const begins = (seconds: number) => `${at(seconds)} <INFO> :Start the server.\n`;
 
 beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'deck-output-'));
+  dir = dirForTest('deck-output-');
   mkdirSync(pathsOf({ dir }).log, { recursive: true });
 });
-afterEach(() => rmSync(dir, { recursive: true }));
 
 describe('the output of the present start', () => {
   test('has no line of an earlier process, not even when the present one could not write any', () => {

@@ -1,8 +1,8 @@
-import { appendFileSync, mkdtempSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { localHost } from '@/lib/testing/local-host';
+import { dirForFile } from '@/lib/testing/temp-dir';
 import { Follower } from './follower';
 import { HostLogReader } from './host-reader';
 import { newer, older, searchNewer, searchOlder } from './search';
@@ -10,8 +10,7 @@ import { longLog, MemoryLog } from './testing';
 import { findTime } from './time-search';
 import type { LogFilter } from './types';
 
-const dir = mkdtempSync(path.join(tmpdir(), "deck logs ' "));
-afterAll(() => rmSync(dir, { recursive: true }));
+const dir = dirForFile("deck logs ' ");
 const file = path.join(dir, 'datanode1.log');
 const reader = () => new HostLogReader(localHost(), file);
 const none: LogFilter = { levels: [], text: '', ignoreCase: false };

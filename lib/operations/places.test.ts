@@ -1,6 +1,5 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { expect, onTestFinished, test } from 'vitest';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
 import { type PlacedInstallation, placed, storedOf } from '@/lib/clusters/layout';
 import type { Places } from '@/lib/clusters/node';
 import { contextOf, type PlacedCluster, place } from '@/lib/clusters/placed';
@@ -14,6 +13,7 @@ import { heldStopStages } from '@/lib/rollout/stop-stages';
 import type { PlanStage } from '@/lib/runs/plan';
 import { hosts } from '@/lib/testing/hosts';
 import { localContext } from '@/lib/testing/local-host';
+import { dirForTest } from '@/lib/testing/temp-dir';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 import { backupStages, restoreStages } from './backup/stages';
 import { writeStages } from './configure/plan';
@@ -124,8 +124,7 @@ test('a controller that joins an agent in such places gets a command: no script 
 });
 
 test('a file with a name of its own comes back after a change of nodes has replaced it', async () => {
-  const home = mkdtempSync(`${tmpdir()}/deck-places-`);
-  onTestFinished(() => rmSync(home, { recursive: true }));
+  const home = dirForTest('deck-places-');
   const file = `${home}/master.conf`;
   const where = { dir: home, places: { ...places, config: home, files: { 'controller.cfg': file } } };
   writeFileSync(file, 'single');

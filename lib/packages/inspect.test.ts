@@ -1,13 +1,12 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { AppError } from '@/lib/errors';
+import { dirForFile } from '@/lib/testing/temp-dir';
 import { inspectPackage } from './inspect';
 import { elf, type Item, layout, zipBytes } from './testing/zip';
 
-const dir = mkdtempSync(path.join(tmpdir(), 'deck-inspect-'));
-afterAll(() => rmSync(dir, { recursive: true, force: true }));
+const dir = dirForFile('deck-inspect-');
 
 let made = 0;
 

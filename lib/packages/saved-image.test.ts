@@ -1,13 +1,12 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { dirForFile } from '@/lib/testing/temp-dir';
 import { imageIn, parseImageName } from './image-name';
 import { inspectImage } from './saved-image';
 
-const folder = mkdtempSync(path.join(tmpdir(), 'deck-image-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = dirForFile('deck-image-');
 
 function entry(name: string, content: Buffer): Buffer {
   const header = Buffer.alloc(512);

@@ -1,9 +1,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import os from 'node:os';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
+import { dirForFile } from '@/lib/testing/temp-dir';
 import { planOf } from './fixtures/plans';
 import { registerAction } from './registry';
 import { planScript } from './script';
@@ -14,13 +14,11 @@ const Args = z.object({
     .array(z.object({ path: z.string(), content: z.string(), mode: z.number().optional() }))
     .default([]),
 });
-let dir: string;
+const dir = dirForFile('deck-script-');
 
 beforeAll(() => {
-  dir = mkdtempSync(path.join(os.tmpdir(), 'deck-script-'));
   registerAction({ name: 'show', args: Args, describe: (args) => args, apply: async () => {} });
 });
-afterAll(() => rmSync(dir, { recursive: true }));
 
 const contents: Record<string, string> = {
   plain: 'mode=controller\nlocalSite=10.0.0.80:8990:controller1\n',

@@ -1,13 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import fc from 'fast-check';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { dirForFile } from '@/lib/testing/temp-dir';
 import { holdsSealed, openValues, sealValues } from './sealed-values';
 
-const dir = mkdtempSync(path.join(tmpdir(), 'deck-seal-'));
+const dir = dirForFile('deck-seal-');
 process.env.DECK_KEY_FILE = path.join(dir, 'key');
-afterAll(() => rmSync(dir, { recursive: true }));
 
 const name = fc.constantFrom('workerNum', 'metricsToken', 'dn1.s3SecretAccessKey', 'name', 'value', 'text');
 const line = fc.tuple(

@@ -1,15 +1,14 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, symlinkSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { freePort } from '@/e2e/support/free-port';
+import { dirForFile } from '@/lib/testing/temp-dir';
 import { connectTo, listen, parseReached } from './reach-commands';
 
-const root = mkdtempSync(path.join(tmpdir(), 'deck-reach-'));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = dirForFile('deck-reach-');
 
 /** `python3` may be a script of a version manager. */
 function realProgram(name: string): string {

@@ -1,11 +1,11 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { checkRollback } from '@/lib/operations/upgrade/check-rollback';
 import { sha256 } from '@/lib/sha256';
 import { localContext } from '@/lib/testing/local-host';
 import { outcome } from '@/lib/testing/outcome';
+import { dirForTest } from '@/lib/testing/temp-dir';
 import { setBackupStore } from './backup-store';
 import { deleteBackup } from './delete-backup';
 import type { Verification } from './types';
@@ -51,7 +51,7 @@ function write(content: string): void {
 }
 
 beforeEach(() => {
-  base = mkdtempSync(join(tmpdir(), 'deck-kept-'));
+  base = dirForTest('deck-kept-');
   place = join(base, 'backups', id);
   mkdirSync(join(place, 'files/configuration'), { recursive: true });
   write('old');
@@ -64,7 +64,6 @@ beforeEach(() => {
     noteVerification: async (_id, _runId, found) => void noted.push(found),
   });
 });
-afterEach(() => rmSync(base, { recursive: true, force: true }));
 
 const remove = (at: { id: string; place: string }) =>
   outcome(deleteBackup.apply(localContext(), { dir: base, ...at }));

@@ -1,25 +1,16 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
+import { dirForTest } from '@/lib/testing/temp-dir';
 import { copyPart, listEntries, parseEntries } from './commands';
 import type { BackupItem, ManifestItem } from './manifest';
 import { checksums, restoreScript } from './restore-script';
 
 let root: string;
 beforeEach(() => {
-  root = realpathSync(mkdtempSync(path.join(tmpdir(), "deck it's a restore-")));
+  root = realpathSync(dirForTest("deck it's a restore-"));
 });
-afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 const at = (...parts: string[]) => path.join(root, ...parts);
 const sh = (line: string) => execFileSync('sh', ['-c', line], { encoding: 'utf8' });

@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { localContext, localHost } from '@/lib/testing/local-host';
+import { dirForTest } from '@/lib/testing/temp-dir';
 import type { TakeBackupArgs } from './args';
 import { compareWithBackup } from './files';
 import type { BackupItem, BackupManifest } from './manifest';
@@ -30,7 +30,7 @@ function meanwhile(line: string): void {
 }
 
 beforeEach(() => {
-  base = mkdtempSync(join(tmpdir(), 'deck-backup-'));
+  base = dirForTest('deck-backup-');
   for (const name of ['part', 'bin']) mkdirSync(at(name));
   // What others write to this disk is not waited for.
   command('sync', 'exit 0');
@@ -38,7 +38,6 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.unstubAllEnvs();
-  rmSync(base, { recursive: true, force: true });
 });
 
 function args(change: Partial<TakeBackupArgs>): TakeBackupArgs {

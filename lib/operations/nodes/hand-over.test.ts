@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process';
-import { mkdir, mkdtemp, readdir, rename, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readdir, rename, writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import type { ActionContext } from '@/lib/runs/action';
 import type { HostConnection } from '@/lib/ssh/types';
+import { dirForTest } from '@/lib/testing/temp-dir';
 import { enter, handedOf, leave, settled, sight } from './hand-over';
 
 const run = promisify(execFile);
@@ -15,7 +15,7 @@ const ctx = {} as ActionContext;
 
 /** A node's home with a directory in it that may be on a disk of its own. */
 async function home() {
-  const path = await mkdtemp(`${tmpdir()}/deck-hand-over-`);
+  const path = dirForTest('deck-hand-over-');
   await mkdir(`${path}/storage/lost+found`, { recursive: true });
   for (const file of ['jobs', 'storage/chunk', 'storage/.hidden']) await writeFile(`${path}/${file}`, file);
   return path;

@@ -1,15 +1,15 @@
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { writeProject } from '@/lib/operations/deploy/write-project';
 import { localContext } from '@/lib/testing/local-host';
+import { dirForFile } from '@/lib/testing/temp-dir';
 import { containedPlaces } from '@/lib/topology/compose';
 import { checkUpgradeHost } from './check-upgrade';
 import { recallPrograms } from './recall-programs';
 import { replacePrograms } from './replace-programs';
 
-const base = mkdtempSync(join(tmpdir(), 'deck-image-'));
+const base = dirForFile('deck-image-');
 const dir = join(base, "it's");
 const text = (name: string) => readFileSync(join(dir, name), 'utf8');
 const record = () => JSON.parse(text('.deck.json')).package;
@@ -50,7 +50,6 @@ beforeAll(() => {
 });
 afterAll(() => {
   process.env.PATH = path;
-  rmSync(base, { recursive: true });
 });
 
 test('an installation is known by its image, gets another one with nothing else changed, and the old one back', async () => {

@@ -2,22 +2,20 @@ import {
   createWriteStream,
   existsSync,
   mkdirSync,
-  mkdtempSync,
   readFileSync,
   renameSync,
-  rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 // @ts-expect-error yazl has no types
 import yazl from 'yazl';
 import type { BackupItem } from '@/lib/operations/backup/manifest';
 import { sha256 } from '@/lib/sha256';
 import { localContext, localHost } from '@/lib/testing/local-host';
+import { dirForTest } from '@/lib/testing/temp-dir';
 import { checkUpgradeHost } from './check-upgrade';
 import { lookCommand, parseLook } from './look';
 import { recallPrograms } from './recall-programs';
@@ -65,7 +63,7 @@ const args = () => ({ clusterId: 'c1', clusterName: 'demo', dir, zip, package: p
 const oldArgs = () => ({ clusterId: 'c1', clusterName: 'demo', dir, version: '2.00.11.3' });
 
 beforeEach(async () => {
-  base = mkdtempSync(join(tmpdir(), 'deck-upgrade-'));
+  base = dirForTest('deck-upgrade-');
   dir = join(base, "it's");
   for (const [name, content] of Object.entries(old)) write(name, content);
   const marker = {
@@ -87,7 +85,6 @@ beforeEach(async () => {
   made.end();
   await pipeline(made.outputStream, createWriteStream(zip));
 });
-afterEach(() => rmSync(base, { recursive: true }));
 
 describe('the look before an upgrade', () => {
   test('asks for space although an earlier package lies ready, and no more once the new one does', async () => {

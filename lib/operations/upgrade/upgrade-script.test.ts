@@ -1,20 +1,12 @@
 import { spawnSync } from 'node:child_process';
-import {
-  createWriteStream,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { createWriteStream, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 // @ts-expect-error yazl has no types
 import yazl from 'yazl';
 import { sha256 } from '@/lib/sha256';
+import { dirForTest } from '@/lib/testing/temp-dir';
 import type { UpgradeScriptArgs } from './args';
 import { hookText, KNOWN_WORDS, prepareCommand, questionsFor, scriptPathsOf } from './upgrade-script';
 import { scriptFailure } from './upgrade-script-errors';
@@ -39,7 +31,7 @@ async function writeZip(file: string): Promise<string> {
 }
 
 beforeEach(async () => {
-  base = mkdtempSync(path.join(tmpdir(), 'deck-script-'));
+  base = dirForTest('deck-script-');
   const dir = path.join(base, "it's");
   mkdirSync(path.join(dir, 'server/clusterDemo'), { recursive: true });
   mkdirSync(path.join(dir, '.deck'));
@@ -51,7 +43,6 @@ beforeEach(async () => {
   const pkg = { id: 'p', fileName: 'package.zip', version: '2.00.12.1', variant: 'JIT', sha256 };
   args = { clusterId: 'c', clusterName: 'demo', dir, mode: 'offline', zip, package: pkg };
 });
-afterEach(() => rmSync(base, { recursive: true }));
 
 /** Runs the script as the action does, but with its answers on standard input. */
 function runScript() {

@@ -1,0 +1,16 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, onTestFinished } from 'vitest';
+
+function tempDir(prefix: string, atEnd: (remove: () => void) => void): string {
+  const dir = mkdtempSync(join(tmpdir(), prefix));
+  atEnd(() => rmSync(dir, { recursive: true, force: true }));
+  return dir;
+}
+
+/** Gives an empty directory that goes after the last test; for the top of a test file. */
+export const dirForFile = (prefix: string) => tempDir(prefix, afterAll);
+
+/** Gives an empty directory that goes after the running test; for a test or its `beforeEach`. */
+export const dirForTest = (prefix: string) => tempDir(prefix, onTestFinished);
