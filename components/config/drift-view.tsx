@@ -9,6 +9,7 @@ import { Notice } from '@/components/ui/notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
 import { useWhen } from '@/components/ui/time';
+import { groupBy } from '@/lib/group-by';
 import { useT } from '@/lib/i18n/client';
 import type { DriftItem, DriftReport } from '@/lib/revisions/types';
 import { useConfig } from './config-provider';
@@ -72,14 +73,14 @@ export function DriftView() {
           </EmptyState>
         </Panel>
       ) : null}
-      {byDocument(open).map(([key, items]) => (
+      {[...groupBy(open, ({ key }) => key)].map(([key, items]) => (
         <DocumentDrift key={key} documentKey={key} items={items} onReport={take} />
       ))}
       {ignored.length > 0 ? (
         <details>
           <summary>{t({ en: `${ignored.length} ignored`, zh: `已忽略 ${ignored.length} 项` })}</summary>
           <div className="flex flex-col gap-3 pt-2">
-            {byDocument(ignored).map(([key, items]) => (
+            {[...groupBy(ignored, ({ key }) => key)].map(([key, items]) => (
               <Panel key={key} title={<span className="font-mono text-[13px]">{key}</span>}>
                 <IgnoredDrift items={items} onReport={take} />
               </Panel>
@@ -89,12 +90,6 @@ export function DriftView() {
       ) : null}
     </div>
   );
-}
-
-function byDocument(items: DriftItem[]): [string, DriftItem[]][] {
-  const groups = new Map<string, DriftItem[]>();
-  for (const item of items) groups.set(item.key, [...(groups.get(item.key) ?? []), item]);
-  return [...groups];
 }
 
 function IgnoredDrift({ items, onReport }: { items: DriftItem[]; onReport: (report: DriftReport) => void }) {

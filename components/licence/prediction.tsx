@@ -2,18 +2,14 @@
 
 import { Badge } from '@/components/ui/badge';
 import { Table, Td } from '@/components/ui/table';
+import { groupBy } from '@/lib/group-by';
 import { useT } from '@/lib/i18n/client';
 import type { NodePrediction } from '@/lib/operations/licence/predict';
 import { wayWords } from './words';
 
 /** Nodes with the same way for the same reasons share a row. */
 function groups(nodes: NodePrediction[]): NodePrediction[][] {
-  const found = new Map<string, NodePrediction[]>();
-  for (const node of nodes) {
-    const key = JSON.stringify([node.way, node.reasons]);
-    found.set(key, [...(found.get(key) ?? []), node]);
-  }
-  return [...found.values()];
+  return [...groupBy(nodes, ({ way, reasons }) => JSON.stringify([way, reasons])).values()];
 }
 
 /** What every node will do with the new licence, and why. */

@@ -2,12 +2,10 @@
 
 import { Badge } from '@/components/ui/badge';
 import { useT } from '@/lib/i18n/client';
-import { licenceDaysLeft } from '@/lib/licences/licence-days';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/licence-days';
 import type { LicenceTerms } from '@/lib/licences/terms';
 import { counted } from '@/lib/text';
 import { kindWords, noLimit } from './words';
-
-const soonDays = 30;
 
 /** The last day with the days that are left; `at` in ms since 1970. */
 export function Expiry({ last, at }: { last: string; at: number }) {
@@ -16,7 +14,7 @@ export function Expiry({ last, at }: { last: string; at: number }) {
   if (days === undefined) return <>—</>;
   if (days < 0) return <Badge tone="failed">{t({ en: `expired ${last}`, zh: `已于 ${last} 到期` })}</Badge>;
   const left = t({ en: `${counted(days, 'day')} left`, zh: `剩余 ${days} 天` });
-  if (days <= soonDays)
+  if (days <= SOON_DAYS)
     return (
       <Badge tone="attention">
         {last}, {left}

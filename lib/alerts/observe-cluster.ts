@@ -1,4 +1,4 @@
-import { licenceDaysLeft } from '@/lib/licences/licence-days';
+import { licenceDaysLeft } from '@/lib/licence-days';
 import { counted } from '@/lib/text';
 import { minuteOf } from './moment';
 import type { Observed, Rule, Scene } from './types';

@@ -56,7 +56,7 @@ export const rowsOf = ({ installations }: Pick<Stored, 'installations'>): Stored
 /** Gives a cluster with its installations; throws NOT-FOUND, PLAN-DIRECTORY for a draft, PLAN-HOST-MISSING and SpecError. */
 export async function placedCluster(clusterId: string): Promise<PlacedCluster> {
   const cluster = await db().cluster.findUnique({ where: { id: clusterId }, include: whereItLies });
-  if (!cluster) throw new AppError('NOT-FOUND', { en: 'There is no such cluster.', zh: '集群不存在。' });
+  if (!cluster) throw noSuchCluster();
   const { id, name, installDir, deployedAt } = cluster;
   if (!deployedAt) installDirectory(installDir);
   const [spec, hosts, rows] = [ClusterSpec.parse(cluster.spec), hostsOf(cluster), rowsOf(cluster)];
@@ -114,4 +114,9 @@ export async function storeInstallations(
 /** Gives what planners need of a placed cluster. */
 export function contextOf({ id, name, installations }: PlacedCluster): ClusterContext {
   return { owner: { clusterId: id, clusterName: name }, installations };
+}
+
+/** Gives the error for an id that no cluster has. */
+export function noSuchCluster(): AppError {
+  return new AppError('NOT-FOUND', { en: 'There is no such cluster.', zh: '集群不存在。' });
 }

@@ -1,13 +1,13 @@
 import 'server-only';
 import { db } from '@/lib/db/client';
 import type { Prisma } from '@/lib/db/generated/client';
-import { AppError } from '@/lib/errors';
 import { EVERYWHERE } from '@/lib/hosts/address-range';
 import { forNodes } from '@/lib/hosts/node-address';
 import { versionName } from '@/lib/packages/name';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { ClusterSpec } from '@/lib/topology/spec';
 import { unconfirmed } from './console-account';
+import { noSuchCluster } from './placed';
 import { ClusterProgress, type ClusterSummary, type ClusterView } from './schemas';
 
 const include = {
@@ -59,7 +59,7 @@ export async function clusterNodes(): Promise<{ id: string; name: string; nodes:
 /** Gives one cluster with everything the wizard shows and no secret; throws NOT-FOUND. */
 export async function getCluster(id: string): Promise<ClusterView> {
   const cluster = await db().cluster.findUnique({ where: { id }, include });
-  if (!cluster) throw new AppError('NOT-FOUND', { en: 'There is no such cluster.', zh: '集群不存在。' });
+  if (!cluster) throw noSuchCluster();
   const spec = ClusterSpec.parse(cluster.spec);
   return {
     ...summary(cluster),

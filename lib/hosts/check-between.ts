@@ -2,6 +2,7 @@ import 'server-only';
 import { db } from '@/lib/db/client';
 import { AppError, toAppError } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/say';
 import { connectHost } from '@/lib/ssh/connect';
 import { forNodes } from './node-address';
 import { checkBetween } from './probe/between';
@@ -73,14 +74,10 @@ export async function checkJoining(
 
 function notAsked(address: string, error: unknown): Finding {
   const { code, text, detail } = toAppError(error);
-  return {
-    rule: code,
-    severity: 'warning',
+  return say.warning(code, {
+    en: `Whether the new hosts and ${address} reach each other could not be tested: ${text.en}`,
+    zh: `无法测试新主机与 ${address} 之间是否互通：${text.zh}`,
     host: address,
-    message: {
-      en: `Whether the new hosts and ${address} reach each other could not be tested: ${text.en}`,
-      zh: `无法测试新主机与 ${address} 之间是否互通：${text.zh}`,
-    },
     ...(detail.seen && { seen: detail.seen }),
-  };
+  });
 }

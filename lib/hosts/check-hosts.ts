@@ -1,5 +1,6 @@
 import 'server-only';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/audit/write';
+import { closeAfter } from '@/lib/closing';
 import { db } from '@/lib/db/client';
 import { Prisma } from '@/lib/db/generated/client';
 import { toAppError } from '@/lib/errors';
@@ -21,12 +22,7 @@ const atOnce = 10;
 
 /** Connects to a host of the inventory for one piece of work and closes the connection whatever happens. */
 export async function withHost<T>(hostId: string, work: (conn: HostConnection) => Promise<T>): Promise<T> {
-  const conn = await connectHost(await targetFor(hostId), { timeoutMs: connectMs });
-  try {
-    return await work(conn);
-  } finally {
-    conn.close();
-  }
+  return closeAfter(await connectHost(await targetFor(hostId), { timeoutMs: connectMs }), work);
 }
 
 const json = (value: unknown) => JSON.parse(JSON.stringify(value));

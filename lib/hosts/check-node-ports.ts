@@ -1,6 +1,7 @@
 import 'server-only';
 import { type AppError, findingOf, toAppError } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/say';
 import { openThrough } from '@/lib/ssh/dial';
 import { openSocket } from '@/lib/ssh/open-socket';
 import type { HostConnection, SshTarget } from '@/lib/ssh/types';
@@ -24,13 +25,9 @@ interface Reached {
 }
 
 function closed(address: string, port: number, { detail: { seen } }: AppError): Finding {
-  return {
-    rule: 'H-NET-02',
-    severity: 'warning',
-    message: {
-      en: `Deck cannot connect to ${address}:${port} directly.`,
-      zh: `Deck 无法直接连接 ${address}:${port}。`,
-    },
+  return say.warning('H-NET-02', {
+    en: `Deck cannot connect to ${address}:${port} directly.`,
+    zh: `Deck 无法直接连接 ${address}:${port}。`,
     ...(seen && { seen }),
     why: {
       en: 'There it asks nodes for their state and changes their configuration.',
@@ -41,7 +38,7 @@ function closed(address: string, port: number, { detail: { seen } }: AppError): 
       zh: '请将本主机的“节点端口”设为“经 SSH 转发”，或在防火墙中对 Deck 开放节点端口。',
     },
     fix: THROUGH_SSH,
-  };
+  });
 }
 
 /** Finds out whether Deck gets to the ports of nodes in the way that is chosen for this host: at a node that runs, else at a listener of a moment. */

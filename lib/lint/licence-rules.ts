@@ -1,5 +1,6 @@
 import { show } from '@/lib/config/show';
 import type { Finding } from '@/lib/finding';
+import { SOON_DAYS } from '@/lib/licence-days';
 import { collect } from './collect';
 import type { LicenceFacts } from './facts';
 import { make } from './make';
@@ -7,7 +8,6 @@ import { type Model, numberOf, type Process } from './model';
 import { above } from './version';
 
 const DAY = 86_400_000;
-const SOON_DAYS = 30;
 
 /** Checks the licence by itself and against the cluster: V-LIC-01 to 04, V-RES-01, 05 and 06. */
 export function* licenceRules(model: Model): Iterable<Finding> {

@@ -1,7 +1,7 @@
 import 'server-only';
 import { locate, nodesIn } from '@/lib/clusters/layout';
 import type { NodeArgs } from '@/lib/clusters/node';
-import { hostsOf, rowsOf, whereItLies } from '@/lib/clusters/placed';
+import { hostsOf, noSuchCluster, rowsOf, whereItLies } from '@/lib/clusters/placed';
 import { db } from '@/lib/db/client';
 import { AppError } from '@/lib/errors';
 import { logOf, outputsOf, pathsOf } from '@/lib/installations/places';
@@ -17,7 +17,7 @@ export interface PlacedNode extends NodeArgs {
 /** Gives all nodes of a cluster with their places; throws NOT-FOUND and as `locate`. */
 export async function placedNodes(clusterId: string): Promise<PlacedNode[]> {
   const cluster = await db().cluster.findUnique({ where: { id: clusterId }, include: whereItLies });
-  if (!cluster) throw new AppError('NOT-FOUND', { en: 'There is no such cluster.', zh: '集群不存在。' });
+  if (!cluster) throw noSuchCluster();
   const installations = locate(rowsOf(cluster), ClusterSpec.parse(cluster.spec), hostsOf(cluster));
   return installations.flatMap((at) =>
     nodesIn(at).map((node) => {

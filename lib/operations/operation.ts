@@ -13,8 +13,8 @@ import { outlineOf, previewOf } from '@/lib/runs/outline';
 import type { PlanPreview, StageOutline } from '@/lib/runs/outline-view';
 import type { Plan, PlanStage } from '@/lib/runs/plan';
 import { planHosts } from '@/lib/runs/plan-schema';
+import { say } from '@/lib/say';
 import type { Text } from '@/lib/text';
-import { say } from './say';
 
 /** What every input has. */
 type Asked = { clusterId: string };

@@ -1,3 +1,4 @@
+import { closeAfter } from '@/lib/closing';
 import { consoleAccount } from '@/lib/clusters/console-account';
 import { controllersOf } from '@/lib/clusters/layout';
 import type { NodeArgs } from '@/lib/clusters/node';
@@ -10,12 +11,7 @@ type Work<T> = (session: DdbSession) => Promise<T>;
 
 /** Runs `work` on a proven node without signing in, and closes the session. Throws as `openNode`. */
 export async function asGuest<T>(node: NodeArgs, timeoutMs: number, work: Work<T>): Promise<T> {
-  const session = await openNode(node, timeoutMs);
-  try {
-    return await work(session);
-  } finally {
-    session.close();
-  }
+  return closeAfter(await openNode(node, timeoutMs), work);
 }
 
 /** Runs `work` on a cluster's leader with the console account; `timeoutMs` is also how long an election is waited for. Throws as `onProvenLeader`. */

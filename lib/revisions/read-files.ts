@@ -1,4 +1,5 @@
 import 'server-only';
+import { closeAfter } from '@/lib/closing';
 import { AppError, isAppError, toAppError } from '@/lib/errors';
 import { groupBy } from '@/lib/group-by';
 import { targetFor } from '@/lib/hosts/target';
@@ -52,12 +53,7 @@ function problemOf(error: unknown): Text {
 
 /** Runs work on one host over the connection that all short looks for pages share. Throws what connecting throws. */
 export async function onHost<T>(hostId: string, work: (conn: HostConnection) => Promise<T>): Promise<T> {
-  const conn = await pool().get(await targetFor(hostId), { timeoutMs: READ_MS });
-  try {
-    return await work(conn);
-  } finally {
-    conn.close();
-  }
+  return closeAfter(await pool().get(await targetFor(hostId), { timeoutMs: READ_MS }), work);
 }
 
 async function readHost(hostId: string, places: FilePlace[]): Promise<FileContent[]> {

@@ -1,4 +1,5 @@
 import 'server-only';
+import { closeAfter } from '@/lib/closing';
 import { consoleAccount } from '@/lib/clusters/console-account';
 import { controllersOf } from '@/lib/clusters/layout';
 import type { NodeArgs } from '@/lib/clusters/node';
@@ -36,13 +37,10 @@ async function ask(
   site: Site,
   account: { user: string; password: string },
 ): Promise<Record<GroupKey, string>> {
-  const session = await opener(controllers)(site, ASK_MS);
-  try {
+  return closeAfter(await opener(controllers)(site, ASK_MS), async (session) => {
     await session.login(account.user, account.password, { timeoutMs: ASK_MS });
-    return await groupTexts(session);
-  } finally {
-    session.close();
-  }
+    return groupTexts(session);
+  });
 }
 
 const behind = (site: Site): Text => ({

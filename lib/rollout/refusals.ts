@@ -2,98 +2,78 @@ import type { NodeArgs } from '@/lib/clusters/node';
 import { typeName } from '@/lib/clusters/typed-name';
 import { AppError } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/say';
 import { namesOf } from '@/lib/topology/nodes';
 
 /** Gives the refusal for nodes that the cluster does not have any more. */
 export function goneRefusal(aliases: string[]): Finding {
   const list = aliases.join(', ');
-  return {
-    rule: 'OPERATE-GONE',
-    severity: 'error',
-    message: { en: `The cluster has no node ${list}.`, zh: `集群中没有节点 ${list}。` },
+  return say.error('OPERATE-GONE', {
+    en: `The cluster has no node ${list}.`,
+    zh: `集群中没有节点 ${list}。`,
     remedy: { en: 'Load the page again and choose the nodes anew.', zh: '请刷新页面后重新选择节点。' },
-  };
+  });
 }
 
 /** Gives the refusal for a stop that leaves too few controllers for a leader. */
 export function majorityRefusal(away: NodeArgs[], left: number, total: number): Finding {
   const needed = Math.floor(total / 2) + 1;
-  return {
-    rule: 'OPERATE-MAJORITY',
-    severity: 'error',
-    message: {
-      en: `Without ${namesOf(away)} only ${left} of ${total} controllers are left; the cluster needs ${needed} to have a leader.`,
-      zh: `停止 ${namesOf(away)} 后，${total} 个控制节点仅剩 ${left} 个；集群至少需要 ${needed} 个才能选出 leader。`,
-    },
+  return say.error('OPERATE-MAJORITY', {
+    en: `Without ${namesOf(away)} only ${left} of ${total} controllers are left; the cluster needs ${needed} to have a leader.`,
+    zh: `停止 ${namesOf(away)} 后，${total} 个控制节点仅剩 ${left} 个；集群至少需要 ${needed} 个才能选出 leader。`,
     remedy: {
       en: 'Restart them one by one (rolling restart), start the controllers that are down, or stop the whole cluster.',
       zh: '请改用滚动重启逐个重启，或先启动已停止的控制节点，或停止整个集群。',
     },
-  };
+  });
 }
 
 /** Gives the refusal for a stop that takes data away; it can be accepted. */
 export function loneRefusal(away: { alias: string }[], lone: { count: number; examples: string[] }): Finding {
   const some = lone.examples.slice(0, 3).join(', ');
   const [only, ...more] = away;
-  return {
-    rule: 'OPERATE-LAST-REPLICA',
-    severity: 'error',
+  return say.error('OPERATE-LAST-REPLICA', {
+    en: `${lone.count} chunks have no other online replica than on ${namesOf(away)}, for example ${some}. Nobody can read or write them meanwhile.`,
+    zh: `${lone.count} 个 chunk 仅在 ${namesOf(away)} 上有在线副本（例如 ${some}）。操作期间这些数据无法读写。`,
     accept: 'word',
     ...(only && more.length === 0 && { alias: only.alias }),
-    message: {
-      en: `${lone.count} chunks have no other online replica than on ${namesOf(away)}, for example ${some}. Nobody can read or write them meanwhile.`,
-      zh: `${lone.count} 个 chunk 仅在 ${namesOf(away)} 上有在线副本（例如 ${some}）。操作期间这些数据无法读写。`,
-    },
     remedy: {
       en: 'Start the nodes with the other replicas first, or type the word to accept it.',
       zh: '请先启动其他副本所在的节点；若确认接受，请输入指定内容。',
     },
-  };
+  });
 }
 
 /** Gives what has to be accepted before the whole cluster goes down. */
 export function wholeRefusal(clusterName: string): Finding {
-  return {
-    rule: 'OPERATE-CONFIRM',
-    severity: 'warning',
+  return say.warning('OPERATE-CONFIRM', {
+    en: 'Data and compute nodes first, then agents, then controllers, each by a safe shutdown that may take minutes. Nobody can read or write until the cluster is started again.',
+    zh: '依次安全关闭数据节点和计算节点、代理节点、控制节点，可能需要数分钟。再次启动之前无法读写数据。',
     accept: 'word',
-    message: {
-      en: 'Data and compute nodes first, then agents, then controllers, each by a safe shutdown that may take minutes. Nobody can read or write until the cluster is started again.',
-      zh: '依次安全关闭数据节点和计算节点、代理节点、控制节点，可能需要数分钟。再次启动之前无法读写数据。',
-    },
     remedy: typeName(clusterName),
-  };
+  });
 }
 
 /** Gives the refusal for a start whose agents are down. */
 export function agentRefusal(nodes: NodeArgs[], agents: NodeArgs[]): Finding {
-  return {
-    rule: 'OPERATE-AGENT-DOWN',
-    severity: 'error',
-    message: {
-      en: `${namesOf(nodes)} cannot be started: the leader does not see ${namesOf(agents)}, which starts nodes on ${agents.map(({ address }) => address).join(', ')}.`,
-      zh: `无法启动 ${namesOf(nodes)}：leader 未检测到负责启动的代理节点 ${namesOf(agents)}（${agents.map(({ address }) => address).join('、')}）。`,
-    },
+  return say.error('OPERATE-AGENT-DOWN', {
+    en: `${namesOf(nodes)} cannot be started: the leader does not see ${namesOf(agents)}, which starts nodes on ${agents.map(({ address }) => address).join(', ')}.`,
+    zh: `无法启动 ${namesOf(nodes)}：leader 未检测到负责启动的代理节点 ${namesOf(agents)}（${agents.map(({ address }) => address).join('、')}）。`,
     remedy: { en: 'Start the agents first.', zh: '请先启动代理节点。' },
     fix: 'start-agents',
-  };
+  });
 }
 
 /** Gives the refusal for nodes that only a leader could start. */
 export function leaderRefusal(nodes: NodeArgs[], up: number, total: number): Finding {
-  return {
-    rule: 'OPERATE-NO-LEADER',
-    severity: 'error',
-    message: {
-      en: `${namesOf(nodes)} cannot be started: there is no leader, ${up} of ${total} controllers answer.`,
-      zh: `无法启动 ${namesOf(nodes)}：当前没有 leader，${total} 个控制节点中有 ${up} 个应答。`,
-    },
+  return say.error('OPERATE-NO-LEADER', {
+    en: `${namesOf(nodes)} cannot be started: there is no leader, ${up} of ${total} controllers answer.`,
+    zh: `无法启动 ${namesOf(nodes)}：当前没有 leader，${total} 个控制节点中有 ${up} 个应答。`,
     remedy: {
       en: 'Start the controllers first, or start the whole cluster.',
       zh: '请先启动控制节点，或启动整个集群。',
     },
-  };
+  });
 }
 
 /** Gives the refusal for a rolling restart that would wait for a leader before it stops anything. */

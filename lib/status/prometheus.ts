@@ -1,7 +1,7 @@
 import 'server-only';
 import { collectDefaultMetrics, Gauge, Registry } from 'prom-client';
 import { metricNames, type NodeMetric } from '@/lib/dolphindb/perf-columns';
-import { licenceDaysLeft } from '@/lib/licences/licence-days';
+import { licenceDaysLeft } from '@/lib/licence-days';
 import { singleton } from '@/lib/singleton';
 import { statusHub } from './hub';
 import type { ClusterStatus, NodeStatus } from './types';

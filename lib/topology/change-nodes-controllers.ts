@@ -1,12 +1,8 @@
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/say';
 import { movedNodes, type NodesWish, removedNodes } from './change-nodes';
 import { nodesOf } from './nodes';
 import type { ClusterSpec } from './spec';
-
-/** Gives an error about a change of nodes. */
-export function fault(rule: string, about: Partial<Finding>, en: string, zh: string): Finding {
-  return { rule, severity: 'error', message: { en, zh }, ...about };
-}
 
 /** Gives what speaks against the controllers that a change would leave; `after` is the cluster as it is to be. */
 export function* controllerFindings(
@@ -21,36 +17,28 @@ export function* controllerFindings(
   if (!after.ha) {
     const moves = movedNodes(spec, wish).some(({ to }) => to.role === 'controller');
     if (moves) {
-      yield fault(
-        'SETUP-MOVE-CONTROLLER',
-        {},
-        'A single controller cannot be moved: use “Enable high availability…” first, then move it',
-        '单控制节点不能迁移，请先使用“启用高可用…”，再进行迁移',
-      );
+      yield say.error('SETUP-MOVE-CONTROLLER', {
+        en: 'A single controller cannot be moved: use “Enable high availability…” first, then move it',
+        zh: '单控制节点不能迁移，请先使用“启用高可用…”，再进行迁移',
+      });
       return;
     }
-    yield fault(
-      'V-TOP-10',
-      {},
-      'A cluster without high availability has exactly one controller; use “Enable high availability…” to add more',
-      '非高可用集群只能有一个控制节点；如需增加，请使用“启用高可用…”',
-    );
+    yield say.error('V-TOP-10', {
+      en: 'A cluster without high availability has exactly one controller; use “Enable high availability…” to add more',
+      zh: '非高可用集群只能有一个控制节点；如需增加，请使用“启用高可用…”',
+    });
     return;
   }
   if (count < 3)
-    yield fault(
-      'V-TOP-11',
-      {},
-      `A high-availability cluster needs at least 3 controllers, not ${count}`,
-      `高可用集群至少需要 3 个控制节点，变更后为 ${count} 个`,
-    );
+    yield say.error('V-TOP-11', {
+      en: `A high-availability cluster needs at least 3 controllers, not ${count}`,
+      zh: `高可用集群至少需要 3 个控制节点，变更后为 ${count} 个`,
+    });
   if (count % 2 === 0)
-    yield fault(
-      'V-TOP-12',
-      {},
-      `The number of controllers must be odd, not ${count}`,
-      `控制节点的数量必须为奇数，变更后为 ${count}`,
-    );
+    yield say.error('V-TOP-12', {
+      en: `The number of controllers must be odd, not ${count}`,
+      zh: `控制节点的数量必须为奇数，变更后为 ${count}`,
+    });
   // All of them are new where high availability is enabled: the data nodes tell them.
   if (!wish.ha) yield* metadataFindings(spec, after);
 }
@@ -61,10 +49,8 @@ function* metadataFindings(spec: ClusterSpec, after: ClusterSpec): Iterable<Find
   const known = new Set(nodesOf(spec, 'controller').map(({ alias }) => alias));
   const fresh = all.filter(({ alias }) => !known.has(alias)).length;
   if (fresh * 2 < all.length) return;
-  yield fault(
-    'SETUP-METADATA',
-    {},
-    `${fresh} of ${all.length} controllers would be new and know nothing: they could elect a leader among themselves, and databases, users and rights would be lost. Replace fewer than half at a time`,
-    `${all.length} 个控制节点中有 ${fresh} 个是没有元数据的新节点，它们可能自行选出 leader，导致库表、用户和权限丢失。每次更换的控制节点须少于半数`,
-  );
+  yield say.error('SETUP-METADATA', {
+    en: `${fresh} of ${all.length} controllers would be new and know nothing: they could elect a leader among themselves, and databases, users and rights would be lost. Replace fewer than half at a time`,
+    zh: `${all.length} 个控制节点中有 ${fresh} 个是没有元数据的新节点，它们可能自行选出 leader，导致库表、用户和权限丢失。每次更换的控制节点须少于半数`,
+  });
 }

@@ -1,5 +1,6 @@
 import { siteOf } from '@/lib/config/site';
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/say';
 import { type NodesWish, removedNodes } from './change-nodes';
 import type { ClusterSpec } from './spec';
 
@@ -14,27 +15,22 @@ export function driftOfRows(spec: ClusterSpec, wish: NodesWish, rows: string[]):
   const own = new Set(spec.nodes.map(siteOf));
   const missing = stored.filter((site) => !there.has(site) && !leaving.has(site));
   const foreign = [...there].filter((site) => !own.has(site) && !planned.has(site));
-  const say = (seen: string, en: string, zh: string): Finding => ({
-    rule: 'SETUP-DRIFT',
-    severity: 'error',
-    message: { en, zh },
-    file: 'cluster.nodes',
-    seen,
-  });
   return [
     ...missing.map((site) =>
-      say(
-        site,
-        'The leader does not list a node that Deck knows; settle the difference first',
-        'leader 的节点列表中缺少 Deck 已知的节点，请先处理该差异',
-      ),
+      say.error('SETUP-DRIFT', {
+        en: 'The leader does not list a node that Deck knows; settle the difference first',
+        zh: 'leader 的节点列表中缺少 Deck 已知的节点，请先处理该差异',
+        file: 'cluster.nodes',
+        seen: site,
+      }),
     ),
     ...foreign.map((site) =>
-      say(
-        site,
-        'The leader lists a node that Deck does not know; settle the difference first',
-        'leader 的节点列表中有 Deck 未知的节点，请先处理该差异',
-      ),
+      say.error('SETUP-DRIFT', {
+        en: 'The leader lists a node that Deck does not know; settle the difference first',
+        zh: 'leader 的节点列表中有 Deck 未知的节点，请先处理该差异',
+        file: 'cluster.nodes',
+        seen: site,
+      }),
     ),
   ];
 }

@@ -1,6 +1,7 @@
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/say';
 import { changedSpec, leavingNodes, ledBy, movedNodes, type NodesWish } from './change-nodes';
-import { controllerFindings, fault } from './change-nodes-controllers';
+import { controllerFindings } from './change-nodes-controllers';
 import { type Claims, freeShift, portFinding, portOwners } from './claims';
 import { isAlias } from './names';
 import { isWorker, nodesOf, nodesOn } from './nodes';
@@ -57,38 +58,49 @@ function* newNodeFindings(
     ...spec.nodes.filter((known) => !wish.remove.includes(known.alias)),
     ...wish.add.slice(0, index),
   ];
-  const say = (rule: string, en: string, zh: string) => fault(rule, about, en, zh);
   if (!isAlias(alias)) {
-    yield say(
-      'V-TOP-02',
-      `"${alias}" is not an alias (letters, digits, _ and -)`,
-      `“${alias}”不是合法的别名（仅限字母、数字、_ 和 -）`,
-    );
+    yield say.error('V-TOP-02', {
+      en: `"${alias}" is not an alias (letters, digits, _ and -)`,
+      zh: `“${alias}”不是合法的别名（仅限字母、数字、_ 和 -）`,
+      ...about,
+    });
   }
   const moves = movedNodes(spec, wish).some(({ to }) => to === node);
   const taken = others.some((other) => other.alias === alias);
   if (taken || (!moves && spec.nodes.some((known) => known.alias === alias))) {
-    yield say('V-TOP-01', `The alias ${alias} is already used`, `别名 ${alias} 已被使用`);
+    yield say.error('V-TOP-01', {
+      en: `The alias ${alias} is already used`,
+      zh: `别名 ${alias} 已被使用`,
+      ...about,
+    });
   }
   if (!Number.isInteger(port) || port < 1 || port > 65535)
-    yield say('V-TOP-04', `${port} is not a port`, `${port} 不是合法的端口`);
+    yield say.error('V-TOP-04', { en: `${port} is not a port`, zh: `${port} 不是合法的端口`, ...about });
   const clash = others.find((other) => other.host === host && other.port === port);
   if (clash) {
-    yield say(
-      'V-TOP-03',
-      `Port ${port} of ${host} belongs to ${clash.alias}`,
-      `${host} 的端口 ${port} 已被 ${clash.alias} 使用`,
-    );
+    yield say.error('V-TOP-03', {
+      en: `Port ${port} of ${host} belongs to ${clash.alias}`,
+      zh: `${host} 的端口 ${port} 已被 ${clash.alias} 使用`,
+      ...about,
+    });
   }
   const hosts = [...spec.hosts, ...wish.hosts];
   if (!hosts.some(({ address }) => address === host))
-    yield say('SETUP-HOST', `${host} is not a host of this cluster`, `${host} 不是本集群的主机`);
+    yield say.error('SETUP-HOST', {
+      en: `${host} is not a host of this cluster`,
+      zh: `${host} 不是本集群的主机`,
+      ...about,
+    });
   if (computeGroup && role !== 'computenode')
-    yield say('V-TOP-21', `Only compute nodes belong to a compute group`, '只有计算节点可以属于计算组');
+    yield say.error('V-TOP-21', {
+      en: `Only compute nodes belong to a compute group`,
+      zh: '只有计算节点可以属于计算组',
+      ...about,
+    });
   if (computeGroup && !alias.startsWith(computeGroup)) {
     const en = `The alias of a node of compute group ${computeGroup} should begin with ${computeGroup}`;
     const zh = `计算组 ${computeGroup} 中节点的别名应以 ${computeGroup} 开头`;
-    yield { ...fault('V-TOP-19', about, en, zh), severity: 'warning' };
+    yield say.warning('V-TOP-19', { en, zh, ...about });
   }
   yield* zoneFindings(spec, node, zone);
 }
@@ -114,7 +126,7 @@ function zoneFindings(spec: ClusterSpec, node: NodeSpec, zone: string | undefine
   const zh = list
     ? `${node.alias} 必须选择集群已有的 zone：${list}`
     : '集群未使用 zone，不能只为单个节点设置';
-  return [fault('V-TOP-20', { alias: node.alias }, en, zh)];
+  return [say.error('V-TOP-20', { en, zh, alias: node.alias })];
 }
 
 function* hostFindings(after: ClusterSpec, wish: NodesWish): Iterable<Finding> {
@@ -125,17 +137,24 @@ function* hostFindings(after: ClusterSpec, wish: NodesWish): Iterable<Finding> {
     const workers = nodes.filter(isWorker).map(({ alias }) => alias);
     const about = { host: address };
     if (agents > 1) {
-      yield fault('V-TOP-08', about, `${address} would have two agents`, `${address} 上会有两个代理节点`);
+      yield say.error('V-TOP-08', {
+        en: `${address} would have two agents`,
+        zh: `${address} 上会有两个代理节点`,
+        ...about,
+      });
     } else if (agents === 0 && workers.length > 0) {
       const list = workers.join(', ');
-      yield fault(
-        'V-TOP-09',
-        about,
-        `${address} has no agent to start ${list}`,
-        `${address} 上没有代理节点，无法启动 ${list}`,
-      );
+      yield say.error('V-TOP-09', {
+        en: `${address} has no agent to start ${list}`,
+        zh: `${address} 上没有代理节点，无法启动 ${list}`,
+        ...about,
+      });
     } else if (touched.has(address) && nodes.length === 0) {
-      yield fault('SETUP-EMPTY', about, `${address} would carry no node`, `${address} 上没有任何节点`);
+      yield say.error('SETUP-EMPTY', {
+        en: `${address} would carry no node`,
+        zh: `${address} 上没有任何节点`,
+        ...about,
+      });
     }
   }
 }
@@ -145,7 +164,11 @@ function* removalFindings(spec: ClusterSpec, after: ClusterSpec, wish: NodesWish
   yield* wish.remove
     .filter((alias) => !spec.nodes.some((node) => node.alias === alias))
     .map((alias) =>
-      fault('SETUP-UNKNOWN', { alias }, `The cluster has no node ${alias}`, `集群中没有节点 ${alias}`),
+      say.error('SETUP-UNKNOWN', {
+        en: `The cluster has no node ${alias}`,
+        zh: `集群中没有节点 ${alias}`,
+        alias,
+      }),
     );
   for (const agent of removed.filter(({ role }) => role === 'agent')) {
     const left = ledBy(after, agent);
@@ -153,12 +176,11 @@ function* removalFindings(spec: ClusterSpec, after: ClusterSpec, wish: NodesWish
     const replaced = nodesOn(after, agent.host).some(({ role }) => role === 'agent');
     if (replaced) continue;
     const list = left.join(', ');
-    yield fault(
-      'SETUP-AGENT',
-      { alias: agent.alias },
-      `${agent.alias} starts and stops ${list}; remove these as well or keep the agent`,
-      `${list} 由 ${agent.alias} 启动和停止，请一并移除，或保留该代理节点`,
-    );
+    yield say.error('SETUP-AGENT', {
+      en: `${agent.alias} starts and stops ${list}; remove these as well or keep the agent`,
+      zh: `${list} 由 ${agent.alias} 启动和停止，请一并移除，或保留该代理节点`,
+      alias: agent.alias,
+    });
   }
   yield* replicationFindings(spec, after);
 }
@@ -174,12 +196,10 @@ function* replicationFindings(spec: ClusterSpec, after: ClusterSpec): Iterable<F
       nodesOf(of, 'datanode').filter((node) => zone === undefined || node.zone === zone).length;
     const [before, left] = [count(spec), count(after)];
     if (left >= before || (left >= factor && left > 0)) continue;
-    yield fault(
-      'V-REP-01',
-      {},
-      `${left} data nodes would be left, fewer than the ${factor} copies that ${key} asks for: nobody could write`,
-      `仅剩 ${left} 个数据节点，少于 ${key} 要求的 ${factor} 个副本，将无法写入`,
-    );
+    yield say.error('V-REP-01', {
+      en: `${left} data nodes would be left, fewer than the ${factor} copies that ${key} asks for: nobody could write`,
+      zh: `仅剩 ${left} 个数据节点，少于 ${key} 要求的 ${factor} 个副本，将无法写入`,
+    });
   }
 }
 
@@ -188,15 +208,12 @@ function* licenceFindings(after: ClusterSpec, wish: NodesWish, { maxNodes }: Cha
   if (!maxNodes || wish.add.length === 0 || after.nodes.length <= maxNodes) return;
   const workers = after.nodes.filter(isWorker).length;
   const seen = `${after.nodes.length} > ${maxNodes}`;
-  yield {
-    ...fault(
-      'V-RES-06',
-      { seen },
-      `The licence allows ${maxNodes} nodes; the cluster would have ${workers} data and compute nodes, ${after.nodes.length} processes in all`,
-      `授权许可允许 ${maxNodes} 个节点；变更后集群有数据节点和计算节点 ${workers} 个，进程共 ${after.nodes.length} 个`,
-    ),
-    severity: workers > maxNodes ? 'error' : 'warning',
-  };
+  const severity = workers > maxNodes ? 'error' : 'warning';
+  yield say[severity]('V-RES-06', {
+    en: `The licence allows ${maxNodes} nodes; the cluster would have ${workers} data and compute nodes, ${after.nodes.length} processes in all`,
+    zh: `授权许可允许 ${maxNodes} 个节点；变更后集群有数据节点和计算节点 ${workers} 个，进程共 ${after.nodes.length} 个`,
+    seen,
+  });
 }
 
 /** What only the change as a whole decides, because the next nodes may mend it. */

@@ -1,5 +1,6 @@
 import type { Finding } from '@/lib/finding';
 import { groupBy } from '@/lib/group-by';
+import { say } from '@/lib/say';
 import type { Text } from '@/lib/text';
 import type { ClockSample } from './clock';
 import { clockAdvice } from './clock-advice';
@@ -60,14 +61,10 @@ function blockedPort({ to, port, result, behind }: Reach, group: Reach[], seenFi
   const cause = causeOf(to, seenFirewalls, result === 'refused' && behind === 'taken');
   const what =
     result === 'filtered' ? { en: 'no answer', zh: '没有响应' } : { en: 'refused', zh: '连接被拒绝' };
-  return {
-    rule: 'V-NET-09',
-    severity: 'error',
+  return say.error('V-NET-09', {
+    en: `Port ${port} of ${to} cannot be reached from ${from.join(', ')} (${what.en}) although something listens there: ${cause.en}.`,
+    zh: `从 ${from.join('、')} 无法访问 ${to} 的端口 ${port}（${what.zh}），而该端口已有监听：${cause.zh}。`,
     host: to,
-    message: {
-      en: `Port ${port} of ${to} cannot be reached from ${from.join(', ')} (${what.en}) although something listens there: ${cause.en}.`,
-      zh: `从 ${from.join('、')} 无法访问 ${to} 的端口 ${port}（${what.zh}），而该端口已有监听：${cause.zh}。`,
-    },
     seen: [...new Set(group.map((one) => `${one.from}: ${one.seen}`))].join('; '),
     why: {
       en: 'The nodes of a cluster talk to each other over these ports.',
@@ -78,7 +75,7 @@ function blockedPort({ to, port, result, behind }: Reach, group: Reach[], seenFi
       zh: '请在集群的所有主机之间放行该端口。',
     },
     ...(canFix ? { fix: 'open-port' } : {}),
-  };
+  });
 }
 
 function causeOf(to: string, firewalls: string[], ownedByOther: boolean): Text {
@@ -98,14 +95,10 @@ function untested(reaches: Reach[]): Finding[] {
   return [...groups].map(([to, group]) => {
     const ports = [...new Set(group.map(({ port }) => port))].join(', ');
     const denied = group.some(({ behind }) => behind === 'denied');
-    return {
-      rule: 'H-NET-01',
-      severity: 'warning',
+    return say.warning('H-NET-01', {
+      en: `It could not be tested whether ports ${ports} of ${to} can be reached.`,
+      zh: `无法测试 ${to} 的端口 ${ports} 是否可达。`,
       host: to,
-      message: {
-        en: `It could not be tested whether ports ${ports} of ${to} can be reached.`,
-        zh: `无法测试 ${to} 的端口 ${ports} 是否可达。`,
-      },
       seen: denied
         ? 'the user may not listen there'
         : [...new Set(group.map((one) => `${one.from}: ${one.seen}`))].join('; '),
@@ -119,6 +112,6 @@ function untested(reaches: Reach[]): Finding[] {
             en: 'Install python3 or perl on the hosts, or look after the packet filters yourself.',
             zh: '请在主机上安装 python3 或 perl，或自行确认防火墙设置。',
           },
-    };
+    });
   });
 }

@@ -1,4 +1,5 @@
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/say';
 import type { HostFacts } from './facts-schema';
 import { isOwn, type PlannedUse } from './planned-use';
 
@@ -20,17 +21,13 @@ export function checkPrograms(facts: HostFacts, plan: PlannedUse): Finding[] {
 function* checkTools({ tools, python, root }: HostFacts, { containers }: PlannedUse): Iterable<Finding> {
   const missing = NEEDED.filter((tool) => !tools.includes(tool));
   if (missing.length > 0) {
-    yield {
-      rule: 'H-TLS-01',
-      severity: 'error',
-      message: {
-        en: `Programs are missing: ${missing.join(', ')}.`,
-        zh: `缺少程序：${missing.join('、')}。`,
-      },
+    yield say.error('H-TLS-01', {
+      en: `Programs are missing: ${missing.join(', ')}.`,
+      zh: `缺少程序：${missing.join('、')}。`,
       seen: missing.join(', '),
       why: { en: 'Deck starts and inspects nodes with them.', zh: 'Deck 需要用它们启动和检查节点。' },
       remedy: { en: 'Install util-linux, coreutils and awk.', zh: '请安装 util-linux、coreutils 和 awk。' },
-    };
+    });
   }
   if (containers) return;
   if (!tools.includes('unzip')) {
@@ -49,16 +46,15 @@ function* checkTools({ tools, python, root }: HostFacts, { containers }: Planned
     };
   }
   if (!tools.includes('wget') && !tools.includes('curl')) {
-    yield {
-      rule: 'H-TLS-03',
-      severity: 'info',
-      message: { en: 'Neither wget nor curl is installed.', zh: '未安装 wget 或 curl。' },
+    yield say.info('H-TLS-03', {
+      en: 'Neither wget nor curl is installed.',
+      zh: '未安装 wget 或 curl。',
       why: { en: 'The host cannot download a package itself.', zh: '主机无法自行下载安装包。' },
       remedy: {
         en: 'Let Deck distribute the package, or install wget.',
         zh: '请由 Deck 分发安装包，或安装 wget。',
       },
-    };
+    });
   }
 }
 
@@ -75,13 +71,9 @@ function* checkRunning(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
   const mine = runningThere(facts, plan);
   const others = dolphindb.filter((process) => !mine.includes(process));
   if (mine.length > 0 && !isOwn(facts, plan)) {
-    yield {
-      rule: 'H-PRC-01',
-      severity: 'error',
-      message: {
-        en: `DolphinDB is running from ${installDir}.`,
-        zh: `${installDir} 中的 DolphinDB 正在运行。`,
-      },
+    yield say.error('H-PRC-01', {
+      en: `DolphinDB is running from ${installDir}.`,
+      zh: `${installDir} 中的 DolphinDB 正在运行。`,
       seen: mine.map(describe).join('; '),
       why: {
         en: 'There is an installation already; a second one would damage it.',
@@ -91,23 +83,19 @@ function* checkRunning(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
         en: 'To manage that cluster, use Clusters → Take over a running cluster. For a new one, choose another directory.',
         zh: '如需管理该集群，请使用“集群 → 接管运行中的集群”；如需新建集群，请选择其他目录。',
       },
-    };
+    });
   }
   if (others.length > 0) {
-    yield {
-      rule: 'H-PRC-02',
-      severity: 'info',
-      message: {
-        en: 'Other DolphinDB processes are running on this host.',
-        zh: '该主机上还有其他 DolphinDB 进程在运行。',
-      },
+    yield say.info('H-PRC-02', {
+      en: 'Other DolphinDB processes are running on this host.',
+      zh: '该主机上还有其他 DolphinDB 进程在运行。',
       seen: others.map(describe).join('; '),
       why: {
         en: 'They share memory, disks and ports; the vendor’s stopAllNode.sh would stop them too, therefore Deck does not use it.',
         zh: '它们共享内存、磁盘和端口；官方 stopAllNode.sh 会将其一并停止，因此 Deck 不使用该脚本。',
       },
       remedy: { en: 'Take them into account for memory and ports.', zh: '规划内存和端口时请将其计入。' },
-    };
+    });
   }
 }
 
@@ -144,13 +132,9 @@ function* checkFirewalls({ firewalls, root }: HostFacts, { ports = [] }: Planned
   if (firewalls.length === 0) return;
   const canFix =
     root === 'yes' && ports.length > 0 && firewalls.some((name) => name === 'firewalld' || name === 'ufw');
-  yield {
-    rule: 'H-FWL-01',
-    severity: 'info',
-    message: {
-      en: `A packet filter is active: ${firewalls.join(', ')}.`,
-      zh: `防火墙已启用：${firewalls.join('、')}。`,
-    },
+  yield say.info('H-FWL-01', {
+    en: `A packet filter is active: ${firewalls.join(', ')}.`,
+    zh: `防火墙已启用：${firewalls.join('、')}。`,
     seen: firewalls.join(', '),
     why: {
       en: 'Every node port must be open between all hosts, and to the users; UDP too when lanCluster=1. The checks between hosts show what is blocked.',
@@ -158,15 +142,14 @@ function* checkFirewalls({ firewalls, root }: HostFacts, { ports = [] }: Planned
     },
     remedy: { en: 'Open the node ports.', zh: '请放行节点端口。' },
     ...(canFix ? { fix: 'open-port' } : {}),
-  };
+  });
 }
 
 function* checkSelinux({ selinux }: HostFacts): Iterable<Finding> {
   if (selinux !== 'enforcing') return;
-  yield {
-    rule: 'H-SEL-01',
-    severity: 'info',
-    message: { en: 'SELinux is enforcing.', zh: 'SELinux 处于强制模式（enforcing）。' },
+  yield say.info('H-SEL-01', {
+    en: 'SELinux is enforcing.',
+    zh: 'SELinux 处于强制模式（enforcing）。',
     seen: 'enforcing',
     why: {
       en: 'It can keep programs in unusual directories from starting as services.',
@@ -176,5 +159,5 @@ function* checkSelinux({ selinux }: HostFacts): Iterable<Finding> {
       en: 'When a service does not start, look into the audit log of the host first.',
       zh: '若服务无法启动，请先查看主机的审计日志。',
     },
-  };
+  });
 }

@@ -1,4 +1,5 @@
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/say';
 import type { HostFacts } from './facts-schema';
 import { isOwn, type PlannedUse } from './planned-use';
 
@@ -24,32 +25,27 @@ export function checkStorage(facts: HostFacts, plan: PlannedUse): Finding[] {
 
 /** Silence would look like a good result. */
 function notSeen(installDir: string): Finding {
-  return {
-    rule: 'H-DIR-02',
-    severity: 'warning',
-    message: { en: `${installDir} has not been looked at yet.`, zh: `尚未检查 ${installDir}。` },
+  return say.warning('H-DIR-02', {
+    en: `${installDir} has not been looked at yet.`,
+    zh: `尚未检查 ${installDir}。`,
     why: {
       en: 'Deck does not know whether something is there, nor how much space is free.',
       zh: 'Deck 不清楚该目录是否已有内容，也不清楚可用空间。',
     },
     remedy: { en: 'Check the host again.', zh: '请重新检查主机。' },
-  };
+  });
 }
 
 function checkPath(installDir: string): Finding[] {
   if (/^\/[!-~]*$/.test(installDir)) return [];
   return [
-    {
-      rule: 'V-PTH-07',
-      severity: 'error',
-      message: {
-        en: `The installation path ${installDir} must be absolute, without blanks and non-ASCII characters.`,
-        zh: `安装路径 ${installDir} 必须为绝对路径，且不能包含空格或中文等非 ASCII 字符。`,
-      },
+    say.error('V-PTH-07', {
+      en: `The installation path ${installDir} must be absolute, without blanks and non-ASCII characters.`,
+      zh: `安装路径 ${installDir} 必须为绝对路径，且不能包含空格或中文等非 ASCII 字符。`,
       seen: installDir,
       why: { en: 'Data nodes do not start from such a path.', zh: '否则数据节点无法启动。' },
       remedy: { en: 'Choose a path such as /opt/dolphindb.', zh: '请改用如 /opt/dolphindb 的路径。' },
-    },
+    }),
   ];
 }
 
@@ -107,29 +103,21 @@ function* checkSpace(
   { needBytes }: PlannedUse,
 ): Iterable<Finding> {
   if (needBytes !== undefined && freeBytes !== null && freeBytes < needBytes) {
-    yield {
-      rule: 'H-DSK-01',
-      severity: 'error',
-      message: {
-        en: `${gb(freeBytes)} are free at ${path}, ${gb(needBytes)} are needed.`,
-        zh: `${path} 可用空间 ${gb(freeBytes)}，需要 ${gb(needBytes)}。`,
-      },
+    yield say.error('H-DSK-01', {
+      en: `${gb(freeBytes)} are free at ${path}, ${gb(needBytes)} are needed.`,
+      zh: `${path} 可用空间 ${gb(freeBytes)}，需要 ${gb(needBytes)}。`,
       seen: `${freeBytes} bytes free`,
       why: { en: 'Package and unzipped files would not fit.', zh: '空间不足以存放安装包及解压后的文件。' },
       remedy: {
         en: 'Free space or choose a directory on another disk.',
         zh: '请清理空间，或选择其他磁盘上的目录。',
       },
-    };
+    });
   }
   if (freeInodes !== null && freeInodes > 0 && freeInodes < 100_000) {
-    yield {
-      rule: 'H-DSK-02',
-      severity: 'warning',
-      message: {
-        en: `Only ${freeInodes} inodes are free at ${path}.`,
-        zh: `${path} 仅剩 ${freeInodes} 个可用 inode。`,
-      },
+    yield say.warning('H-DSK-02', {
+      en: `Only ${freeInodes} inodes are free at ${path}.`,
+      zh: `${path} 仅剩 ${freeInodes} 个可用 inode。`,
       seen: `${freeInodes} inodes`,
       why: {
         en: 'Every partition is several files; a database stops writing when the inodes are used up.',
@@ -139,19 +127,15 @@ function* checkSpace(
         en: 'Use a file system with more inodes (xfs).',
         zh: '请使用 inode 充足的文件系统（如 xfs）。',
       },
-    };
+    });
   }
 }
 
 function* checkExecutable({ path, noexec }: Directory): Iterable<Finding> {
   if (!noexec) return;
-  yield {
-    rule: 'H-EXE-01',
-    severity: 'error',
-    message: {
-      en: `Programs cannot be run from the disk of ${path}.`,
-      zh: `${path} 所在磁盘不允许运行程序。`,
-    },
+  yield say.error('H-EXE-01', {
+    en: `Programs cannot be run from the disk of ${path}.`,
+    zh: `${path} 所在磁盘不允许运行程序。`,
     seen: 'noexec',
     why: {
       en: 'The package goes there, and no node would start.',
@@ -161,16 +145,15 @@ function* checkExecutable({ path, noexec }: Directory): Iterable<Finding> {
       en: 'Mount the disk without noexec (/etc/fstab), or choose a directory on another one.',
       zh: '请去掉该磁盘的 noexec 挂载选项（/etc/fstab），或选择其他磁盘上的目录。',
     },
-  };
+  });
 }
 
 function* checkFileSystem({ user }: HostFacts, { path, fsType }: Directory): Iterable<Finding> {
   if (!fsType) return;
   if (/^(nfs|cifs|smb|fuse\.sshfs)/.test(fsType)) {
-    yield {
-      rule: 'V-PTH-10',
-      severity: 'warning',
-      message: { en: `${path} is on a network file system.`, zh: `${path} 位于网络文件系统上。` },
+    yield say.warning('V-PTH-10', {
+      en: `${path} is on a network file system.`,
+      zh: `${path} 位于网络文件系统上。`,
       seen: fsType,
       why: {
         en: 'It is slow and its locks are unreliable; the vendor allows it only for processes of root.',
@@ -180,7 +163,7 @@ function* checkFileSystem({ user }: HostFacts, { path, fsType }: Directory): Ite
         user.uid === 0
           ? { en: 'Prefer a local disk.', zh: '建议使用本地磁盘。' }
           : { en: 'Use a local disk.', zh: '请使用本地磁盘。' },
-    };
+    });
     return;
   }
   if (/^(xfs|ext4|overlay|btrfs|zfs)$/.test(fsType)) return;

@@ -1,4 +1,5 @@
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/say';
 import { sudoRemedy } from '@/lib/ssh/errors';
 import { clockAdvice } from './clock-advice';
 import type { HostFacts } from './facts-schema';
@@ -55,25 +56,20 @@ function* checkKernel({ kernel, arch }: HostFacts): Iterable<Finding> {
     .map((part) => Number.parseInt(part, 10) || 0);
   const order = least.map((want, i) => (parts[i] ?? 0) - want).find((difference) => difference !== 0) ?? 0;
   if (order >= 0) return;
-  yield {
-    rule: 'H-KRN-01',
-    severity: 'error',
-    message: {
-      en: `The kernel is older than ${least.join('.')}.`,
-      zh: `内核版本低于 ${least.join('.')}。`,
-    },
+  yield say.error('H-KRN-01', {
+    en: `The kernel is older than ${least.join('.')}.`,
+    zh: `内核版本低于 ${least.join('.')}。`,
     seen: kernel,
     why: { en: 'DolphinDB is not built for it.', zh: 'DolphinDB 不支持该内核。' },
     remedy: { en: 'Upgrade the operating system.', zh: '请升级操作系统。' },
-  };
+  });
 }
 
 function* checkMemory({ memory }: HostFacts): Iterable<Finding> {
   if (memory.totalBytes > 0 && memory.totalBytes < MIN_MEMORY_BYTES) {
-    yield {
-      rule: 'H-MEM-01',
-      severity: 'warning',
-      message: { en: 'The host has less than 4 GB of memory.', zh: '主机内存不足 4 GB。' },
+    yield say.warning('H-MEM-01', {
+      en: 'The host has less than 4 GB of memory.',
+      zh: '主机内存不足 4 GB。',
       seen: `${(memory.totalBytes / GB).toFixed(1)} GB`,
       why: {
         en: 'All nodes of the host share it; queries and caches soon run out.',
@@ -83,13 +79,12 @@ function* checkMemory({ memory }: HostFacts): Iterable<Finding> {
         en: 'Add memory, or put fewer nodes on this host and lower maxMemSize.',
         zh: '请增加内存，或减少该主机上的节点并调低 maxMemSize。',
       },
-    };
+    });
   }
   if (memory.swapBytes > 0) {
-    yield {
-      rule: 'H-SWP-01',
-      severity: 'info',
-      message: { en: 'Swap is on.', zh: '已启用交换分区（swap）。' },
+    yield say.info('H-SWP-01', {
+      en: 'Swap is on.',
+      zh: '已启用交换分区（swap）。',
       seen: `${(memory.swapBytes / GB).toFixed(1)} GB`,
       why: {
         en: 'A node that is swapped out answers slowly and may look dead to the controller.',
@@ -99,19 +94,15 @@ function* checkMemory({ memory }: HostFacts): Iterable<Finding> {
         en: 'Switch swap off (swapoff -a and /etc/fstab) on hosts of a production cluster.',
         zh: '生产集群的主机建议关闭 swap（swapoff -a，并修改 /etc/fstab）。',
       },
-    };
+    });
   }
 }
 
 function* checkOpenFiles({ openFiles, user, root }: HostFacts): Iterable<Finding> {
   if (openFiles.soft === null || openFiles.soft >= MIN_OPEN_FILES) return;
-  yield {
-    rule: 'V-RES-12',
-    severity: 'warning',
-    message: {
-      en: `User ${user.name} may open ${openFiles.soft} files at once; ${MIN_OPEN_FILES} are advised.`,
-      zh: `用户 ${user.name} 最多可同时打开 ${openFiles.soft} 个文件，建议不少于 ${MIN_OPEN_FILES}。`,
-    },
+  yield say.warning('V-RES-12', {
+    en: `User ${user.name} may open ${openFiles.soft} files at once; ${MIN_OPEN_FILES} are advised.`,
+    zh: `用户 ${user.name} 最多可同时打开 ${openFiles.soft} 个文件，建议不少于 ${MIN_OPEN_FILES}。`,
     seen: `soft ${openFiles.soft}, hard ${openFiles.hard ?? 'unlimited'}`,
     why: {
       en: 'Each partition and connection needs files; nodes inherit the limit from the agent.',
@@ -122,7 +113,7 @@ function* checkOpenFiles({ openFiles, user, root }: HostFacts): Iterable<Finding
       zh: '请在 /etc/security/limits.d 中提高该用户的 nofile，并重新启动节点。',
     },
     ...(root === 'yes' && user.uid !== 0 ? { fix: 'raise-nofile' } : {}),
-  };
+  });
 }
 
 function* checkClock({ clock }: HostFacts): Iterable<Finding> {
@@ -135,14 +126,13 @@ function* checkClock({ clock }: HostFacts): Iterable<Finding> {
     };
   }
   if (clock.synchronised === false) {
-    yield {
-      rule: 'H-CLK-01',
-      severity: 'info',
-      message: { en: 'The host says that its clock is not synchronised.', zh: '主机报告其时钟未同步。' },
+    yield say.info('H-CLK-01', {
+      en: 'The host says that its clock is not synchronised.',
+      zh: '主机报告其时钟未同步。',
       seen: 'NTPSynchronized=no',
       why: { en: 'It will drift away from the other hosts.', zh: '时钟会逐渐与其他主机产生偏差。' },
       remedy: { en: 'Set up chrony or NTP.', zh: '请配置 chrony 或 NTP。' },
-    };
+    });
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Finding } from '@/lib/finding';
+import { say } from '@/lib/say';
 
 /** What a host says of its engine for containers. */
 interface EngineFacts {
@@ -85,18 +86,14 @@ function rootFindings({ uid, user }: EngineFacts): Finding[] {
 
 function* storageFindings({ engine }: EngineFacts): Iterable<Finding> {
   if (engine?.driver !== 'vfs') return;
-  yield {
-    rule: 'H-CNT-05',
-    severity: 'warning',
-    message: {
-      en: 'The engine’s storage driver is vfs: every container gets a whole copy of the image.',
-      zh: '容器引擎的存储驱动为 vfs：每个容器都会完整复制一份镜像。',
-    },
+  yield say.warning('H-CNT-05', {
+    en: 'The engine’s storage driver is vfs: every container gets a whole copy of the image.',
+    zh: '容器引擎的存储驱动为 vfs：每个容器都会完整复制一份镜像。',
     remedy: {
       en: 'Put its directory on ext4 or xfs, where overlay2 works.',
       zh: '请将其数据目录放在支持 overlay2 的 ext4 或 xfs 上。',
     },
-  };
+  });
 }
 
 /** Gives what speaks against running containers on a host, the first reason first. Pure. */

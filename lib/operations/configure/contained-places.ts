@@ -1,7 +1,7 @@
 import type { PlacedInstallation } from '@/lib/clusters/layout';
 import type { ConfigDocument } from '@/lib/config/document';
 import type { Finding } from '@/lib/finding';
-import { say } from '@/lib/operations/say';
+import { say } from '@/lib/say';
 import { placesOutside } from '@/lib/topology/compose';
 
 type Documents = readonly Pick<ConfigDocument, 'key' | 'text'>[];

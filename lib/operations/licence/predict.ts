@@ -1,9 +1,9 @@
 import { show } from '@/lib/config/show';
 import type { Finding } from '@/lib/finding';
-import { licenceDaysLeft } from '@/lib/licences/licence-days';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/licence-days';
 import { type LicenceTerms, limitOf, sameLicence } from '@/lib/licences/terms';
 import { above } from '@/lib/lint/version';
-import { say } from '@/lib/operations/say';
+import { say } from '@/lib/say';
 import { counted, type Text } from '@/lib/text';
 import { onlineObstacles } from './online-rules';
 
@@ -97,8 +97,6 @@ function tooLittleMemory(candidate: LicenceTerms, nodes: PredictedNode[]): Findi
   return [say.error('LICENCE-MEMORY', { ...text, remedy })];
 }
 
-const soonDays = 30;
-
 function warningsOf(candidate: LicenceTerms, nodes: PredictedNode[], now: Date): Finding[] {
   const days = licenceDaysLeft(candidate.expiration, now);
   const cores = limitOf(candidate.maxCoresPerNode);
@@ -107,7 +105,7 @@ function warningsOf(candidate: LicenceTerms, nodes: PredictedNode[], now: Date):
   );
   const earlier = nodes.find(({ loaded }) => loaded && loaded.expiration > candidate.expiration)?.loaded;
   const found: Finding[] = [];
-  if (days !== undefined && days >= 0 && days <= soonDays)
+  if (days !== undefined && days >= 0 && days <= SOON_DAYS)
     found.push(
       say.warning('LICENCE-SOON', {
         en: `The new licence ends in ${counted(days, 'day')}, on ${candidate.expiration}.`,

@@ -2,7 +2,7 @@ import type { PlacedInstallation } from '@/lib/clusters/layout';
 import type { PlacedCluster } from '@/lib/clusters/placed';
 import { type Finding, forbids } from '@/lib/finding';
 import { unseenPlaces } from '@/lib/operations/configure/contained-places';
-import { say } from '@/lib/operations/say';
+import { say } from '@/lib/say';
 import { changedDocuments } from '@/lib/topology/change-nodes-files';
 import { changedCluster } from './changed';
 import type { SetupFacts } from './look';

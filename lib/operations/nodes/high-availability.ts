@@ -10,11 +10,11 @@ import {
   readDataState,
 } from '@/lib/operations/backup/data-state';
 import { backupSettings } from '@/lib/operations/backup/settings';
-import { say } from '@/lib/operations/say';
 import { onLeaderOf } from '@/lib/operations/sessions';
 import { compareVersions, versionLine } from '@/lib/packages/name';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
+import { say } from '@/lib/say';
 import type { Text } from '@/lib/text';
 import type { NodesWish } from '@/lib/topology/change-nodes';
 import { nodesOf } from '@/lib/topology/nodes';

@@ -12,7 +12,7 @@ import { isWithin } from '@/lib/installations/identity';
 import { pathsOf } from '@/lib/installations/places';
 import { bytesOfPart } from '@/lib/operations/backup/commands';
 import { clusterCfgOf, keptBy } from '@/lib/operations/backup/items';
-import { say } from '@/lib/operations/say';
+import { say } from '@/lib/say';
 import type { Text } from '@/lib/text';
 import { movedNodes, type NodesWish } from '@/lib/topology/change-nodes';
 import { type Handed, handedOf } from './hand-over';

@@ -1,7 +1,7 @@
 import type { PlacedCluster } from '@/lib/clusters/placed';
 import type { Finding } from '@/lib/finding';
-import { say } from '@/lib/operations/say';
 import type { PlanStep } from '@/lib/runs/plan';
+import { say } from '@/lib/say';
 import type { Text } from '@/lib/text';
 
 /** What leads back from a move of nodes that was begun: its own steps, as far as they matter. */

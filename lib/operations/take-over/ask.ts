@@ -4,10 +4,10 @@ import type { NodeArgs } from '@/lib/clusters/node';
 import { version } from '@/lib/dolphindb/nodes';
 import type { Finding } from '@/lib/finding';
 import { onProvenLeader } from '@/lib/installations/leader';
-import { say } from '@/lib/operations/say';
 import { asGuest } from '@/lib/operations/sessions';
 import type { GroupKey } from '@/lib/revisions/documents';
 import { groupTexts } from '@/lib/revisions/read-group';
+import { say } from '@/lib/say';
 import type { FoundCluster } from './clusters';
 import { storedNow } from './stored';
 

@@ -1,7 +1,7 @@
 import { entriesIn } from '@/lib/config/edit';
 import { siteOf } from '@/lib/config/site';
 import type { Finding } from '@/lib/finding';
-import { say } from '@/lib/operations/say';
+import { say } from '@/lib/say';
 import { holdsPrograms, placesOutside } from '@/lib/topology/compose';
 import { isWorker } from '@/lib/topology/nodes';
 import { projectFindings, spareSites } from './apart-files';

@@ -1,8 +1,8 @@
 import { posix as path } from 'node:path';
 import type { Finding } from '@/lib/finding';
 import { isLoopback } from '@/lib/lint/addresses';
-import { say } from '@/lib/operations/say';
 import { GROUP_KEYS, type GroupKey, groupLines } from '@/lib/revisions/documents';
+import { say } from '@/lib/say';
 import { specProblems } from '@/lib/topology/check';
 import { isWorker } from '@/lib/topology/nodes';
 import type { NodeSpec } from '@/lib/topology/spec';

@@ -1,6 +1,6 @@
 import type { ServerProcess } from '@/lib/commands/processes';
 import type { Finding } from '@/lib/finding';
-import { say } from '@/lib/operations/say';
+import { say } from '@/lib/say';
 import type { Text } from '@/lib/text';
 import { allMembers, type FoundCluster, membersOf, type SeenHost } from './clusters';
 import { isPlaced } from './installations';

@@ -1,7 +1,7 @@
 import type { Finding } from '@/lib/finding';
 import { Marker } from '@/lib/installations/marker';
 import { holdPath } from '@/lib/installations/systemd-unit';
-import { say } from '@/lib/operations/say';
+import { say } from '@/lib/say';
 import type { FoundCluster } from './clusters';
 import { ownDirectory } from './places';
 import { markerOf } from './stored';

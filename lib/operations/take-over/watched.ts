@@ -3,7 +3,7 @@ import type { StoredInstallation } from '@/lib/clusters/layout';
 import type { Finding } from '@/lib/finding';
 import { homeOf } from '@/lib/installations/open-node';
 import { packagePlaces } from '@/lib/installations/places';
-import { say } from '@/lib/operations/say';
+import { say } from '@/lib/say';
 import { isWorker, nodesOn } from '@/lib/topology/nodes';
 import type { NodeSpec } from '@/lib/topology/spec';
 import type { FoundCluster, HostAt } from './clusters';

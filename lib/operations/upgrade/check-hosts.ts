@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/finding';
-import { say } from '@/lib/operations/say';
 import { versionName } from '@/lib/packages/name';
+import { say } from '@/lib/say';
 import { spaceChecks } from './check-space';
 import type { InstallationFacts, UpgradeFacts } from './facts';
 import { ask } from './finding';

@@ -1,11 +1,11 @@
 import type { Finding } from '@/lib/finding';
+import { SOON_DAYS } from '@/lib/licence-days';
 import { above } from '@/lib/lint/version';
-import { say } from '@/lib/operations/say';
+import { say } from '@/lib/say';
 import type { InstallationFacts, UpgradeFacts } from './facts';
 import { ask } from './finding';
 
 const DAY = 86_400_000;
-const SOON_DAYS = 30;
 
 const replaceIt = {
   remedy: { en: 'Replace the licence first.', zh: '请先更换授权许可。' },

@@ -1,5 +1,5 @@
 import type { Finding } from '@/lib/finding';
-import { say } from '@/lib/operations/say';
+import { say } from '@/lib/say';
 import { scriptModeOf } from './check-script';
 import type { UpgradeMethod } from './schemas';
 

@@ -1,5 +1,5 @@
 import type { Finding } from '@/lib/finding';
-import { say } from '@/lib/operations/say';
+import { say } from '@/lib/say';
 import type { UpgradeFacts } from './facts';
 import type { UpgradeMethod } from './schemas';
 import type { ScriptMode } from './steps';

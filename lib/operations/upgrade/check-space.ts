@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/finding';
 import { formatBytes } from '@/lib/format/units';
-import { say } from '@/lib/operations/say';
+import { say } from '@/lib/say';
 import type { InstallationFacts, UpgradeFacts } from './facts';
 
 /** Copies and unpacked files need somewhat more room than their bytes. */

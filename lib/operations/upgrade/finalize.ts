@@ -1,5 +1,5 @@
 import 'server-only';
-import { say } from '@/lib/operations/say';
+import { say } from '@/lib/say';
 import type { Operation } from '../operation';
 import { getUpgrade } from './queries';
 import { changeUpgrade } from './record';

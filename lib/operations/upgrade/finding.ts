@@ -1,5 +1,5 @@
 import type { Finding } from '@/lib/finding';
-import { say } from '@/lib/operations/say';
+import { say } from '@/lib/say';
 
 const unanswered = {
   en: 'Nobody has confirmed this yet: check again.',

@@ -1,5 +1,5 @@
 import 'server-only';
-import { placedCluster } from '@/lib/clusters/placed';
+import { noSuchCluster, placedCluster } from '@/lib/clusters/placed';
 import { db, type Tx } from '@/lib/db/client';
 import type { Upgrade } from '@/lib/db/generated/client';
 import { overStates, type StoredState } from '@/lib/db/upgrade-states';
@@ -143,7 +143,7 @@ async function packageChoices(
 /** Gives everything that the upgrade page begins with; throws NOT-FOUND. */
 export async function upgradePage(clusterId: string): Promise<UpgradePage> {
   const cluster = await db().cluster.findUnique({ where: { id: clusterId }, include: { package: true } });
-  if (!cluster) throw new AppError('NOT-FOUND', { en: 'There is no such cluster.', zh: '集群不存在。' });
+  if (!cluster) throw noSuchCluster();
   const rows = await db().upgrade.findMany({
     where: { clusterId },
     orderBy: { createdAt: 'desc' },

@@ -15,11 +15,11 @@ import {
 } from '@/lib/operations/backup/data-state';
 import type { BackupPaths } from '@/lib/operations/backup/items';
 import { deployContext, distributeStages, groupByHost } from '@/lib/operations/deploy/plan';
-import { say } from '@/lib/operations/say';
 import { onLeaderOf } from '@/lib/operations/sessions';
 import { versionName } from '@/lib/packages/name';
 import { type PlannedPackage, plannedPackage } from '@/lib/packages/planned';
 import { getRunView } from '@/lib/runs/queries';
+import { say } from '@/lib/say';
 import type { Text } from '@/lib/text';
 import type { Case, Operation } from '../operation';
 import { type RollbackInput, rollbackStages } from './plan-rollback';

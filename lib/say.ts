@@ -1,5 +1,5 @@
-import type { Finding, Severity } from '@/lib/finding';
-import type { Text } from '@/lib/text';
+import type { Finding, Severity } from './finding';
+import type { Text } from './text';
 
 /** A sentence with whom it is about, what was seen and what to do. */
 type Said = Text & Omit<Finding, 'rule' | 'severity' | 'message'>;
