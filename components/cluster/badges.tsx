@@ -1,8 +1,8 @@
 'use client';
 
 import { Badge, type Tone } from '@/components/ui/badge';
-import { daysUntil } from '@/lib/format/when';
-import { useT } from '@/lib/i18n/client';
+import { useT, useZone } from '@/lib/i18n/client';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/licence-days';
 import { type QuorumState, quorumState } from '@/lib/overview/picture';
 import { counted, type Text } from '@/lib/text';
 
@@ -34,15 +34,13 @@ export function QuorumBadge({ quorum, short }: QuorumBadgeProps) {
   );
 }
 
-const soonDays = 30;
-
 /** Last day of a licence; attention when it has less than 30 days. */
 export function LicenceBadge({ expires, at }: { expires: string; at: number }) {
   const t = useT();
-  const days = daysUntil(expires, at);
+  const days = licenceDaysLeft(expires, new Date(at), useZone()) ?? Number.POSITIVE_INFINITY;
   if (days < 0)
     return <Badge tone="failed">{t({ en: `expired ${expires}`, zh: `已于 ${expires} 到期` })}</Badge>;
-  if (days <= soonDays)
+  if (days <= SOON_DAYS)
     return (
       <Badge tone="attention">
         {t({ en: `${expires}, ${counted(days, 'day')} left`, zh: `${expires}，剩余 ${days} 天` })}

@@ -1,7 +1,7 @@
 'use client';
 
 import { Badge } from '@/components/ui/badge';
-import { useT } from '@/lib/i18n/client';
+import { useT, useZone } from '@/lib/i18n/client';
 import { licenceDaysLeft, SOON_DAYS } from '@/lib/licence-days';
 import type { LicenceTerms } from '@/lib/licences/terms';
 import { counted } from '@/lib/text';
@@ -10,7 +10,7 @@ import { kindWords, noLimit } from './words';
 /** The last day with the days that are left; `at` in ms since 1970. */
 export function Expiry({ last, at }: { last: string; at: number }) {
   const t = useT();
-  const days = licenceDaysLeft(last, new Date(at));
+  const days = licenceDaysLeft(last, new Date(at), useZone());
   if (days === undefined) return <>—</>;
   if (days < 0) return <Badge tone="failed">{t({ en: `expired ${last}`, zh: `已于 ${last} 到期` })}</Badge>;
   const left = t({ en: `${counted(days, 'day')} left`, zh: `剩余 ${days} 天` });

@@ -34,8 +34,3 @@ export function moment(at: number, now: number, locale: Locale, timeZone: string
   const recent = Math.abs(now - at) < day * 1000;
   return recent ? date.toLocaleTimeString(tag, options) : date.toLocaleString(tag, options);
 }
-
-/** Whole days from `now` (ms) until the end of a day `YYYY-MM-DD`; negative when it is over. */
-export function daysUntil(isoDay: string, now: number): number {
-  return Math.ceil((Date.parse(`${isoDay}T23:59:59.999Z`) - now) / (day * 1000)) - 1;
-}

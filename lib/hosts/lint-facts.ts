@@ -19,7 +19,6 @@ export function lintFacts(host: {
     memoryGb: memory.totalBytes / gb,
     availableMemoryGb: memory.availableBytes / gb,
     clockOffsetSeconds: clock.offsetMs / 1000,
-    os: 'linux',
     user: user.name,
     mounts: mounts.map(({ path, fsType }) => ({ path, fsType })),
     directories: Object.fromEntries(

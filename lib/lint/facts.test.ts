@@ -28,13 +28,6 @@ describe('lintCluster with facts', () => {
     ...spec,
     nodeSettings: [...spec.nodeSettings, ...Object.entries(more).map(([name, value]) => ({ name, value }))],
   });
-  const without = (name: string) => ({
-    controllerSettings: Object.fromEntries(
-      Object.entries(spec.controllerSettings).filter(([key]) => key !== name),
-    ),
-    agentSettings: Object.fromEntries(Object.entries(spec.agentSettings).filter(([key]) => key !== name)),
-    nodeSettings: spec.nodeSettings.filter((item) => item.name !== name),
-  });
 
   it.each<[string, Omit<LintInput, 'now'>, string[]]>([
     ['a sufficient licence', { spec, licence: enterprise, version: '2.00.11.3' }, []],
@@ -46,16 +39,10 @@ describe('lintCluster with facts', () => {
       ['V-LIC-02'],
     ],
     ['a licence for older versions', { spec, licence: enterprise, version: '3.00.0' }, ['V-LIC-04']],
-    [
-      'different licence files',
-      { spec, hosts: [...fact({ licenceSha256: 'a' }), { address: '10.0.0.81', licenceSha256: 'b' }] },
-      ['V-LIC-03'],
-    ],
     ['too little memory', { spec, hosts: fact({ memoryGb: 32, cores: 8 }) }, ['V-RES-02']],
     ['few cores', { spec, hosts: fact({ cores: 2 }) }, ['V-RES-05']],
     ['few open files', { spec, hosts: fact({ openFiles: 1024 }) }, ['V-RES-12']],
     ['a clock that is off', { spec, hosts: fact({ clockOffsetSeconds: -4 }) }, ['V-NET-10']],
-    ['a closed port', { spec, hosts: fact({ unreachable: ['10.0.0.81:8800'] }) }, ['V-NET-09']],
     ['an install directory with a blank', { spec, installDirs: ['/opt/Dolphin DB'] }, ['V-PTH-07']],
     [
       'a volume on NFS without root',
@@ -73,20 +60,6 @@ describe('lintCluster with facts', () => {
       },
       ['V-PTH-15'],
     ],
-    [
-      'HDD volumes without concurrency',
-      {
-        spec: withSettings({ volumes: '/v/<ALIAS>', diskIOConcurrencyLevel: '0' }),
-        hosts: fact({ mounts: [{ path: '/v', fsType: 'xfs', rotational: true }] }),
-      },
-      ['V-RES-10'],
-    ],
-    [
-      'UDP heartbeats in containers',
-      { files: renderFiles({ ...spec, ...without('lanCluster') }), hosts: fact({ container: true }) },
-      ['V-NET-02'],
-    ],
-    ['too many connections for Windows', { spec, hosts: fact({ os: 'windows' }) }, ['V-RES-17']],
     [
       'a short restart interval of old versions',
       {

@@ -10,18 +10,11 @@ export interface HostFacts {
   openFiles?: number;
   /** Distance of the host's clock from the reference, in seconds. */
   clockOffsetSeconds?: number;
-  os?: 'linux' | 'windows';
-  /** The host is a container or a cloud machine, where UDP heartbeats may not arrive. */
-  container?: boolean;
   /** Account that runs DolphinDB. */
   user?: string;
-  mounts?: { path: string; fsType: string; rotational?: boolean }[];
+  mounts?: { path: string; fsType: string }[];
   /** Directories that were looked at, by path. */
   directories?: Record<string, { exists: boolean; writable: boolean }>;
-  /** SHA-256 of the licence file on this host. */
-  licenceSha256?: string;
-  /** Addresses (`host:port`) that could not be reached from this host. */
-  unreachable?: string[];
 }
 
 /** What a licence file allows (dolphindb-package.md 6). */

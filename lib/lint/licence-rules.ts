@@ -1,18 +1,15 @@
 import { show } from '@/lib/config/show';
 import type { Finding } from '@/lib/finding';
-import { SOON_DAYS } from '@/lib/licence-days';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/licence-days';
 import { collect } from './collect';
 import type { LicenceFacts } from './facts';
 import { make } from './make';
 import { type Model, numberOf, type Process } from './model';
 import { above } from './version';
 
-const DAY = 86_400_000;
-
-/** Checks the licence by itself and against the cluster: V-LIC-01 to 04, V-RES-01, 05 and 06. */
+/** Checks the licence by itself and against the cluster: V-LIC-01, 02, 04, V-RES-01, 05 and 06. */
 export function* licenceRules(model: Model): Iterable<Finding> {
-  const { licence, now, version, hosts } = model.input;
-  yield* sameEverywhere(hosts ?? []);
+  const { licence, now, version } = model.input;
   yield* collect(model.processes, (node) => threads(model, node, licence));
   if (!licence) return;
   if (licence.version && version && above(version, licence.version)) {
@@ -26,12 +23,9 @@ export function* licenceRules(model: Model): Iterable<Finding> {
   yield* nodeCount(model, licence);
 }
 
-function* expiry({ expiration }: LicenceFacts, now: Date): Iterable<Finding> {
-  const match = /^(\d{4})[.-](\d{2})[.-](\d{2})/.exec(expiration ?? '');
-  if (!match) return;
-  const [date = '', year, month, day] = match;
-  // The last day counts: the licence ends when it is over.
-  const days = Math.floor((Date.UTC(Number(year), Number(month) - 1, Number(day) + 1) - now.getTime()) / DAY);
+function* expiry({ expiration: date }: LicenceFacts, now: Date): Iterable<Finding> {
+  const days = licenceDaysLeft(date?.replaceAll('.', '-'), now);
+  if (days === undefined) return;
   if (days < 0) {
     yield make('V-LIC-01', 'error', undefined, {
       en: `The licence expired on ${date}: nodes do not start`,
@@ -44,20 +38,6 @@ function* expiry({ expiration }: LicenceFacts, now: Date): Iterable<Finding> {
     en: `The licence expires on ${date}, in ${days} days`,
     zh: `授权许可将于 ${date} 到期，还剩 ${days} 天`,
   });
-}
-
-function sameEverywhere(hosts: NonNullable<Model['input']['hosts']>): Finding[] {
-  const known = hosts.filter(({ licenceSha256 }) => licenceSha256 !== undefined);
-  const [first] = known;
-  return known
-    .filter(({ licenceSha256 }) => licenceSha256 !== first?.licenceSha256)
-    .map(({ address }) =>
-      make('V-LIC-03', 'error', undefined, {
-        en: `The licence file on ${address} is not the one on ${first?.address}`,
-        zh: `${address} 上的授权许可文件与 ${first?.address} 上的不同`,
-        host: address,
-      }),
-    );
 }
 
 function* memory(model: Model, node: Process, { maxMemoryPerNodeGb: most }: LicenceFacts): Iterable<Finding> {

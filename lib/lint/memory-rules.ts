@@ -91,7 +91,7 @@ function* needsSync(model: Model, node: Process): Iterable<Finding> {
   }
 }
 
-/** Checks memory and threads against the hosts' facts: V-RES-02 and 05, 12, 10, 17. */
+/** Checks memory and open files against the hosts' facts: V-RES-02 and 12. */
 export function* hostResourceRules(model: Model): Iterable<Finding> {
   const byHost = groupBy(model.processes, ({ host }) => host);
   for (const [address, nodes] of byHost) {
@@ -105,7 +105,6 @@ export function* hostResourceRules(model: Model): Iterable<Finding> {
         host: address,
       });
     }
-    yield* collect(nodes, (node) => [...disks(model, node), ...windows(model, node)]);
   }
 }
 
@@ -135,43 +134,5 @@ function* memoryOf(model: Model, host: string, nodes: readonly Process[], ram: n
     zh: `${host} 上 ${nodes.length} 个节点的 maxMemSize 合计 ${round(sum)} GB，占内存 ${round(ram)} GB 的 ${share}%`,
     host,
     remedy,
-  });
-}
-
-function* disks(model: Model, node: Process): Iterable<Finding> {
-  const given = model.given(node, 'diskIOConcurrencyLevel');
-  const level = numberOf(given);
-  const volumes = model.given(node, 'volumes')?.value.split(',', 64) ?? [];
-  const mounts = volumes.map((path) => mountOf(model, node.host, path.trim()));
-  if (
-    !given ||
-    level === undefined ||
-    mounts.length === 0 ||
-    mounts.some((mount) => mount?.rotational === undefined)
-  )
-    return;
-  const slow = new Set(mounts.filter((mount) => mount?.rotational).map((mount) => mount?.path)).size;
-  if (level === slow) return;
-  yield make('V-RES-10', 'warning', given, {
-    en: `diskIOConcurrencyLevel=${level}, but the volumes are on ${slow === 0 ? 'SSD: 0 is right' : `${slow} hard disks: ${slow} is right`}`,
-    zh: `diskIOConcurrencyLevel=${level}，而数据卷位于${slow === 0 ? ' SSD，应为 0' : ` ${slow} 块机械硬盘，应为 ${slow}`}`,
-  });
-}
-
-/** Gives the mount that holds a path on a host, where the facts tell. */
-export function mountOf(model: Model, host: string, path: string) {
-  const mounts = model.facts.get(host)?.mounts ?? [];
-  const under = mounts.filter(
-    (mount) => mount.path === '/' || path === mount.path || path.startsWith(`${mount.path}/`),
-  );
-  return under.sort((a, b) => b.path.length - a.path.length)[0];
-}
-
-function* windows(model: Model, node: Process): Iterable<Finding> {
-  const given = model.given(node, 'maxConnections');
-  if (model.facts.get(node.host)?.os !== 'windows' || !given || (numberOf(given) ?? 0) <= 64) return;
-  yield make('V-RES-17', 'warning', given, {
-    en: `maxConnections=${given.value}, but Windows allows 64`,
-    zh: `maxConnections=${given.value}，而 Windows 上最多为 64`,
   });
 }

@@ -2,7 +2,6 @@ import { show } from '@/lib/config/show';
 import type { Finding } from '@/lib/finding';
 import { isIp, isLoopback } from './addresses';
 import { aboutNode, inFile, make, type Place } from './make';
-import { mountOf } from './memory-rules';
 import { flagOf, type Model, type Process } from './model';
 import { pathsIn } from './path-rules';
 
@@ -12,10 +11,10 @@ interface Side {
   get(name: string): { value: string; line: number } | undefined;
 }
 
-/** Checks network settings between the files and against the hosts: V-NET-01 to 06, 09, 10, V-PTH-10 and 15. */
+/** Checks network settings between the files and against the hosts: V-NET-01, 03 to 06, 10, V-PTH-10 and 15. */
 export function* networkRules(model: Model): Iterable<Finding> {
   const sides = sidesOf(model);
-  yield* lanCluster(model, sides);
+  yield* lanCluster(sides);
   for (const side of sides) yield* publicNames(side);
   yield* nodePublicNames(model);
   yield* encryption(sides);
@@ -39,7 +38,7 @@ const placeIn = (side: Side, name: string): Place => inFile(side, side.get(name)
 
 const isOn = (side: Side, name: string) => flagOf(side.get(name)) ?? false;
 
-function* lanCluster({ facts, processes }: Model, sides: readonly Side[]): Iterable<Finding> {
+function* lanCluster(sides: readonly Side[]): Iterable<Finding> {
   const values = sides.map((side) => flagOf(side.get('lanCluster')) ?? true);
   const off = values.filter((value) => !value).length;
   const mixed = off > 0 && off < values.length;
@@ -53,13 +52,6 @@ function* lanCluster({ facts, processes }: Model, sides: readonly Side[]): Itera
       remedy: { en: 'Set lanCluster=0', zh: '设置 lanCluster=0' },
     });
   }
-  const cloud = processes.find(({ host }) => facts.get(host)?.container);
-  if (!cloud || off === values.length || mixed) return;
-  yield make('V-NET-02', 'warning', sides[0] && placeIn(sides[0], 'lanCluster'), {
-    en: `${cloud.host} is a container or cloud machine, where UDP heartbeats may not arrive: set lanCluster=0`,
-    zh: `${cloud.host} 为容器或云主机，UDP 心跳可能无法到达，应设置 lanCluster=0`,
-    host: cloud.host,
-  });
 }
 
 function* publicNames(side: Side): Iterable<Finding> {
@@ -125,17 +117,11 @@ function* remoteMemory(sides: readonly Side[]): Iterable<Finding> {
 }
 
 function* hostFacts(model: Model): Iterable<Finding> {
-  for (const [address, { clockOffsetSeconds: offset = 0, unreachable = [] }] of model.facts) {
+  for (const [address, { clockOffsetSeconds: offset = 0 }] of model.facts) {
     if (Math.abs(offset) > 1)
       yield make('V-NET-10', 'warning', undefined, {
         en: `The clock of ${address} is off by ${offset} s`,
         zh: `${address} 的时钟偏差为 ${offset} 秒`,
-        host: address,
-      });
-    for (const target of unreachable)
-      yield make('V-NET-09', 'error', undefined, {
-        en: `${address} cannot reach ${show(target)}`,
-        zh: `${address} 无法连接 ${show(target)}`,
         host: address,
       });
   }
@@ -165,4 +151,13 @@ function* volumeFacts(model: Model, node: Process): Iterable<Finding> {
       });
     }
   }
+}
+
+/** Gives the mount that holds a path on a host, where the facts tell. */
+function mountOf(model: Model, host: string, path: string) {
+  const mounts = model.facts.get(host)?.mounts ?? [];
+  const under = mounts.filter(
+    (mount) => mount.path === '/' || path === mount.path || path.startsWith(`${mount.path}/`),
+  );
+  return under.sort((a, b) => b.path.length - a.path.length)[0];
 }

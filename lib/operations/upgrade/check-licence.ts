@@ -1,11 +1,9 @@
 import type { Finding } from '@/lib/finding';
-import { SOON_DAYS } from '@/lib/licence-days';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/licence-days';
 import { above } from '@/lib/lint/version';
 import { say } from '@/lib/say';
 import type { InstallationFacts, UpgradeFacts } from './facts';
 import { ask } from './finding';
-
-const DAY = 86_400_000;
 
 const replaceIt = {
   remedy: { en: 'Replace the licence first.', zh: '请先更换授权许可。' },
@@ -23,15 +21,10 @@ function version({ to }: UpgradeFacts, { host, licenceVersion = '' }: Installati
   ];
 }
 
-/** Whole days that are left; the last day counts. */
-const daysLeft = (expires: string, now: string) =>
-  Math.floor((Date.parse(`${expires}T00:00:00Z`) + DAY - Date.parse(now)) / DAY);
-
 /** A node that runs outlives its licence by days, but one that was stopped does not start again (dolphindb-package.md 6). */
 function expiry({ now }: UpgradeFacts, { host, licenceExpires }: InstallationFacts): Finding[] {
-  if (!licenceExpires) return [];
-  const days = daysLeft(licenceExpires, now);
-  if (Number.isNaN(days) || days > SOON_DAYS) return [];
+  const days = licenceDaysLeft(licenceExpires, new Date(now));
+  if (days === undefined || days > SOON_DAYS) return [];
   if (days >= 0)
     return [
       say.warning('V-LIC-02', {
