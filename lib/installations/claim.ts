@@ -1,7 +1,6 @@
 import { quote } from '@/lib/commands/quote';
 import { AppError, isAppError } from '@/lib/errors';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import { type DirectoryState, inspectDirectory, type Marker, writeMarker } from './marker';
 import { ownPathsOf } from './places';
 import { briefly, linesOf } from './remote';
@@ -43,24 +42,24 @@ export function ownMarker(
 }
 
 /** Makes the directory for the user who signs in, with root's help where the parent belongs to root. */
-async function makeDirectory(ctx: ActionContext, conn: HostConnection, dir: string): Promise<void> {
+async function makeDirectory(ctx: HostContext, dir: string): Promise<void> {
   const path = quote(dir);
   const usable = `[ -d ${path} ] && [ -w ${path} ] && [ -x ${path} ]`;
   const options = briefly(ctx, `mkdir ${dir}`);
-  const plain = await conn.exec(`mkdir -p ${path} 2>/dev/null; ${usable} || { id -u; id -g; exit 3; }`, {
+  const plain = await ctx.conn.exec(`mkdir -p ${path} 2>/dev/null; ${usable} || { id -u; id -g; exit 3; }`, {
     ...options,
     check: false,
   });
   if (plain.exitCode === 0) return;
   const [uid = '', gid = ''] = linesOf(plain.stdout);
   try {
-    await conn.exec(`mkdir -p ${path} && chown ${Number(uid)}:${Number(gid)} ${path}`, {
+    await ctx.conn.exec(`mkdir -p ${path} && chown ${Number(uid)}:${Number(gid)} ${path}`, {
       ...options,
       root: true,
     });
   } catch (error) {
     if (!isAppError(error) || error.code === 'SSH-LOST' || error.code === 'SSH-CANCELLED') throw error;
-    throw notWritable(conn.address, dir, error.detail.seen);
+    throw notWritable(ctx.conn.address, dir, error.detail.seen);
   }
 }
 
@@ -77,17 +76,12 @@ function notWritable(address: string, dir: string, seen?: string): AppError {
 }
 
 /** Makes the installation directory ours, with its marker before anything else; throws DEPLOY-OCCUPIED or DEPLOY-NOT-WRITABLE. */
-export async function claim(
-  ctx: ActionContext,
-  conn: HostConnection,
-  dir: string,
-  owner: Owner,
-): Promise<Marker> {
-  const state = await inspectDirectory(ctx, conn, dir);
-  const found = ownMarker(conn.address, dir, state, owner);
-  if (!found) await makeDirectory(ctx, conn, dir);
+export async function claim(ctx: HostContext, dir: string, owner: Owner): Promise<Marker> {
+  const state = await inspectDirectory(ctx, dir);
+  const found = ownMarker(ctx.conn.address, dir, state, owner);
+  if (!found) await makeDirectory(ctx, dir);
   const marker = found ?? { cluster: { id: owner.clusterId, name: owner.clusterName } };
-  if (!found) await writeMarker(ctx, conn, dir, marker);
-  await conn.exec(`mkdir -p ${quote(ownPathsOf(dir).staging)}`, briefly(ctx));
+  if (!found) await writeMarker(ctx, dir, marker);
+  await ctx.conn.exec(`mkdir -p ${quote(ownPathsOf(dir).staging)}`, briefly(ctx));
   return marker;
 }

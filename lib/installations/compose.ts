@@ -1,8 +1,7 @@
 import type { NodeArgs, Start } from '@/lib/clusters/node';
 import type { ServerProcess } from '@/lib/commands/processes';
 import { quote, shell } from '@/lib/commands/quote';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import { heldAgent } from '@/lib/topology/compose';
 import { isLed } from './process-scan';
 import { processesOf } from './processes';
@@ -22,35 +21,25 @@ export const upCommand = ({ dir }: Pick<NodeArgs, 'dir'>, { service, project }: 
   shell`rm -f ${heldAgent(dir)} && cd ${project} && docker compose up -d --no-deps --no-recreate ${service}`;
 
 /** Starts the container of a controller or agent, without waiting for the node. */
-export async function startService(
-  ctx: ActionContext,
-  conn: HostConnection,
-  node: NodeArgs,
-  service: Service,
-): Promise<void> {
+export async function startService(ctx: HostContext, node: NodeArgs, service: Service): Promise<void> {
   const command = upCommand(node, service);
-  await conn.exec(command, { timeoutMs: START_MS, signal: ctx.signal, label: `start ${node.alias}` });
+  await ctx.conn.exec(command, { timeoutMs: START_MS, signal: ctx.signal, label: `start ${node.alias}` });
   ctx.log(command);
 }
 
 /** Asks a controller or agent to stop, without waiting. An agent leaves its container to the data nodes that still run there: with it they would end too. */
-export async function stopService(
-  ctx: ActionContext,
-  conn: HostConnection,
-  node: NodeArgs,
-  running: ServerProcess,
-): Promise<void> {
+export async function stopService(ctx: HostContext, node: NodeArgs, running: ServerProcess): Promise<void> {
   const { service, project } = serviceOf(node) as Service;
   const options = { timeoutMs: 30_000, signal: ctx.signal, label: `stop ${node.alias}` };
-  if (node.role === 'agent' && (await processesOf(ctx, conn, node)).some(isLed)) {
-    await conn.exec(`: > ${quote(heldAgent(node.dir))}`, options);
-    await terminate(ctx, conn, [running]);
+  if (node.role === 'agent' && (await processesOf(ctx, node)).some(isLed)) {
+    await ctx.conn.exec(`: > ${quote(heldAgent(node.dir))}`, options);
+    await terminate(ctx, [running]);
     return ctx.log({
       en: `kill -s TERM ${running.pid}; its container stays for the nodes that run there`,
       zh: `kill -s TERM ${running.pid}；其容器保留，供仍在其中运行的节点使用`,
     });
   }
   const command = shell`cd ${project} && setsid nohup docker compose stop ${service}`;
-  await conn.exec(`{ ${command} & } </dev/null >/dev/null 2>&1`, options);
+  await ctx.conn.exec(`{ ${command} & } </dev/null >/dev/null 2>&1`, options);
   ctx.log(command);
 }

@@ -1,7 +1,6 @@
 import type { InstalledAt } from '@/lib/clusters/node';
-import type { ActionContext } from '@/lib/runs/action';
+import type { HostContext } from '@/lib/runs/action';
 import { sha256 } from '@/lib/sha256';
-import type { HostConnection } from '@/lib/ssh/types';
 import type { Text } from '@/lib/text';
 import { hashesOf } from './hash';
 import { clearForWriting } from './leftovers';
@@ -32,28 +31,23 @@ export function plannedFiles(at: ConfigFiles) {
 }
 
 /** Gives those that are missing on the host or have another content there. */
-export async function differing(
-  ctx: ActionContext,
-  conn: HostConnection,
-  at: ConfigFiles,
-): Promise<ConfigFile[]> {
+export async function differing(ctx: HostContext, at: ConfigFiles): Promise<ConfigFile[]> {
   const paths = at.files.map(({ name }) => fileOf(at, name));
-  const found = await hashesOf(ctx, conn, paths);
+  const found = await hashesOf(ctx, paths);
   return at.files.filter(({ name, content }) => found.get(fileOf(at, name)) !== sha256(content));
 }
 
 /** Writes the files, each by a rename; `before` is done ahead of each. */
 export async function writeFiles(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   at: ConfigFiles,
   before?: (name: string) => Promise<void>,
 ): Promise<void> {
-  await clearForWriting(ctx, conn, pathsOf(at).config);
+  await clearForWriting(ctx, pathsOf(at).config);
   for (const [done, { name, content }] of at.files.entries()) {
     await before?.(name);
     const path = fileOf(at, name);
-    await conn.writeFile(path, content, { timeoutMs: LOOK_MS, mode: MODE, signal: ctx.signal });
+    await ctx.conn.writeFile(path, content, { timeoutMs: LOOK_MS, mode: MODE, signal: ctx.signal });
     ctx.progress(done + 1, at.files.length, 'files');
     ctx.log(writtenFile(path, content));
   }

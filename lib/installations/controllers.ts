@@ -8,6 +8,7 @@ import type { ActionContext } from '@/lib/runs/action';
 import { collectEvidence, startError } from './evidence';
 import { askLeader, onProvenLeader } from './leader';
 import { processOf } from './processes';
+import { hostOf } from './remote';
 
 const ASK_MS = 3000;
 /** A controller that has not answered for so long is looked at on its host. */
@@ -33,9 +34,9 @@ export async function onLeader<T>(
 
 async function evidenceOf(ctx: ActionContext, node: NodeArgs): Promise<{ running: boolean; seen: string }> {
   try {
-    const conn = await ctx.connect(node.hostId);
-    const running = await processOf(ctx, conn, node);
-    const error = startError(node, running ? 'silent' : 'gone', await collectEvidence(ctx, conn, node));
+    const remote = await hostOf(ctx, node.hostId);
+    const running = await processOf(remote, node);
+    const error = startError(node, running ? 'silent' : 'gone', await collectEvidence(remote, node));
     return { running: running !== undefined, seen: error.detail.seen ?? '' };
   } catch (caught) {
     ctx.signal.throwIfAborted();

@@ -2,8 +2,7 @@ import type { NodeArgs } from '@/lib/clusters/node';
 import { TICKS } from '@/lib/commands/processes';
 import { quoteAll } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
 import { diagnose, diskFull } from './diagnosis';
 import { describeOwner } from './port-scan';
@@ -22,14 +21,10 @@ export interface Before {
 }
 
 /** Notes how long the nodes' logs are. */
-export async function markOutputs(
-  ctx: ActionContext,
-  conn: HostConnection,
-  nodes: NodeArgs[],
-): Promise<Before> {
+export async function markOutputs(ctx: HostContext, nodes: NodeArgs[]): Promise<Before> {
   const files = nodes.flatMap(outputFiles);
   const command = `cat /proc/uptime; stat -c '%s %n' ${quoteAll(files)} 2>/dev/null; true`;
-  const [uptime = '0', ...lines] = (await look(ctx, conn, command, 'note log sizes')).split('\n');
+  const [uptime = '0', ...lines] = (await look(ctx, command, 'note log sizes')).split('\n');
   const sizes = new Map(lines.map((line) => [line.slice(line.indexOf(' ') + 1), Number.parseInt(line, 10)]));
   const offsets = new Map(files.map((file) => [file, sizes.get(file) ?? 0]));
   return { offsets, uptime: Number.parseInt(uptime, 10) };
@@ -50,19 +45,14 @@ export interface Evidence {
 }
 
 /** Collects what tells why a node is not there. */
-export async function collectEvidence(
-  ctx: ActionContext,
-  conn: HostConnection,
-  node: NodeArgs,
-  before?: Before,
-): Promise<Evidence> {
-  const startedAt = before ? undefined : (await processOf(ctx, conn, node))?.startedAt;
+export async function collectEvidence(ctx: HostContext, node: NodeArgs, before?: Before): Promise<Evidence> {
+  const startedAt = before ? undefined : (await processOf(ctx, node))?.startedAt;
   const since = before?.uptime ?? Math.floor(Number(startedAt ?? 0) / TICKS);
   const own = startOutputCommand(node, { offsets: before?.offsets, startedAt });
   const command = `${own}\n${kernelCommand(since)}`;
-  const output = await look(ctx, conn, command, 'collect evidence');
-  const owners = await portOwners(ctx, conn, [node.port]);
-  const fullDisks = parseFullDisks(await look(ctx, conn, fullDisksCommand(node), 'look for full disks'));
+  const output = await look(ctx, command, 'collect evidence');
+  const owners = await portOwners(ctx, [node.port]);
+  const fullDisks = parseFullDisks(await look(ctx, fullDisksCommand(node), 'look for full disks'));
   return { output, owners: owners.map(describeOwner), fullDisks };
 }
 

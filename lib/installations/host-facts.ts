@@ -2,8 +2,7 @@ import type { NodeArgs } from '@/lib/clusters/node';
 import { quote } from '@/lib/commands/quote';
 import { isDdbError } from '@/lib/dolphindb/errors';
 import { AppError } from '@/lib/errors';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import { openNode } from './open-node';
 import { describeOwner, type PortOwner } from './port-scan';
 import { briefly } from './remote';
@@ -36,16 +35,11 @@ function valuesOf(output: string, word: string): string[] {
 }
 
 /** Gathers the few facts that a deployment depends on, as the user who signs in. */
-export async function quickFacts(
-  ctx: ActionContext,
-  conn: HostConnection,
-  dir: string,
-  tools: string[],
-): Promise<QuickFacts> {
+export async function quickFacts(ctx: HostContext, dir: string, tools: string[]): Promise<QuickFacts> {
   // A first answer opens the channel's path; the second one's round trip is short, so its clock reading is close.
-  const { stdout } = await conn.exec(factsCommand(dir, tools), briefly(ctx, 'gather facts'));
+  const { stdout } = await ctx.conn.exec(factsCommand(dir, tools), briefly(ctx, 'gather facts'));
   const before = Date.now();
-  const clock = await conn.exec('date +%s.%N', briefly(ctx, 'read the clock'));
+  const clock = await ctx.conn.exec('date +%s.%N', briefly(ctx, 'read the clock'));
   const middle = (before + Date.now()) / 2;
   return {
     missingTools: valuesOf(stdout, 'MISSING'),

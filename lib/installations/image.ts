@@ -1,7 +1,6 @@
 import type { InstalledAt } from '@/lib/clusters/node';
 import { quote } from '@/lib/commands/quote';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import { hashOf } from './hash';
 import { pathsOf } from './places';
 import { LOOK_MS } from './remote';
@@ -16,22 +15,17 @@ const idOf = (image: string) => `docker image inspect -f '{{.Id}}' ${image} 2>/d
 export const programsCommand = (at: InstalledAt): string =>
   at.project ? idOf(imageOf(at.project)) : `sha256sum < ${quote(pathsOf(at).binary)} 2>/dev/null`;
 
-async function idFrom(
-  ctx: ActionContext,
-  conn: HostConnection,
-  command: string,
-): Promise<string | undefined> {
+async function idFrom(ctx: HostContext, command: string): Promise<string | undefined> {
   const options = { timeoutMs: LOOK_MS, signal: ctx.signal, label: 'look for the image', check: false };
-  return /^[0-9a-f]{64}$/m.exec((await conn.exec(command, options)).stdout)?.[0];
+  return /^[0-9a-f]{64}$/m.exec((await ctx.conn.exec(command, options)).stdout)?.[0];
 }
 
 /** Gives the id (hex) of an image; undefined where the host does not have it. */
-export const imageIdOf = (ctx: ActionContext, conn: HostConnection, image: string) =>
-  idFrom(ctx, conn, idOf(quote(image)));
+export const imageIdOf = (ctx: HostContext, image: string) => idFrom(ctx, idOf(quote(image)));
 
 /** Gives by what the programs of an installation are known, as `programsCommand` says; undefined where there are none. */
-export const programsOf = (ctx: ActionContext, conn: HostConnection, at: InstalledAt) =>
-  at.project ? idFrom(ctx, conn, programsCommand(at)) : hashOf(ctx, conn, pathsOf(at).binary);
+export const programsOf = (ctx: HostContext, at: InstalledAt) =>
+  at.project ? idFrom(ctx, programsCommand(at)) : hashOf(ctx, pathsOf(at).binary);
 
 /** Gives how the programs of an installation are called in logs and plans. */
 export const programsName = (at: InstalledAt): string =>

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { quote } from '@/lib/commands/quote';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import type { PackageArgs } from './args';
 import { ownPathsOf } from './places';
 import { briefly, linesOf, look } from './remote';
@@ -49,12 +48,8 @@ function readMarker(text: string): Marker | undefined {
 }
 
 /** Looks at an installation directory without changing it. */
-export async function inspectDirectory(
-  ctx: ActionContext,
-  conn: HostConnection,
-  dir: string,
-): Promise<DirectoryState> {
-  const [kind, ...rest] = linesOf(await look(ctx, conn, lookCommand(dir), `look into ${dir}`));
+export async function inspectDirectory(ctx: HostContext, dir: string): Promise<DirectoryState> {
+  const [kind, ...rest] = linesOf(await look(ctx, lookCommand(dir), `look into ${dir}`));
   if (kind === 'absent') return { kind: 'absent' };
   if (kind === 'marked') {
     const marker = readMarker(rest.join('\n'));
@@ -74,12 +69,7 @@ export function isUnpacked(marker: Marker, wanted: PackageArgs): boolean {
 }
 
 /** Writes the marker; the rename in it makes the claim or the completion visible all at once. */
-export async function writeMarker(
-  ctx: ActionContext,
-  conn: HostConnection,
-  dir: string,
-  marker: Marker,
-): Promise<void> {
+export async function writeMarker(ctx: HostContext, dir: string, marker: Marker): Promise<void> {
   const content = `${JSON.stringify(marker, null, 2)}\n`;
-  await conn.writeFile(ownPathsOf(dir).marker, content, { ...briefly(ctx), mode: 0o644 });
+  await ctx.conn.writeFile(ownPathsOf(dir).marker, content, { ...briefly(ctx), mode: 0o644 });
 }

@@ -1,8 +1,7 @@
 import type { InstalledAt } from '@/lib/clusters/node';
 import { quote } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import { ownPathsOf, pathsOf } from './places';
 import { look } from './remote';
 
@@ -48,25 +47,17 @@ export function unzipLines(dir: string, zip: string): string[] {
 }
 
 /** Gives the package whose programs lie ready beside the old ones, by its SHA-256; undefined when there is none. */
-export async function readyPackage(
-  ctx: ActionContext,
-  conn: HostConnection,
-  dir: string,
-): Promise<string | undefined> {
+export async function readyPackage(ctx: HostContext, dir: string): Promise<string | undefined> {
   const { ready } = newPathsOf(dir);
-  const text = (await look(ctx, conn, `cat ${quote(ready)} 2>/dev/null || true`, `look at ${ready}`)).trim();
+  const text = (await look(ctx, `cat ${quote(ready)} 2>/dev/null || true`, `look at ${ready}`)).trim();
   return /^[0-9a-f]{64}$/.test(text) ? text : undefined;
 }
 
 /** Gives the programs that differ from the list of the new package, at most ten; an empty list means that all are in place, undefined that there is no list. */
-export async function misplaced(
-  ctx: ActionContext,
-  conn: HostConnection,
-  at: InstalledAt,
-): Promise<string[] | undefined> {
+export async function misplaced(ctx: HostContext, at: InstalledAt): Promise<string[] | undefined> {
   const { manifest } = newPathsOf(at.dir);
   const { programs } = pathsOf(at);
-  const { exitCode, stdout } = await conn.exec(
+  const { exitCode, stdout } = await ctx.conn.exec(
     `[ -s ${quote(manifest)} ] || exit 3; cd ${quote(programs)} && { LC_ALL=C sha256sum -c --quiet ${quote(manifest)} 2>/dev/null || true; echo @@compared; }`,
     { timeoutMs: 300_000, signal: ctx.signal, label: 'compare the programs', check: false },
   );

@@ -1,6 +1,5 @@
 import type { NodeArgs } from '@/lib/clusters/node';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import { openNode } from './open-node';
 import { logOf } from './places';
 import type { ScannedProcess } from './process-scan';
@@ -36,16 +35,12 @@ function enough(role: NodeArgs['role'], marked: boolean, ageMs: number): boolean
 }
 
 /** Looks at one node on its host and at its port: its process, its answer, its start marker. */
-export async function sightNode(
-  ctx: ActionContext,
-  conn: HostConnection,
-  node: NodeArgs,
-): Promise<NodeSight> {
-  const process = await processOf(ctx, conn, node);
+export async function sightNode(ctx: HostContext, node: NodeArgs): Promise<NodeSight> {
+  const process = await processOf(ctx, node);
   if (!process) return { state: 'gone' };
   if (!(await answers(node))) return { state: 'silent', process };
   const command = markerCommand(logOf(node), node.role, process.startedAt);
-  const marked = isMarked(await look(ctx, conn, command, 'look for the start marker'));
+  const marked = isMarked(await look(ctx, command, 'look for the start marker'));
   return enough(node.role, marked, process.ageMs)
     ? { state: 'proven', process, marked }
     : { state: 'starting', process };

@@ -1,5 +1,5 @@
 import { type AppError, isAppError } from '@/lib/errors';
-import type { ActionContext } from '@/lib/runs/action';
+import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import type { ExecOptions, ExecResult, HostConnection } from '@/lib/ssh/types';
 
 /** Deadline in ms for a look at a host that takes a moment at most. */
@@ -15,12 +15,8 @@ export const isNoRoot = (error: unknown): error is AppError =>
 const withoutRoot = new WeakSet<HostConnection>();
 
 /** Runs a command that only looks, as root where the credential allows: an ordinary user cannot see the owners of foreign processes and ports. */
-export async function look(
-  ctx: ActionContext,
-  conn: HostConnection,
-  command: string,
-  label: string,
-): Promise<string> {
+export async function look(ctx: HostContext, command: string, label: string): Promise<string> {
+  const { conn } = ctx;
   const options = briefly(ctx, label);
   if (!withoutRoot.has(conn)) {
     try {
@@ -47,10 +43,19 @@ export async function execWhole(
   return { ...result, stdout: lines.join('\n') };
 }
 
-/** Gives the host's connection of a step that runs on one host. */
-export function hostOf(ctx: ActionContext): Promise<HostConnection> {
-  if (!ctx.step.hostId) throw new Error(`step ${ctx.step.key} names no host`);
-  return ctx.connect(ctx.step.hostId);
+/** Gives the step on a host, by default the one that it names; throws the SSH errors of lib/ssh. */
+export async function hostOf(ctx: ActionContext, hostId = ctx.step.hostId): Promise<HostContext> {
+  if (!hostId) throw new Error(`step ${ctx.step.key} names no host`);
+  return { ...ctx, conn: await ctx.connect(hostId) };
+}
+
+/** Gives an action that is connected to the host of its step before it checks or applies. */
+export function hostAction<A>({ check, apply, ...rest }: Action<A, HostContext>): Action<A> {
+  return {
+    ...rest,
+    ...(check && { check: async (ctx, args) => check(await hostOf(ctx), args) }),
+    apply: async (ctx, args) => apply(await hostOf(ctx), args),
+  };
 }
 
 /** Gives the lines of an output that are not empty. */

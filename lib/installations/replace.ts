@@ -1,8 +1,7 @@
 import type { InstalledAt } from '@/lib/clusters/node';
 import { quote } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import type { PackageArgs } from './args';
 import type { Marker } from './marker';
 import { pathsOf } from './places';
@@ -10,20 +9,11 @@ import { processesOf } from './processes';
 import { look } from './remote';
 
 /** True when an unpacked package was never started, so that another one may take its place without loss. */
-export async function replaceable(
-  ctx: ActionContext,
-  conn: HostConnection,
-  at: InstalledAt,
-): Promise<boolean> {
+export async function replaceable(ctx: HostContext, at: InstalledAt): Promise<boolean> {
   const { data } = pathsOf(at);
-  const entries = await look(
-    ctx,
-    conn,
-    `[ ! -d ${quote(data)} ] || ls -A ${quote(data)}`,
-    `look into ${data}`,
-  );
+  const entries = await look(ctx, `[ ! -d ${quote(data)} ] || ls -A ${quote(data)}`, `look into ${data}`);
   if (entries.trim() !== '') return false;
-  return (await processesOf(ctx, conn, at)).length === 0;
+  return (await processesOf(ctx, at)).length === 0;
 }
 
 /** Gives the error for an installation that has run with another package: replacing it is an upgrade, with a backup and in order. */

@@ -1,7 +1,6 @@
 import type { InstalledAt } from '@/lib/clusters/node';
 import { AppError } from '@/lib/errors';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import type { NewProgramsArgs } from './args';
 import { ownMarker } from './claim';
 import { programsName, programsOf } from './image';
@@ -16,17 +15,13 @@ type Installation = Pick<
 >;
 
 /** Throws UPGRADE-RUNNING while a process of the installation runs. */
-export async function requireStopped(
-  ctx: ActionContext,
-  conn: HostConnection,
-  at: InstalledAt,
-): Promise<void> {
+export async function requireStopped(ctx: HostContext, at: InstalledAt): Promise<void> {
   const { dir } = at;
-  const running = await processesOf(ctx, conn, at);
+  const running = await processesOf(ctx, at);
   if (running.length === 0) return;
   throw new AppError('UPGRADE-RUNNING', {
-    en: `Processes of ${dir} still run on ${conn.address}; their programs are not replaced.`,
-    zh: `${conn.address} 上 ${dir} 的进程仍在运行，不能替换程序。`,
+    en: `Processes of ${dir} still run on ${ctx.conn.address}; their programs are not replaced.`,
+    zh: `${ctx.conn.address} 上 ${dir} 的进程仍在运行，不能替换程序。`,
     seen: running.map(({ pid, args }) => `${pid}: ${args.join(' ')}`).join('\n'),
     remedy: {
       en: 'Stop them and resume. Something may start them again: a service, or datanodeRestartInterval.',
@@ -44,60 +39,46 @@ function isKept(kept: Buffer | undefined, { package: now }: Marker): boolean {
 
 /** Keeps, once, what a rollback must find again: the record of the old package with the executable as it really is. */
 export async function keepRecord(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   at: Pick<NewProgramsArgs, 'dir' | 'places' | 'project' | 'package'>,
   marker: Marker,
 ): Promise<void> {
   const { oldMarker } = newPathsOf(at.dir);
   const options = { timeoutMs: LOOK_MS, signal: ctx.signal };
   if (!marker.package || isUnpacked(marker, at.package)) return;
-  if (isKept(await conn.readFile(oldMarker, options), marker)) return;
-  const binarySha256 = (await programsOf(ctx, conn, at)) ?? marker.package.binarySha256;
+  if (isKept(await ctx.conn.readFile(oldMarker, options), marker)) return;
+  const binarySha256 = (await programsOf(ctx, at)) ?? marker.package.binarySha256;
   const content = `${JSON.stringify({ ...marker, package: { ...marker.package, binarySha256 } }, null, 2)}\n`;
-  await conn.writeFile(oldMarker, content, { ...options, mode: 0o644 });
+  await ctx.conn.writeFile(oldMarker, content, { ...options, mode: 0o644 });
 }
 
 /** Throws UPGRADE-INCOMPLETE unless every file of the new package is in place. */
-export async function requireInPlace(
-  ctx: ActionContext,
-  conn: HostConnection,
-  at: InstalledAt,
-): Promise<void> {
-  const left = await misplaced(ctx, conn, at);
+export async function requireInPlace(ctx: HostContext, at: InstalledAt): Promise<void> {
+  const left = await misplaced(ctx, at);
   if (left && left.length === 0) return;
   throw new AppError('UPGRADE-INCOMPLETE', {
-    en: `The programs on ${conn.address} are not those of the new package.`,
-    zh: `${conn.address} 上的程序与新安装包不一致。`,
+    en: `The programs on ${ctx.conn.address} are not those of the new package.`,
+    zh: `${ctx.conn.address} 上的程序与新安装包不一致。`,
     seen: left?.join('\n') ?? `${newPathsOf(at.dir).manifest} is gone`,
     remedy: { en: 'Resume, or roll back.', zh: '请继续执行，或回退。' },
   });
 }
 
 /** Says whether the installation has the new programs: Deck's record names their package and no file is another one. */
-export async function isReplaced(
-  ctx: ActionContext,
-  conn: HostConnection,
-  args: Installation,
-): Promise<boolean> {
+export async function isReplaced(ctx: HostContext, args: Installation): Promise<boolean> {
   const { dir, package: pkg } = args;
-  const marker = ownMarker(conn.address, dir, await inspectDirectory(ctx, conn, dir), args);
+  const marker = ownMarker(ctx.conn.address, dir, await inspectDirectory(ctx, dir), args);
   if (!marker || !isUnpacked(marker, pkg)) return false;
-  if (args.project) return (await programsOf(ctx, conn, args)) === marker.package?.binarySha256;
-  const left = await misplaced(ctx, conn, args);
+  if (args.project) return (await programsOf(ctx, args)) === marker.package?.binarySha256;
+  const left = await misplaced(ctx, args);
   return left === undefined || left.length === 0;
 }
 
 /** Writes into Deck's record what the installation has now; `sha256` is the package's. */
-export async function recordPrograms(
-  ctx: ActionContext,
-  conn: HostConnection,
-  args: Installation,
-  sha256: string,
-): Promise<void> {
-  const binarySha256 = (await programsOf(ctx, conn, args)) ?? '';
+export async function recordPrograms(ctx: HostContext, args: Installation, sha256: string): Promise<void> {
+  const binarySha256 = (await programsOf(ctx, args)) ?? '';
   const { fileName, version, variant } = args.package;
-  await writeMarker(ctx, conn, args.dir, {
+  await writeMarker(ctx, args.dir, {
     cluster: { id: args.clusterId, name: args.clusterName },
     package: { fileName, version, variant, sha256, binarySha256 },
   });

@@ -1,6 +1,7 @@
 import type { NodeArgs } from '@/lib/clusters/node';
 import type { ActionContext } from '@/lib/runs/action';
 import { processOf, type RunningProcess } from './processes';
+import { hostOf } from './remote';
 
 /** Two clocks of the kernel are compared, each good to 10 ms; the way to the host takes longer. */
 const MARGIN_MS = 500;
@@ -11,7 +12,7 @@ export const startedSince = ({ began }: RunningProcess, since: string): boolean 
 
 /** True when this node runs as a process that began after `since`. */
 export async function restarted(ctx: ActionContext, node: NodeArgs, since: string): Promise<boolean> {
-  const process = await processOf(ctx, await ctx.connect(node.hostId), node);
+  const process = await processOf(await hostOf(ctx, node.hostId), node);
   return process !== undefined && startedSince(process, since);
 }
 

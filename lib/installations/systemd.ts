@@ -1,8 +1,7 @@
 import type { NodeArgs } from '@/lib/clusters/node';
 import { quote } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import { briefly, isNoRoot, look } from './remote';
 import { parseUnitState, parseUnits, type UnitSight, unitStateCommand, unitsCommand } from './systemd-scan';
 
@@ -20,40 +19,32 @@ export function needsRoot(address: string, seen: string | undefined): AppError {
 }
 
 /** Runs a command as root; throws SYSTEMD-NEEDS-ROOT where the credential does not allow it. */
-export async function asRoot(ctx: ActionContext, conn: HostConnection, command: string): Promise<void> {
+export async function asRoot(ctx: HostContext, command: string): Promise<void> {
   try {
-    await conn.exec(command, { timeoutMs: 60_000, signal: ctx.signal, root: true, label: command });
+    await ctx.conn.exec(command, { timeoutMs: 60_000, signal: ctx.signal, root: true, label: command });
   } catch (error) {
-    throw isNoRoot(error) ? needsRoot(conn.address, error.detail.seen) : error;
+    throw isNoRoot(error) ? needsRoot(ctx.conn.address, error.detail.seen) : error;
   }
 }
 
 /** Gives what systemd says of a unit; a host without systemd has no unit. */
-export async function unitState(ctx: ActionContext, conn: HostConnection, unit: string): Promise<UnitSight> {
-  const { stdout } = await conn.exec(unitStateCommand(unit), { ...briefly(ctx), check: false });
+export async function unitState(ctx: HostContext, unit: string): Promise<UnitSight> {
+  const { stdout } = await ctx.conn.exec(unitStateCommand(unit), { ...briefly(ctx), check: false });
   return parseUnitState(stdout);
 }
 
 /** Gives the unit that systemd runs this controller or agent by, Deck's or another; undefined where there is none. */
-export async function unitOf(
-  ctx: ActionContext,
-  conn: HostConnection,
-  node: NodeArgs,
-): Promise<string | undefined> {
-  const found = parseUnits(await look(ctx, conn, unitsCommand(node), 'look for services'));
+export async function unitOf(ctx: HostContext, node: NodeArgs): Promise<string | undefined> {
+  const found = parseUnits(await look(ctx, unitsCommand(node), 'look for services'));
   return found.find(({ role }) => role === node.role)?.unit ?? node.start?.unit;
 }
 
 /** Has systemd start a unit; a unit that failed often is allowed another try. */
-export async function startUnit(ctx: ActionContext, conn: HostConnection, unit: string): Promise<void> {
-  await asRoot(
-    ctx,
-    conn,
-    `systemctl reset-failed ${quote(unit)} 2>/dev/null; systemctl start ${quote(unit)}`,
-  );
+export async function startUnit(ctx: HostContext, unit: string): Promise<void> {
+  await asRoot(ctx, `systemctl reset-failed ${quote(unit)} 2>/dev/null; systemctl start ${quote(unit)}`);
 }
 
 /** Has systemd stop a unit, without waiting; whether the process ends is to be seen. */
-export async function stopUnit(ctx: ActionContext, conn: HostConnection, unit: string): Promise<void> {
-  await asRoot(ctx, conn, `systemctl stop --no-block ${quote(unit)}`);
+export async function stopUnit(ctx: HostContext, unit: string): Promise<void> {
+  await asRoot(ctx, `systemctl stop --no-block ${quote(unit)}`);
 }

@@ -1,21 +1,16 @@
 import type { NodeArgs } from '@/lib/clusters/node';
 import { type ServerProcess, terminateProcesses } from '@/lib/commands/processes';
 import { AppError } from '@/lib/errors';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import { briefly } from './remote';
 
 /** Asks processes to end with SIGTERM; a number that meanwhile belongs to another process is left alone. Never SIGKILL: it would cost a redo of transactions (dolphindb-operations.md 8). */
-export async function terminate(
-  ctx: ActionContext,
-  conn: HostConnection,
-  processes: ServerProcess[],
-): Promise<void> {
+export async function terminate(ctx: HostContext, processes: ServerProcess[]): Promise<void> {
   const command = terminateProcesses(processes);
   const options = briefly(ctx, `kill -s TERM ${processes.map(({ pid }) => pid).join(' ')}`);
-  const plain = await conn.exec(command, { ...options, check: false });
+  const plain = await ctx.conn.exec(command, { ...options, check: false });
   // Processes of another user, started by hand as root.
-  if (plain.exitCode !== 0) await conn.exec(command, { ...options, root: true });
+  if (plain.exitCode !== 0) await ctx.conn.exec(command, { ...options, root: true });
 }
 
 /** Gives the error for a node that did not end in time. */

@@ -1,42 +1,43 @@
 import { ownMarker } from '@/lib/installations/claim';
 import { inspectDirectory } from '@/lib/installations/marker';
 import { LOOK_MS } from '@/lib/installations/remote';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { ActionContext, HostContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
 
 /** Runs a command that takes a moment at most; gives what it printed, and throws when it fails. */
-export async function run(ctx: ActionContext, conn: HostConnection, command: string, label?: string) {
-  return (await conn.exec(command, { timeoutMs: LOOK_MS, signal: ctx.signal, label })).stdout;
+export async function run(ctx: HostContext, command: string, label?: string) {
+  return (await ctx.conn.exec(command, { timeoutMs: LOOK_MS, signal: ctx.signal, label })).stdout;
 }
 
 /** As `run`, for a command that may take as long as its step. */
-export async function runLong(ctx: ActionContext, conn: HostConnection, command: string, label?: string) {
-  return (await conn.exec(command, { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label })).stdout;
+export async function runLong(ctx: HostContext, command: string, label?: string) {
+  return (await ctx.conn.exec(command, { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label })).stdout;
 }
 
 /** As `runLong`, but gives how it ended instead of throwing; `seen` is the end of what it complained of, or else printed. */
-export async function tryLong(ctx: ActionContext, conn: HostConnection, command: string, label: string) {
+export async function tryLong(ctx: HostContext, command: string, label: string) {
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label, check: false };
-  const { exitCode, stdout, stderr } = await conn.exec(command, options);
+  const { exitCode, stdout, stderr } = await ctx.conn.exec(command, options);
   return { exitCode, stdout, seen: (stderr || stdout).trim().slice(-1000) };
 }
 
 /** Says whether a command that only looks ends with 0. */
-export async function succeeds(ctx: ActionContext, conn: HostConnection, command: string) {
-  return (await conn.exec(command, { timeoutMs: LOOK_MS, signal: ctx.signal, check: false })).exitCode === 0;
+export async function succeeds(ctx: HostContext, command: string) {
+  return (
+    (await ctx.conn.exec(command, { timeoutMs: LOOK_MS, signal: ctx.signal, check: false })).exitCode === 0
+  );
 }
 
 /** Gives the text of a small file; undefined when it is not there. */
-export async function readText(ctx: ActionContext, conn: HostConnection, path: string) {
-  return (await conn.readFile(path, { timeoutMs: LOOK_MS, signal: ctx.signal }))?.toString('utf8');
+export async function readText(ctx: HostContext, path: string) {
+  return (await ctx.conn.readFile(path, { timeoutMs: LOOK_MS, signal: ctx.signal }))?.toString('utf8');
 }
 
 type Owner = Parameters<typeof ownMarker>[3];
 
 /** Gives Deck's marker in a directory of this cluster; throws as `ownMarker`. */
-export async function ownMarkerIn(ctx: ActionContext, conn: HostConnection, dir: string, owner: Owner) {
-  return ownMarker(conn.address, dir, await inspectDirectory(ctx, conn, dir), owner);
+export async function ownMarkerIn(ctx: HostContext, dir: string, owner: Owner) {
+  return ownMarker(ctx.conn.address, dir, await inspectDirectory(ctx, dir), owner);
 }
 
 /** Makes a step of a look whose result is logged: it is never skipped, and refuses already in a dry run. */

@@ -5,6 +5,7 @@ import { AppError } from '@/lib/errors';
 import { LedNodesArgs } from '@/lib/installations/args';
 import { askControllers, ControllerGuard } from '@/lib/installations/controllers';
 import { collectEvidence } from '@/lib/installations/evidence';
+import { hostOf } from '@/lib/installations/remote';
 import { patienceOf, poll } from '@/lib/installations/wait';
 import type { Action } from '@/lib/runs/action';
 import { namesOf } from '@/lib/topology/nodes';
@@ -50,7 +51,7 @@ export const awaitAgents: Action<LedNodesArgs> = {
     });
     const [first] = missing;
     if (!first) return ctx.log({ en: `${nodes.length} agents online`, zh: `${nodes.length} 个代理节点在线` });
-    const { output } = await collectEvidence(ctx, await ctx.connect(first.hostId), first);
+    const { output } = await collectEvidence(await hostOf(ctx, first.hostId), first);
     throw agentsOffline(missing, output.slice(-1500));
   },
 };

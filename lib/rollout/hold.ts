@@ -6,13 +6,13 @@ import type { Action, ActionContext } from '@/lib/runs/action';
 import { HoldArgs } from './args';
 
 async function isHeld(ctx: ActionContext, dir: string): Promise<boolean> {
-  const conn = await hostOf(ctx);
+  const { conn } = await hostOf(ctx);
   const options = { timeoutMs: LOOK_MS, signal: ctx.signal, check: false };
   return (await conn.exec(`[ -e ${quote(holdPath(dir))} ]`, options)).exitCode === 0;
 }
 
 async function run(ctx: ActionContext, command: string): Promise<void> {
-  const conn = await hostOf(ctx);
+  const { conn } = await hostOf(ctx);
   await conn.exec(command, { timeoutMs: LOOK_MS, signal: ctx.signal, label: command });
 }
 

@@ -17,6 +17,7 @@ import { portTaken } from '@/lib/installations/host-facts';
 import { oneOfEach } from '@/lib/installations/places';
 import { findNode } from '@/lib/installations/process-scan';
 import { portOwners, processesOf, processOf } from '@/lib/installations/processes';
+import { hostOf } from '@/lib/installations/remote';
 import type { ActionContext } from '@/lib/runs/action';
 import { calledOn, errorLine } from '@/lib/runs/log-words';
 
@@ -74,11 +75,11 @@ export class NodeStarter {
   }
 
   private async lookAt(hostId: string, group: Watched[]): Promise<void> {
-    const conn = await this.ctx.connect(hostId);
+    const remote = await hostOf(this.ctx, hostId);
     const nodes = group.map(({ node }) => node);
-    if (!this.before.has(hostId)) this.before.set(hostId, await markOutputs(this.ctx, conn, nodes));
+    if (!this.before.has(hostId)) this.before.set(hostId, await markOutputs(remote, nodes));
     for (const at of oneOfEach(nodes)) {
-      const processes = await processesOf(this.ctx, conn, at);
+      const processes = await processesOf(remote, at);
       for (const each of group)
         if (each.node.dir === at.dir)
           this.note(each, findNode(processes, each.node.role, each.node.alias) !== undefined);
@@ -117,18 +118,18 @@ export class NodeStarter {
   }
 
   private async requireFreePorts(hostId: string, group: Watched[]): Promise<void> {
-    const conn = await this.ctx.connect(hostId);
+    const remote = await hostOf(this.ctx, hostId);
     const ports = group.map(({ node }) => node.port);
-    const [owner] = await portOwners(this.ctx, conn, ports);
+    const [owner] = await portOwners(remote, ports);
     const taken = group.find(({ node }) => node.port === owner?.port)?.node;
     if (!owner || !taken) return;
     // The node may have been started a moment ago by somebody else, such as datanodeRestartInterval.
-    if (await processOf(this.ctx, conn, taken)) return;
+    if (await processOf(remote, taken)) return;
     throw await portTaken(taken, owner);
   }
 
   private async evidence({ node }: Watched) {
-    return collectEvidence(this.ctx, await this.ctx.connect(node.hostId), node, this.before.get(node.hostId));
+    return collectEvidence(await hostOf(this.ctx, node.hostId), node, this.before.get(node.hostId));
   }
 
   private async fail(each: Watched, failure: Failure): Promise<never> {

@@ -4,19 +4,18 @@ import { ProveNodesArgs } from '@/lib/installations/args';
 import { collectEvidence, startError } from '@/lib/installations/evidence';
 import { sightNode } from '@/lib/installations/node-watch';
 import { logOf } from '@/lib/installations/places';
-import { hostOf } from '@/lib/installations/remote';
+import { hostAction } from '@/lib/installations/remote';
 import { patienceOf, poll } from '@/lib/installations/wait';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 
-async function prove(ctx: ActionContext, conn: HostConnection, node: NodeArgs, until: number): Promise<void> {
-  let last = await sightNode(ctx, conn, node);
+async function prove(ctx: HostContext, node: NodeArgs, until: number): Promise<void> {
+  let last = await sightNode(ctx, node);
   const proven = await poll(ctx, until, async () => {
-    last = await sightNode(ctx, conn, node);
+    last = await sightNode(ctx, node);
     return last.state === 'proven' ? last : undefined;
   });
   if (!proven)
-    throw startError(node, last.state === 'gone' ? 'gone' : 'silent', await collectEvidence(ctx, conn, node));
+    throw startError(node, last.state === 'gone' ? 'gone' : 'silent', await collectEvidence(ctx, node));
   const { pid } = proven.process;
   ctx.log({
     en: `${node.alias}: process ${pid}, port ${node.port} answers${proven.marked ? ', start marker in the log' : ''}`,
@@ -25,7 +24,7 @@ async function prove(ctx: ActionContext, conn: HostConnection, node: NodeArgs, u
 }
 
 /** Proves on one host what the leader has reported: process of this installation, port, start marker. Changes nothing and therefore runs every time. */
-export const proveNodes: Action<ProveNodesArgs> = {
+export const proveNodes = hostAction<ProveNodesArgs>({
   name: 'prove-nodes',
   args: ProveNodesArgs,
   describe: ({ nodes }) => ({
@@ -35,13 +34,12 @@ export const proveNodes: Action<ProveNodesArgs> = {
     ),
   }),
   async apply(ctx, { nodes }) {
-    const conn = await hostOf(ctx);
     const until = patienceOf(ctx);
     let done = 0;
     for (const node of nodes) {
-      await prove(ctx, conn, node, until);
+      await prove(ctx, node, until);
       done += 1;
       ctx.progress(done, nodes.length, 'nodes');
     }
   },
-};
+});

@@ -107,7 +107,7 @@ export const ready: Action<ReadyArgs> = {
       (await inService({ controllers }, nodes)) ? true : undefined,
     );
     const [missing] = back ? [] : [...offline(await askControllers(controllers), nodes), ...nodes];
-    if (missing) throw startError(missing, 'silent', await collectEvidence(ctx, await hostOf(ctx), missing));
+    if (missing) throw startError(missing, 'silent', await collectEvidence(await hostOf(ctx), missing));
     if (version) await requireVersion({ controllers: [], nodes, version });
     ctx.log({
       en: `${namesOf(nodes)}: in service${version ? ` with version ${version}` : ''}`,

@@ -18,7 +18,7 @@ export interface Running {
 export async function runningOf(ctx: ActionContext, nodes: NodeArgs[]): Promise<Running[]> {
   const found = await Promise.all(
     oneOfEach(nodes).map(async (at) => {
-      const processes = await processesOf(ctx, await ctx.connect(at.hostId), at);
+      const processes = await processesOf(await hostOf(ctx, at.hostId), at);
       return nodes
         .filter((node) => node.hostId === at.hostId && node.dir === at.dir)
         .flatMap((node): Running[] => {
@@ -39,7 +39,7 @@ export async function dueOf(ctx: ActionContext, nodes: NodeArgs[], round?: Round
 }
 
 async function allReplaced(ctx: ActionContext, programs: NewProgramsArgs[]): Promise<boolean> {
-  const conn = await hostOf(ctx);
-  for (const each of programs) if (!(await isReplaced(ctx, conn, each))) return false;
+  const remote = await hostOf(ctx);
+  for (const each of programs) if (!(await isReplaced(remote, each))) return false;
   return true;
 }

@@ -12,8 +12,7 @@ import { hostOf } from '@/lib/installations/remote';
 import { allRestarted } from '@/lib/installations/restarted';
 import { startUnit, unitOf } from '@/lib/installations/systemd';
 import { patienceOf, poll } from '@/lib/installations/wait';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { Action, HostContext } from '@/lib/runs/action';
 
 type Managed = 'controller' | 'agent';
 
@@ -31,42 +30,32 @@ export function startCommand(node: NodeArgs, role: Managed): string {
 }
 
 /** Starts a controller or agent with the vendor's script unless its process is there; throws DEPLOY-PORT-TAKEN when another one has its port. */
-export async function startUnlessRunning(
-  ctx: ActionContext,
-  conn: HostConnection,
-  node: NodeArgs,
-  role: Managed,
-): Promise<void> {
-  const running = findNode(await processesOf(ctx, conn, node), role, node.alias);
+export async function startUnlessRunning(ctx: HostContext, node: NodeArgs, role: Managed): Promise<void> {
+  const running = findNode(await processesOf(ctx, node), role, node.alias);
   if (running)
     return ctx.log({
       en: `${node.alias} already runs as process ${running.pid}; waiting until it is ready`,
       zh: `${node.alias} 已在运行（进程 ${running.pid}），正在等待就绪`,
     });
-  const [owner] = await portOwners(ctx, conn, [node.port]);
+  const [owner] = await portOwners(ctx, [node.port]);
   if (owner) throw await portTaken(node, owner);
   const service = serviceOf(node);
-  if (service) return startService(ctx, conn, node, service);
-  const unit = await unitOf(ctx, conn, node);
+  if (service) return startService(ctx, node, service);
+  const unit = await unitOf(ctx, node);
   if (unit) {
-    await startUnit(ctx, conn, unit);
+    await startUnit(ctx, unit);
     return ctx.log(`systemctl start ${unit}`);
   }
   const command = startCommand(node, role);
   const options = { timeoutMs: 10_000, signal: ctx.signal, label: `start ${node.alias}` };
-  await conn.exec(`{ ${command}\n} </dev/null >/dev/null 2>&1`, options);
+  await ctx.conn.exec(`{ ${command}\n} </dev/null >/dev/null 2>&1`, options);
   ctx.log(command);
 }
 
-async function waitUntilProven(
-  ctx: ActionContext,
-  conn: HostConnection,
-  node: NodeArgs,
-  before: Before,
-): Promise<void> {
+async function waitUntilProven(ctx: HostContext, node: NodeArgs, before: Before): Promise<void> {
   let misses = 0;
   const outcome = await poll(ctx, patienceOf(ctx), async () => {
-    const sight = await sightNode(ctx, conn, node);
+    const sight = await sightNode(ctx, node);
     misses = sight.state === 'gone' ? misses + 1 : 0;
     return sight.state === 'proven' || misses >= MISSES ? sight : undefined;
   });
@@ -77,7 +66,7 @@ async function waitUntilProven(
       zh: `${node.alias}：进程 ${pid}，端口 ${node.port} 已应答，${outcome.marked ? '日志中有启动标记' : '日志中无启动标记，但已持续应答'}`,
     });
   }
-  throw startError(node, outcome ? 'gone' : 'silent', await collectEvidence(ctx, conn, node, before));
+  throw startError(node, outcome ? 'gone' : 'silent', await collectEvidence(ctx, node, before));
 }
 
 function startAction(role: Managed): Action<NodeStepArgs> {
@@ -93,14 +82,14 @@ function startAction(role: Managed): Action<NodeStepArgs> {
       };
     },
     async check(ctx, { node, since }) {
-      const { state } = await sightNode(ctx, await hostOf(ctx), node);
+      const { state } = await sightNode(await hostOf(ctx), node);
       return state === 'proven' && (await allRestarted(ctx, [node], since)) ? 'done' : 'needed';
     },
     async apply(ctx, { node }) {
-      const conn = await hostOf(ctx);
-      const before = await markOutputs(ctx, conn, [node]);
-      await startUnlessRunning(ctx, conn, node, role);
-      await waitUntilProven(ctx, conn, node, before);
+      const remote = await hostOf(ctx);
+      const before = await markOutputs(remote, [node]);
+      await startUnlessRunning(remote, node, role);
+      await waitUntilProven(remote, node, before);
     },
   };
 }

@@ -5,6 +5,7 @@ import { toAppError } from '@/lib/errors';
 import type { LedNodesArgs } from '@/lib/installations/args';
 import { askControllers, onLeader } from '@/lib/installations/controllers';
 import { collectEvidence } from '@/lib/installations/evidence';
+import { hostOf } from '@/lib/installations/remote';
 import { stillRunning, terminate } from '@/lib/installations/terminate';
 import { patienceOf, poll } from '@/lib/installations/wait';
 import type { Action, ActionContext } from '@/lib/runs/action';
@@ -75,7 +76,7 @@ async function waitUntilGone(ctx: ActionContext, before: Running[], until: numbe
 
 async function terminateAll(ctx: ActionContext, running: Running[]): Promise<void> {
   for (const { node, process } of running) {
-    await terminate(ctx, await ctx.connect(node.hostId), [process]);
+    await terminate(await hostOf(ctx, node.hostId), [process]);
     ctx.log(calledOn(`${node.alias}: kill -s TERM ${process.pid}`, node.address));
   }
 }
@@ -105,7 +106,7 @@ export const stopNodesAction: Action<StopNodesArgs> = {
     await terminateAll(ctx, after);
     const [first] = await waitUntilGone(ctx, after, until);
     if (!first) return ctx.log({ en: `${namesOf(args.nodes)}: ended`, zh: `${namesOf(args.nodes)}：已停止` });
-    const { output } = await collectEvidence(ctx, await ctx.connect(first.node.hostId), first.node);
+    const { output } = await collectEvidence(await hostOf(ctx, first.node.hostId), first.node);
     throw stillRunning(first.node, first.process.pid, output.slice(-1500));
   },
 };

@@ -8,28 +8,22 @@ import { hostOf } from '@/lib/installations/remote';
 import { stopUnit, unitOf, unitState } from '@/lib/installations/systemd';
 import { stillRunning, terminate } from '@/lib/installations/terminate';
 import { patienceOf, poll } from '@/lib/installations/wait';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { Action, HostContext } from '@/lib/runs/action';
 import { StopArgs } from './args';
 import { askedAgain, stillOpen } from './round-steps';
 import { dueOf, runningOf } from './running';
 
 /** A unit that systemd keeps alive has to be stopped through it, or the process comes back; one that was started by hand is asked itself. */
-async function askToStop(
-  ctx: ActionContext,
-  conn: HostConnection,
-  node: NodeArgs,
-  running: ServerProcess,
-): Promise<void> {
-  if (serviceOf(node)) return stopService(ctx, conn, node, running);
-  const unit = await unitOf(ctx, conn, node);
-  const main = unit ? (await unitState(ctx, conn, unit)).mainPid : 0;
+async function askToStop(ctx: HostContext, node: NodeArgs, running: ServerProcess): Promise<void> {
+  if (serviceOf(node)) return stopService(ctx, node, running);
+  const unit = await unitOf(ctx, node);
+  const main = unit ? (await unitState(ctx, unit)).mainPid : 0;
   if (unit) {
-    await stopUnit(ctx, conn, unit);
+    await stopUnit(ctx, unit);
     ctx.log(`systemctl stop ${unit}`);
   }
   if (unit && main === running.pid) return;
-  await terminate(ctx, conn, [running]);
+  await terminate(ctx, [running]);
   ctx.log(`kill -s TERM ${running.pid}`);
 }
 
@@ -49,15 +43,15 @@ function stopAction(role: 'controller' | 'agent'): Action<StopArgs> {
     },
     async apply(ctx, { node, round }) {
       await stillOpen(ctx, round);
-      const conn = await hostOf(ctx);
+      const remote = await hostOf(ctx);
       const [running] = await runningOf(ctx, [node]);
       if (!running) return;
-      await askToStop(ctx, conn, node, running.process);
+      await askToStop(remote, node, running.process);
       const gone = await poll(ctx, patienceOf(ctx), async () =>
         (await runningOf(ctx, [node])).length === 0 ? true : undefined,
       );
       if (gone) return ctx.log({ en: `${node.alias} has ended`, zh: `${node.alias} 已停止` });
-      const { output } = await collectEvidence(ctx, conn, node);
+      const { output } = await collectEvidence(remote, node);
       throw stillRunning(node, running.process.pid, output.slice(-1500));
     },
   };

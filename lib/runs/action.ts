@@ -25,12 +25,17 @@ export interface ActionContext {
   connect(hostId: string): Promise<HostConnection>;
 }
 
+/** A step at work on one host. A connection that is lost stays lost: what was seen before it may no longer hold. */
+export interface HostContext extends ActionContext {
+  conn: HostConnection;
+}
+
 /** One kind of step. `check` says whether it is already so; `apply` does it and proves it by what can be observed afterwards. */
-export interface Action<A> {
+export interface Action<A, Context = ActionContext> {
   name: string;
   args: z.ZodType<A>;
   describe(args: A, step: PlanStep): StepPreview;
   /** Looks without changing anything. `done` = skip; `needed` = apply; throws AppError when the host is in a state that must not be touched. */
-  check?(ctx: ActionContext, args: A): Promise<'done' | 'needed'>;
-  apply(ctx: ActionContext, args: A): Promise<void>;
+  check?(ctx: Context, args: A): Promise<'done' | 'needed'>;
+  apply(ctx: Context, args: A): Promise<void>;
 }

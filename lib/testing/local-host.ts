@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import type { ActionContext } from '@/lib/runs/action';
+import type { HostContext } from '@/lib/runs/action';
 import { BoundedOutput, LineSplitter } from '@/lib/ssh/output';
 import type { ExecOptions, HostConnection } from '@/lib/ssh/types';
 
@@ -38,7 +38,7 @@ export function localHost(): HostConnection {
 }
 
 /** A step's context on this machine; `lines` collects its log. */
-export function localContext(lines: string[] = []): ActionContext {
+export function localContext(lines: string[] = []): HostContext {
   const conn = localHost();
   const step = {
     key: 'step@h1',
@@ -56,6 +56,7 @@ export function localContext(lines: string[] = []): ActionContext {
     signal: AbortSignal.timeout(60_000),
     log: (text) => lines.push(typeof text === 'string' ? text : text.en),
     progress: () => {},
+    conn,
     connect: async () => conn,
   };
 }

@@ -1,7 +1,7 @@
 import { basename } from 'node:path/posix';
 import { quote, shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
-import { hostOf } from '@/lib/installations/remote';
+import { hostAction } from '@/lib/installations/remote';
 import { runLong, succeeds } from '@/lib/operations/on-host';
 import type { Action } from '@/lib/runs/action';
 import { DeleteBackupArgs, ForgetBackupArgs } from './args';
@@ -9,30 +9,29 @@ import { backupStore } from './backup-store';
 import { readManifest } from './files';
 
 /** Deletes the files of a backup on one host; a directory that is not this backup is left alone. */
-export const deleteBackup: Action<DeleteBackupArgs> = {
+export const deleteBackup = hostAction<DeleteBackupArgs>({
   name: 'delete-backup',
   args: DeleteBackupArgs,
   describe: ({ place }) => ({ commands: [shell`mv -T ${place} ${place}.part && rm -rf ${place}.part`] }),
   async check(ctx, { place }) {
     const isThere = `[ -e ${quote(place)} ] || [ -e ${quote(`${place}.part`)} ]`;
-    return (await succeeds(ctx, await hostOf(ctx), isThere)) ? 'needed' : 'done';
+    return (await succeeds(ctx, isThere)) ? 'needed' : 'done';
   },
   async apply(ctx, { id, place }) {
-    const conn = await hostOf(ctx);
-    const found = await readManifest(ctx, conn, place);
+    const found = await readManifest(ctx, place);
     // Without a manifest, or with a damaged one, only the name tells.
     if (basename(place) !== id || (found && found.manifest.id !== id))
       throw new AppError('BACKUP-OTHER', {
-        en: `${place} on ${conn.address} is not this backup; nothing was deleted.`,
-        zh: `${conn.address} 上的 ${place} 不是该备份，未删除任何文件。`,
+        en: `${place} on ${ctx.conn.address} is not this backup; nothing was deleted.`,
+        zh: `${ctx.conn.address} 上的 ${place} 不是该备份，未删除任何文件。`,
       });
     const [from, half] = [quote(place), quote(`${place}.part`)];
     // Half deleted it no longer has the name of a backup.
     const command = `[ ! -e ${from} ] || { rm -rf ${half} && mv -T ${from} ${half}; } && rm -rf ${half}`;
-    await runLong(ctx, conn, command, `delete ${place}`);
+    await runLong(ctx, command, `delete ${place}`);
     ctx.log({ en: `${place}: deleted`, zh: `${place}：已删除` });
   },
-};
+});
 
 /** Takes a backup off the list when its files are gone. */
 export const forgetBackup: Action<ForgetBackupArgs> = {

@@ -6,8 +6,7 @@ import { newPathsOf } from '@/lib/installations/new-programs';
 import { processesOf } from '@/lib/installations/processes';
 import { execWhole, look } from '@/lib/installations/remote';
 import { run } from '@/lib/operations/on-host';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import type { RestoreBackupArgs } from './args';
 import { copyPart, listAndCopyPart, listEntries, type Part, parseEntries } from './commands';
 import { backupGone, copyFailed, nodesRun, noSpace } from './errors';
@@ -29,38 +28,32 @@ export const manifestOf = (place: string): string => `${place}/manifest.json`;
 export const copyOf = (place: string, { key }: Pick<BackupItem, 'key'>): string => `${place}/files/${key}`;
 
 /** Gives what lies in a part's directory now; nothing when it is not there. */
-export async function entriesNow(
-  ctx: ActionContext,
-  conn: HostConnection,
-  part: Part,
-): Promise<BackupEntry[] | undefined> {
+export async function entriesNow(ctx: HostContext, part: Part): Promise<BackupEntry[] | undefined> {
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `list ${part.path}` };
-  return parseEntries((await execWhole(conn, listEntries(part), options)).stdout);
+  return parseEntries((await execWhole(ctx.conn, listEntries(part), options)).stdout);
 }
 
 /** Copies a part; throws BACKUP-COPY and BACKUP-NO-SPACE. */
-export async function copy(ctx: ActionContext, conn: HostConnection, part: Part, to: string): Promise<void> {
-  await runCopy(ctx, conn, copyPart(part, to), part, to);
+export async function copy(ctx: HostContext, part: Part, to: string): Promise<void> {
+  await runCopy(ctx, copyPart(part, to), part, to);
 }
 
 /** Lists a part of running nodes and copies it right after, before much can change; gives what was there as `entriesNow`. Throws as `copy`. */
 export async function listAndCopy(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   part: Part,
   to: string,
 ): Promise<BackupEntry[] | undefined> {
-  return parseEntries(await runCopy(ctx, conn, listAndCopyPart(part, to), part, to));
+  return parseEntries(await runCopy(ctx, listAndCopyPart(part, to), part, to));
 }
 
 async function runCopy(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   command: string,
   { path }: Pick<BackupItem, 'path'>,
   to: string,
 ): Promise<string> {
-  const { exitCode, stdout, stderr } = await execWhole(conn, command, {
+  const { exitCode, stdout, stderr } = await execWhole(ctx.conn, command, {
     timeoutMs: ctx.step.timeoutMs,
     signal: ctx.signal,
     label: `copy ${path}`,
@@ -68,40 +61,34 @@ async function runCopy(
   });
   ctx.signal.throwIfAborted();
   if (exitCode !== 0 || /No space left/i.test(stderr))
-    throw copyFailed(conn.address, to, stderr.trim().slice(-600) || `exit ${exitCode}`);
+    throw copyFailed(ctx.conn.address, to, stderr.trim().slice(-600) || `exit ${exitCode}`);
   return stdout;
 }
 
 /** Throws BACKUP-RUNNING while a node of the installation runs. */
-export async function requireStopped(
-  ctx: ActionContext,
-  conn: HostConnection,
-  at: InstalledAt,
-): Promise<void> {
-  const pids = (await processesOf(ctx, conn, at)).map(({ pid }) => pid);
-  if (pids.length > 0) throw nodesRun(conn.address, at.dir, pids);
+export async function requireStopped(ctx: HostContext, at: InstalledAt): Promise<void> {
+  const pids = (await processesOf(ctx, at)).map(({ pid }) => pid);
+  if (pids.length > 0) throw nodesRun(ctx.conn.address, at.dir, pids);
 }
 
 /** Throws BACKUP-NO-SPACE when copies of these entries would not fit; `at` is made. */
 export async function requireSpace(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   at: string,
   entries: readonly BackupEntry[],
 ): Promise<void> {
   const need = entries.reduce((sum, { size }) => sum + Math.ceil(size / BLOCK) * BLOCK, SPARE_BYTES);
-  const stdout = await run(ctx, conn, `mkdir -p ${quote(at)} && ${freeKilobytes(at)}`, 'free space');
+  const stdout = await run(ctx, `mkdir -p ${quote(at)} && ${freeKilobytes(at)}`, 'free space');
   const free = Number(stdout.trim()) * 1024;
-  if (!(free >= need)) throw noSpace(conn.address, at, need, free || 0);
+  if (!(free >= need)) throw noSpace(ctx.conn.address, at, need, free || 0);
 }
 
 /** Reads the manifest of a whole backup; nothing when there is none. */
 export async function readManifest(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   place: string,
 ): Promise<{ manifest: BackupManifest; text: string } | undefined> {
-  const bytes = await conn.readFile(manifestOf(place), {
+  const bytes = await ctx.conn.readFile(manifestOf(place), {
     timeoutMs: ctx.step.timeoutMs,
     signal: ctx.signal,
     maxBytes: 64 * 1024 * 1024,
@@ -113,19 +100,17 @@ export async function readManifest(
 
 /** Reads the manifest of a backup; throws BACKUP-GONE when it is not there or is another's. */
 export async function needManifest(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   { id, place }: { id: string; place: string },
 ): Promise<BackupManifest> {
-  const found = await readManifest(ctx, conn, place);
-  if (found?.manifest.id !== id) throw backupGone(conn.address, place);
+  const found = await readManifest(ctx, place);
+  if (found?.manifest.id !== id) throw backupGone(ctx.conn.address, place);
   return found.manifest;
 }
 
 /** Compares copies with what the manifest says; gives what is wrong. */
 export async function wrongCopies(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   items: readonly ManifestItem[],
   folder: (item: ManifestItem) => string,
 ): Promise<string[]> {
@@ -133,7 +118,7 @@ export async function wrongCopies(
   for (const [done, item] of items.entries()) {
     ctx.progress(done, items.length, 'files');
     if (!item.present) continue;
-    const seen = (await entriesNow(ctx, conn, { path: folder(item) })) ?? [];
+    const seen = (await entriesNow(ctx, { path: folder(item) })) ?? [];
     wrong.push(differences(item.entries, seen).map((line) => `${item.key}/${line}`));
   }
   return wrong.flat();
@@ -151,14 +136,10 @@ export interface PartState {
 }
 
 /** Compares one part with the backup. */
-export async function partState(
-  ctx: ActionContext,
-  conn: HostConnection,
-  item: ManifestItem,
-): Promise<PartState> {
+export async function partState(ctx: HostContext, item: ManifestItem): Promise<PartState> {
   const { key, kind, alias, present } = item;
   const part = { key, kind, ...(alias !== undefined && { alias }) };
-  const now = await entriesNow(ctx, conn, item);
+  const now = await entriesNow(ctx, item);
   if (!now) return { ...part, state: present ? 'missing' : 'same', changed: [] };
   const changed = differences(item.entries, now);
   if (changed.length === 0) return { ...part, state: 'same', changed };
@@ -167,31 +148,29 @@ export async function partState(
 
 /** Compares every part of an installation with its backup; throws BACKUP-GONE. Of metadata only `chunkMeta` stands still without writes: Raft and users change by a start alone. */
 export async function compareWithBackup(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   at: { id: string; place: string },
 ): Promise<PartState[]> {
-  const { items } = await needManifest(ctx, conn, at);
+  const { items } = await needManifest(ctx, at);
   const states: PartState[] = [];
-  for (const item of items) states.push(await partState(ctx, conn, item));
+  for (const item of items) states.push(await partState(ctx, item));
   return states;
 }
 
 /** True once the programs of the upgrade that lies here have begun to take the place of the old ones. */
-export async function isReplacing(ctx: ActionContext, conn: HostConnection, dir: string): Promise<boolean> {
+export async function isReplacing(ctx: HostContext, dir: string): Promise<boolean> {
   const { oldMarker } = newPathsOf(dir);
   const line = `[ -e ${quote(oldMarker)} ] && echo begun || echo not`;
-  return (await look(ctx, conn, line, `look at ${oldMarker}`)).trim() !== 'not';
+  return (await look(ctx, line, `look at ${oldMarker}`)).trim() !== 'not';
 }
 
 /** True when a rolling upgrade never came to this installation: no backup, nothing replaced, and the programs are still those of the version `untouched`. */
 export async function isUntouched(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   { dir, place, untouched }: Pick<RestoreBackupArgs, 'dir' | 'place' | 'untouched'>,
 ): Promise<boolean> {
-  if (!untouched || (await readManifest(ctx, conn, place))) return false;
-  if (await isReplacing(ctx, conn, dir)) return false;
-  const state = await inspectDirectory(ctx, conn, dir);
+  if (!untouched || (await readManifest(ctx, place))) return false;
+  if (await isReplacing(ctx, dir)) return false;
+  const state = await inspectDirectory(ctx, dir);
   return state.kind === 'marked' && state.marker.package?.version === untouched;
 }

@@ -1,6 +1,6 @@
 import { quote, shell } from '@/lib/commands/quote';
 import { ownPathsOf } from '@/lib/installations/places';
-import { linesOf } from '@/lib/installations/remote';
+import { hostOf, linesOf } from '@/lib/installations/remote';
 import { run } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { RecallBackupsArgs } from './args';
@@ -16,14 +16,14 @@ const folderOf = ({ dir }: Installation) => `${ownPathsOf(dir).staging}/backups`
 
 /** Gives the backups of the cluster in one installation, by their ids. */
 async function backupsIn(ctx: ActionContext, clusterId: string, at: Installation) {
-  const conn = await ctx.connect(at.hostId);
+  const remote = await hostOf(ctx, at.hostId);
   const folder = folderOf(at);
-  const stdout = await run(ctx, conn, `ls ${quote(folder)} 2>/dev/null; true`, `list ${folder}`);
+  const stdout = await run(remote, `ls ${quote(folder)} 2>/dev/null; true`, `list ${folder}`);
   const names = linesOf(stdout).filter((name) => /^[\w-]+$/.test(name));
   const found = new Map<string, Omit<BackupManifest, 'items'> & { place: BackupPlace }>();
   for (const id of names) {
     const path = `${folder}/${id}`;
-    const read = await readManifest(ctx, conn, path);
+    const read = await readManifest(remote, path);
     if (read?.manifest.id !== id || read.manifest.clusterId !== clusterId) continue;
     const { items: _, ...said } = read.manifest;
     found.set(id, { ...said, place: placeOf({ ...at, path }, read.manifest, read.text) });

@@ -1,4 +1,5 @@
 import { shell } from '@/lib/commands/quote';
+import { hostOf } from '@/lib/installations/remote';
 import type { Action } from '@/lib/runs/action';
 import { sha256 } from '@/lib/sha256';
 import { type BackupPlaceArgs, RecordBackupArgs } from './args';
@@ -45,8 +46,8 @@ export const recordBackup: Action<RecordBackupArgs> = {
   async apply(ctx, { places, partial, ...backup }) {
     const looked = await Promise.all(
       places.map(async (at) => {
-        const conn = await ctx.connect(at.hostId);
-        const read = await readManifest(ctx, conn, at.path);
+        const remote = await hostOf(ctx, at.hostId);
+        const read = await readManifest(remote, at.path);
         if (read?.manifest.id === backup.id) return [placeOf(at, read.manifest, read.text)];
         if (!partial) throw backupGone(at.address, at.path);
         return [];

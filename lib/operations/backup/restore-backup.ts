@@ -1,10 +1,9 @@
 import { quote, shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
 import { ownPathsOf } from '@/lib/installations/places';
-import { hostOf } from '@/lib/installations/remote';
+import { hostAction } from '@/lib/installations/remote';
 import { runLong } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import { RestoreBackupArgs } from './args';
 import { freeName, moveEntries, moveInto } from './commands';
 import { copyFailed, damaged } from './errors';
@@ -53,37 +52,28 @@ export function chosenParts(
   });
 }
 
-async function differing(
-  ctx: ActionContext,
-  conn: HostConnection,
-  items: ManifestItem[],
-): Promise<ManifestItem[]> {
+async function differing(ctx: HostContext, items: ManifestItem[]): Promise<ManifestItem[]> {
   const left: ManifestItem[] = [];
-  for (const item of items) if ((await partState(ctx, conn, item)).state !== 'same') left.push(item);
+  for (const item of items) if ((await partState(ctx, item)).state !== 'same') left.push(item);
   return left;
 }
 
-async function putBack(
-  ctx: ActionContext,
-  conn: HostConnection,
-  args: RestoreBackupArgs,
-  item: ManifestItem,
-) {
+async function putBack(ctx: HostContext, args: RestoreBackupArgs, item: ManifestItem) {
   const staging = stagingOf(args, item);
-  await runLong(ctx, conn, `rm -rf ${quote(staging)}`, 'remove a half copy');
+  await runLong(ctx, `rm -rf ${quote(staging)}`, 'remove a half copy');
   if (item.present) {
-    await requireSpace(ctx, conn, staging, item.entries);
-    await copy(ctx, conn, { path: copyOf(args.place, item) }, staging);
-    const wrong = await wrongCopies(ctx, conn, [item], () => staging);
-    if (wrong.length > 0) throw copyFailed(conn.address, staging, wrong.slice(0, 10).join('\n'));
+    await requireSpace(ctx, staging, item.entries);
+    await copy(ctx, { path: copyOf(args.place, item) }, staging);
+    const wrong = await wrongCopies(ctx, [item], () => staging);
+    if (wrong.length > 0) throw copyFailed(ctx.conn.address, staging, wrong.slice(0, 10).join('\n'));
   }
-  const aside = await runLong(ctx, conn, freeName(asideOf(args, item)), 'make room for newer state');
-  await runLong(ctx, conn, moveEntries(item, aside), `move ${item.path} aside`);
-  await runLong(ctx, conn, `rmdir ${quote(aside)} 2>/dev/null; true`, 'nothing was there');
-  if (item.present) await runLong(ctx, conn, moveInto(staging, item.path), `put ${item.path} back`);
-  const { changed, state } = await partState(ctx, conn, item);
+  const aside = await runLong(ctx, freeName(asideOf(args, item)), 'make room for newer state');
+  await runLong(ctx, moveEntries(item, aside), `move ${item.path} aside`);
+  await runLong(ctx, `rmdir ${quote(aside)} 2>/dev/null; true`, 'nothing was there');
+  if (item.present) await runLong(ctx, moveInto(staging, item.path), `put ${item.path} back`);
+  const { changed, state } = await partState(ctx, item);
   if (state !== 'same' && (item.present || changed.length > 0))
-    throw copyFailed(conn.address, item.path, changed.slice(0, 20).join('\n'));
+    throw copyFailed(ctx.conn.address, item.path, changed.slice(0, 20).join('\n'));
   ctx.log({
     en: `${item.key}: ${item.path}; newer state in ${aside}`,
     zh: `${item.key}：${item.path}；较新的状态保存在 ${aside}`,
@@ -91,7 +81,7 @@ async function putBack(
 }
 
 /** Puts parts of a backup back; newer state is moved aside first. A part that equals the backup is left alone. */
-export const restoreBackup: Action<RestoreBackupArgs> = {
+export const restoreBackup = hostAction<RestoreBackupArgs>({
   name: 'restore-backup',
   args: RestoreBackupArgs,
   describe: (args) => ({
@@ -105,24 +95,22 @@ export const restoreBackup: Action<RestoreBackupArgs> = {
     ],
   }),
   async check(ctx, args) {
-    const conn = await hostOf(ctx);
-    if (await isUntouched(ctx, conn, args)) return 'done';
-    const items = chosenParts(await needManifest(ctx, conn, args), args.items, conn.address);
-    const left = await differing(ctx, conn, items);
+    if (await isUntouched(ctx, args)) return 'done';
+    const items = chosenParts(await needManifest(ctx, args), args.items, ctx.conn.address);
+    const left = await differing(ctx, items);
     if (left.length === 0) return 'done';
-    await requireStopped(ctx, conn, args);
+    await requireStopped(ctx, args);
     return 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
-    const items = chosenParts(await needManifest(ctx, conn, args), args.items, conn.address);
-    await requireStopped(ctx, conn, args);
-    const left = await differing(ctx, conn, items);
-    const wrong = await wrongCopies(ctx, conn, left, (item) => copyOf(args.place, item));
-    if (wrong.length > 0) throw damaged(conn.address, args.place, wrong);
+    const items = chosenParts(await needManifest(ctx, args), args.items, ctx.conn.address);
+    await requireStopped(ctx, args);
+    const left = await differing(ctx, items);
+    const wrong = await wrongCopies(ctx, left, (item) => copyOf(args.place, item));
+    if (wrong.length > 0) throw damaged(ctx.conn.address, args.place, wrong);
     for (const [done, item] of left.entries()) {
-      await putBack(ctx, conn, args, item);
+      await putBack(ctx, args, item);
       ctx.progress(done + 1, left.length, 'files');
     }
   },
-};
+});

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { localContext, localHost } from '@/lib/testing/local-host';
+import { localContext } from '@/lib/testing/local-host';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import type { TakeBackupArgs } from './args';
 import { compareWithBackup } from './files';
@@ -67,7 +67,7 @@ describe('a part of many files', () => {
     const entries = manifest().items[0]?.entries ?? [];
     expect(entries.filter(({ sha256 }) => sha256).map(({ path }) => path)).toEqual(names);
     expect(await takeBackup.check?.(localContext(), args({}))).toBe('done');
-    const compared = () => compareWithBackup(localContext(), localHost(), { id: 'b1', place: place() });
+    const compared = () => compareWithBackup(localContext(), { id: 'b1', place: place() });
     expect(await compared()).toMatchObject([{ state: 'same' }]);
     writeFileSync(at('part', names[200] ?? ''), 'x');
     expect(await compared()).toMatchObject([

@@ -1,9 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { quote, shell } from '@/lib/commands/quote';
-import { hostOf } from '@/lib/installations/remote';
+import { hostAction } from '@/lib/installations/remote';
 import { runLong } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import { TakeBackupArgs } from './args';
 import { type Beginning, hashBeginnings, parseBeginnings } from './commands';
 import { copyFailed, filesChange } from './errors';
@@ -36,23 +35,18 @@ const half = (place: string) => `${place}.part`;
 const folderOf = (path: string) => path.slice(0, path.lastIndexOf('/'));
 
 /** Gives a part with what lies there now. */
-async function present(ctx: ActionContext, conn: HostConnection, item: BackupItem): Promise<ManifestItem> {
-  const entries = await entriesNow(ctx, conn, item);
+async function present(ctx: HostContext, item: BackupItem): Promise<ManifestItem> {
+  const entries = await entriesNow(ctx, item);
   return { ...item, present: entries !== undefined, entries: entries ?? [] };
 }
 
 /** A part of a stopped node must be copied as it is. */
-async function keepStopped(
-  ctx: ActionContext,
-  conn: HostConnection,
-  item: ManifestItem,
-  to: string,
-): Promise<ManifestItem> {
+async function keepStopped(ctx: HostContext, item: ManifestItem, to: string): Promise<ManifestItem> {
   if (!item.present) return item;
-  await runLong(ctx, conn, `rm -rf ${quote(to)}`);
-  await copy(ctx, conn, item, to);
-  const wrong = differences(item.entries, (await entriesNow(ctx, conn, { path: to })) ?? []);
-  if (wrong.length > 0) throw copyFailed(conn.address, item.path, wrong.slice(0, 10).join('\n'));
+  await runLong(ctx, `rm -rf ${quote(to)}`);
+  await copy(ctx, item, to);
+  const wrong = differences(item.entries, (await entriesNow(ctx, { path: to })) ?? []);
+  if (wrong.length > 0) throw copyFailed(ctx.conn.address, item.path, wrong.slice(0, 10).join('\n'));
   return item;
 }
 
@@ -67,13 +61,12 @@ const MOST = 100;
 
 /** Gives what these files of a directory begin with: so many bytes, or where that is not said all that they have by now. */
 async function beginningsOf(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   dir: string,
   files: readonly { path: string; bytes?: number }[],
 ): Promise<Map<string, Beginning>> {
   if (files.length === 0 || files.length > MOST) return new Map();
-  const printed = await runLong(ctx, conn, hashBeginnings(dir, files), `look for growth in ${dir}`);
+  const printed = await runLong(ctx, hashBeginnings(dir, files), `look for growth in ${dir}`);
   return parseBeginnings(printed, files);
 }
 
@@ -82,8 +75,7 @@ async function beginningsOf(
  * copy. So a log is as it was at one moment, without what was appended after it.
  */
 async function onlyGrew(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   where: { source: string; copy: string },
   copies: readonly BackupEntry[],
   begun: ReadonlyMap<string, Beginning>,
@@ -92,8 +84,8 @@ async function onlyGrew(
   if (copies.some(({ path }) => !begun.get(path)?.bytes)) return false;
   const earlier = copies.map(({ path }) => ({ path, bytes: begun.get(path)?.bytes ?? 0 }));
   const later = copies.map(({ path, size }) => ({ path, bytes: size }));
-  const inCopy = await beginningsOf(ctx, conn, where.copy, earlier);
-  const inSource = await beginningsOf(ctx, conn, where.source, later);
+  const inCopy = await beginningsOf(ctx, where.copy, earlier);
+  const inSource = await beginningsOf(ctx, where.source, later);
   return copies.every(
     ({ path, sha256 }) =>
       inCopy.get(path)?.sha256 === begun.get(path)?.sha256 && inSource.get(path)?.sha256 === sha256,
@@ -101,65 +93,58 @@ async function onlyGrew(
 }
 
 /** Files of running nodes may have grown at their end while they were copied; after any other change the part is copied again. */
-async function keepQuiet(
-  ctx: ActionContext,
-  conn: HostConnection,
-  item: ManifestItem,
-  to: string,
-): Promise<ManifestItem> {
+async function keepQuiet(ctx: HostContext, item: ManifestItem, to: string): Promise<ManifestItem> {
   const growing = new Set<string>();
   for (let attempt = 0; ; attempt++) {
     const files = [...growing].map((path) => ({ path }));
-    const begun = await beginningsOf(ctx, conn, item.path, files);
-    const entries = await listAndCopy(ctx, conn, item, to);
+    const begun = await beginningsOf(ctx, item.path, files);
+    const entries = await listAndCopy(ctx, item, to);
     if (!entries) return { ...item, present: false, entries: [] };
-    const seen = (await entriesNow(ctx, conn, { path: to })) ?? [];
+    const seen = (await entriesNow(ctx, { path: to })) ?? [];
     const wrong = differences(entries, seen);
     const longer = longerFiles(entries, seen);
     const where = { source: item.path, copy: to };
     // Without a difference there is nothing that grew either.
-    if (longer.length === wrong.length && (await onlyGrew(ctx, conn, where, longer, begun)))
+    if (longer.length === wrong.length && (await onlyGrew(ctx, where, longer, begun)))
       return { ...item, present: true, entries: seen };
     for (const { path } of longer) growing.add(path);
     const pauseMs = QUIET_PAUSES_MS[attempt];
-    if (pauseMs === undefined) throw filesChange(conn.address, named(item, wrong));
+    if (pauseMs === undefined) throw filesChange(ctx.conn.address, named(item, wrong));
     await sleep(pauseMs, undefined, { signal: ctx.signal });
   }
 }
 
 /** Takes the place of an earlier attempt's backup, half or out of date, and removes what other runs have left behind half. */
-async function clear(ctx: ActionContext, conn: HostConnection, place: string): Promise<void> {
+async function clear(ctx: HostContext, place: string): Promise<void> {
   const base = quote(folderOf(place));
   const commands = [
     `mkdir -p ${base} && chmod 700 ${base} && rm -rf ${base}/*.part || exit 1`,
     `if [ -d ${quote(place)} ]; then mv -T ${quote(place)} ${quote(half(place))} && rm -rf ${quote(half(place))} || exit 1; fi`,
     `mkdir -p ${quote(half(place))}/files`,
   ];
-  await runLong(ctx, conn, commands.join('\n'), 'make room for the backup');
+  await runLong(ctx, commands.join('\n'), 'make room for the backup');
 }
 
 /** The manifest comes last and the name after it, so a backup is whole or it is not there. */
-async function finish(
-  ctx: ActionContext,
-  conn: HostConnection,
-  args: TakeBackupArgs,
-  items: ManifestItem[],
-): Promise<void> {
+async function finish(ctx: HostContext, args: TakeBackupArgs, items: ManifestItem[]): Promise<void> {
   const { id, clusterId, clusterName, dir, place, consistency, version } = args;
-  const [host, at] = [conn.address, new Date().toISOString()];
+  const [host, at] = [ctx.conn.address, new Date().toISOString()];
   const manifest = { form: 1, id, clusterId, clusterName, host, dir, at, consistency, version, items };
   // Of many files, these are long.
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal };
   const byHand = { SHA256SUMS: checksums(items), 'restore.sh': restoreScript(dir, items) };
   for (const [name, text] of Object.entries(byHand))
-    await conn.writeFile(`${half(place)}/${name}`, text, { ...options, mode: 0o600 });
-  await conn.writeFile(manifestOf(half(place)), `${JSON.stringify(manifest)}\n`, { ...options, mode: 0o600 });
+    await ctx.conn.writeFile(`${half(place)}/${name}`, text, { ...options, mode: 0o600 });
+  await ctx.conn.writeFile(manifestOf(half(place)), `${JSON.stringify(manifest)}\n`, {
+    ...options,
+    mode: 0o600,
+  });
   const rename = `mv -T ${quote(half(place))} ${quote(place)} && { sync -f ${quote(place)} 2>/dev/null || sync; }`;
-  await runLong(ctx, conn, rename, 'name the backup');
+  await runLong(ctx, rename, 'name the backup');
 }
 
 /** Copies metadata, configuration and programs of one installation into one directory, with a manifest of hashes. */
-export const takeBackup: Action<TakeBackupArgs> = {
+export const takeBackup = hostAction<TakeBackupArgs>({
   name: 'take-backup',
   args: TakeBackupArgs,
   describe: ({ items, place, consistency }) => ({
@@ -176,24 +161,21 @@ export const takeBackup: Action<TakeBackupArgs> = {
     ],
   }),
   async check(ctx, { id, place, dir, consistency }) {
-    const conn = await hostOf(ctx);
-    const found = await readManifest(ctx, conn, place);
+    const found = await readManifest(ctx, place);
     if (found?.manifest.id !== id) return 'needed';
     // Nodes that ran again since have written more. Once programs are replaced, it is the only copy of the old ones.
-    if (consistency !== 'stopped' || (await isReplacing(ctx, conn, dir))) return 'done';
-    const parts = await compareWithBackup(ctx, conn, { id, place });
+    if (consistency !== 'stopped' || (await isReplacing(ctx, dir))) return 'done';
+    const parts = await compareWithBackup(ctx, { id, place });
     return parts.every(({ state }) => state === 'same') ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     const { place, consistency } = args;
-    if (consistency === 'stopped') await requireStopped(ctx, conn, args);
-    await clear(ctx, conn, place);
+    if (consistency === 'stopped') await requireStopped(ctx, args);
+    await clear(ctx, place);
     const found: ManifestItem[] = [];
-    for (const item of args.items) found.push(await present(ctx, conn, item));
+    for (const item of args.items) found.push(await present(ctx, item));
     await requireSpace(
       ctx,
-      conn,
       half(place),
       found.flatMap(({ entries }) => entries),
     );
@@ -201,10 +183,10 @@ export const takeBackup: Action<TakeBackupArgs> = {
     const items: ManifestItem[] = [];
     for (const [done, item] of found.entries()) {
       ctx.progress(done, found.length, 'files');
-      items.push(await keep(ctx, conn, item, copyOf(half(place), item)));
+      items.push(await keep(ctx, item, copyOf(half(place), item)));
     }
-    if (consistency === 'stopped') await requireStopped(ctx, conn, args);
-    await finish(ctx, conn, args, items);
+    if (consistency === 'stopped') await requireStopped(ctx, args);
+    await finish(ctx, args, items);
     for (const { key, path, present, entries } of items)
       ctx.log(
         present
@@ -219,4 +201,4 @@ export const takeBackup: Action<TakeBackupArgs> = {
       );
     ctx.log({ en: `${place}: ${bytesOf(items)} bytes`, zh: `${place}：${bytesOf(items)} 字节` });
   },
-};
+});

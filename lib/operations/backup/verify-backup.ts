@@ -1,9 +1,8 @@
 import { quote, shell } from '@/lib/commands/quote';
 import { toAppError } from '@/lib/errors';
-import { hostOf } from '@/lib/installations/remote';
-import type { Action, ActionContext } from '@/lib/runs/action';
+import { hostAction } from '@/lib/installations/remote';
+import type { HostContext } from '@/lib/runs/action';
 import { sha256 } from '@/lib/sha256';
-import type { HostConnection } from '@/lib/ssh/types';
 import { VerifyBackupArgs } from './args';
 import { backupStore } from './backup-store';
 import { backupGone, damaged } from './errors';
@@ -15,15 +14,10 @@ import { chosenParts } from './restore-backup';
 const scratchOf = (place: string) => `${place}.proof.part`;
 
 /** Puts every part back into a scratch directory, as a restore would, and compares it there. */
-async function prove(
-  ctx: ActionContext,
-  conn: HostConnection,
-  place: string,
-  { items }: BackupManifest,
-): Promise<string[]> {
+async function prove(ctx: HostContext, place: string, { items }: BackupManifest): Promise<string[]> {
   const scratch = scratchOf(place);
   const remove = () =>
-    conn.exec(`rm -rf ${quote(scratch)}`, {
+    ctx.conn.exec(`rm -rf ${quote(scratch)}`, {
       timeoutMs: ctx.step.timeoutMs,
       label: 'remove the scratch directory',
     });
@@ -31,33 +25,32 @@ async function prove(
   try {
     await requireSpace(
       ctx,
-      conn,
       scratch,
       items.flatMap(({ entries }) => entries),
     );
     for (const item of items)
-      if (item.present) await copy(ctx, conn, { path: copyOf(place, item) }, `${scratch}/${item.key}`);
-    return await wrongCopies(ctx, conn, items, ({ key }) => `${scratch}/${key}`);
+      if (item.present) await copy(ctx, { path: copyOf(place, item) }, `${scratch}/${item.key}`);
+    return await wrongCopies(ctx, items, ({ key }) => `${scratch}/${key}`);
   } finally {
     await remove();
   }
 }
 
-async function look(ctx: ActionContext, conn: HostConnection, args: VerifyBackupArgs): Promise<string[]> {
-  const found = await readManifest(ctx, conn, args.place);
-  if (!found || found.manifest.id !== args.id) throw backupGone(conn.address, args.place);
+async function look(ctx: HostContext, args: VerifyBackupArgs): Promise<string[]> {
+  const found = await readManifest(ctx, args.place);
+  if (!found || found.manifest.id !== args.id) throw backupGone(ctx.conn.address, args.place);
   const { manifest, text } = found;
   const hash = sha256(text);
   // What the manifest says proves nothing once it is another one.
   if (hash !== (args.manifestSha256 ?? hash)) return [`manifest.json: SHA-256 ${hash}`];
-  if (args.fits) chosenParts(manifest, args.fits, conn.address);
-  const wrong = await wrongCopies(ctx, conn, manifest.items, (item) => copyOf(args.place, item));
+  if (args.fits) chosenParts(manifest, args.fits, ctx.conn.address);
+  const wrong = await wrongCopies(ctx, manifest.items, (item) => copyOf(args.place, item));
   if (wrong.length > 0 || args.how === 'hashes') return wrong;
-  return prove(ctx, conn, args.place, manifest);
+  return prove(ctx, args.place, manifest);
 }
 
 /** Computes the hashes of a backup again; for a proof also of what a restore into a scratch directory gives. */
-export const verifyBackup: Action<VerifyBackupArgs> = {
+export const verifyBackup = hostAction<VerifyBackupArgs>({
   name: 'verify-backup',
   args: VerifyBackupArgs,
   describe: ({ place, how }) => ({
@@ -67,24 +60,23 @@ export const verifyBackup: Action<VerifyBackupArgs> = {
     ],
   }),
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     const { id, place, how } = args;
-    if (await isUntouched(ctx, conn, args))
+    if (await isUntouched(ctx, args))
       return ctx.log({ en: 'the upgrade never came to this host', zh: '升级未涉及该主机' });
     const note = (wrong: string[]) =>
       backupStore().noteVerification(
         id,
         ctx.runId,
-        { path: place, address: conn.address, ok: wrong.length === 0, wrong: wrong.slice(0, 20) },
+        { path: place, address: ctx.conn.address, ok: wrong.length === 0, wrong: wrong.slice(0, 20) },
         how,
       );
-    const wrong = await look(ctx, conn, args).catch(async (error: unknown) => {
+    const wrong = await look(ctx, args).catch(async (error: unknown) => {
       const { code, text } = toAppError(error);
       if (code === 'BACKUP-GONE') await note([text.en]);
       throw error;
     });
     await note(wrong);
-    if (wrong.length > 0) throw damaged(conn.address, place, wrong);
+    if (wrong.length > 0) throw damaged(ctx.conn.address, place, wrong);
     ctx.log({ en: `${place}: every file is what the manifest says`, zh: `${place}：所有文件与清单一致` });
   },
-};
+});

@@ -1,9 +1,8 @@
 import { quote } from '@/lib/commands/quote';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostAction, LOOK_MS } from '@/lib/installations/remote';
 import { readText } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
+import type { HostContext } from '@/lib/runs/action';
 import { sha256 } from '@/lib/sha256';
-import type { HostConnection } from '@/lib/ssh/types';
 import { ReplaceFileArgs } from './args';
 import { changedMeanwhile } from './changed-meanwhile';
 
@@ -25,8 +24,8 @@ function backupCommands(path: string, backup: string): string[] {
   ];
 }
 
-async function modeOf(ctx: ActionContext, conn: HostConnection, path: string): Promise<number> {
-  const { stdout } = await conn.exec(`stat -c %a ${quote(path)}`, {
+async function modeOf(ctx: HostContext, path: string): Promise<number> {
+  const { stdout } = await ctx.conn.exec(`stat -c %a ${quote(path)}`, {
     timeoutMs: LOOK_MS,
     signal: ctx.signal,
     check: false,
@@ -36,25 +35,21 @@ async function modeOf(ctx: ActionContext, conn: HostConnection, path: string): P
 }
 
 /** Throws CONFIG-CHANGED when the file is neither what the change started from nor what it wants. */
-async function standing(
-  ctx: ActionContext,
-  conn: HostConnection,
-  args: ReplaceFileArgs,
-): Promise<'done' | 'needed'> {
-  const now = await readText(ctx, conn, args.path);
+async function standing(ctx: HostContext, args: ReplaceFileArgs): Promise<'done' | 'needed'> {
+  const now = await readText(ctx, args.path);
   if (now === args.text) return 'done';
   if (now !== undefined && sha256(now) === args.baseHash) return 'needed';
   throw await changedMeanwhile(
     args.clusterId,
     args.key,
-    `${conn.address}:${args.path}`,
+    `${ctx.conn.address}:${args.path}`,
     now ?? '',
     args.text,
   );
 }
 
 /** Replaces one configuration file by a rename, after a copy of the old one was put beside it. */
-export const replaceFile: Action<ReplaceFileArgs> = {
+export const replaceFile = hostAction<ReplaceFileArgs>({
   name: 'replace-file',
   args: ReplaceFileArgs,
   describe: ({ path, text, backup }) => ({
@@ -62,19 +57,18 @@ export const replaceFile: Action<ReplaceFileArgs> = {
     files: [{ path, content: text }],
   }),
   async check(ctx, args) {
-    return standing(ctx, await hostOf(ctx), args);
+    return standing(ctx, args);
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     const { path, text, backup } = args;
-    if ((await standing(ctx, conn, args)) === 'done') return;
+    if ((await standing(ctx, args)) === 'done') return;
     const options = { timeoutMs: LOOK_MS, signal: ctx.signal };
-    for (const command of backupCommands(path, backup)) await conn.exec(command, options);
-    await conn.writeFile(path, text, { ...options, mode: await modeOf(ctx, conn, path) });
+    for (const command of backupCommands(path, backup)) await ctx.conn.exec(command, options);
+    await ctx.conn.writeFile(path, text, { ...options, mode: await modeOf(ctx, path) });
     const bytes = Buffer.byteLength(text);
     ctx.log({
       en: `${path}: ${bytes} bytes; the old file is kept in .deck-backup/${backup}`,
       zh: `${path}：${bytes} 字节；旧文件保存在 .deck-backup/${backup}`,
     });
   },
-};
+});

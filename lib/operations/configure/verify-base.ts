@@ -1,6 +1,7 @@
 import { shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
 import { onLeader } from '@/lib/installations/controllers';
+import { hostOf } from '@/lib/installations/remote';
 import { readText } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { sha256 } from '@/lib/sha256';
@@ -10,7 +11,7 @@ import { loadText, nameOf, standingOf } from './group-documents';
 
 /** Gives the text of one file; throws CONFIG-NO-FILE when it is not there. */
 export async function fileText(ctx: ActionContext, { hostId, host, path }: FileArgs): Promise<string> {
-  const text = await readText(ctx, await ctx.connect(hostId), path);
+  const text = await readText(await hostOf(ctx, hostId), path);
   if (text !== undefined) return text;
   throw new AppError('CONFIG-NO-FILE', {
     en: `${path} does not exist on ${host}.`,

@@ -5,15 +5,14 @@ import { ImageArgs } from '@/lib/installations/args';
 import { claim } from '@/lib/installations/claim';
 import { imageIdOf } from '@/lib/installations/image';
 import { ownPathsOf } from '@/lib/installations/places';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostAction, LOOK_MS } from '@/lib/installations/remote';
 import { ownMarkerIn, readText } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
 
-async function areClaimed(ctx: ActionContext, conn: HostConnection, args: ImageArgs): Promise<boolean> {
+async function areClaimed(ctx: HostContext, args: ImageArgs): Promise<boolean> {
   const markers = [];
-  for (const dir of args.dirs) markers.push(await ownMarkerIn(ctx, conn, dir, args));
+  for (const dir of args.dirs) markers.push(await ownMarkerIn(ctx, dir, args));
   return markers.every(Boolean);
 }
 
@@ -55,53 +54,45 @@ function notThere(address: string, image: string, seen: string): AppError {
 }
 
 /** Has the engine pull or load an image, and proves that it is there; gives its id. */
-async function fetchImage(
-  ctx: ActionContext,
-  conn: HostConnection,
-  image: string,
-  command: string,
-): Promise<string> {
-  const { exitCode, stderr } = await conn.exec(command, {
+async function fetchImage(ctx: HostContext, image: string, command: string): Promise<string> {
+  const { exitCode, stderr } = await ctx.conn.exec(command, {
     timeoutMs: ctx.step.timeoutMs,
     signal: ctx.signal,
     label: command,
     check: false,
     onLine: (stream, line) => ctx.log(line, stream),
   });
-  const id = exitCode === 0 ? await imageIdOf(ctx, conn, image) : undefined;
-  if (!id) throw notThere(conn.address, image, stderr.trim() || `exit ${exitCode}`);
+  const id = exitCode === 0 ? await imageIdOf(ctx, image) : undefined;
+  if (!id) throw notThere(ctx.conn.address, image, stderr.trim() || `exit ${exitCode}`);
   ctx.log(`${image}: ${id}`);
   return id;
 }
 
 /** Has one host pull an image; one that has it already is skipped. */
-export const pullImage: Action<ImageArgs> = {
+export const pullImage = hostAction<ImageArgs>({
   name: 'pull-image',
   args: ImageArgs,
   describe: ({ dirs, package: { fileName } }) => ({
     commands: [...dirs.map((dir) => shell`mkdir -p ${dir}/.deck`), shell`docker pull ${fileName}`],
   }),
   async check(ctx, args) {
-    const conn = await hostOf(ctx);
-    const isThere =
-      (await areClaimed(ctx, conn, args)) && (await imageIdOf(ctx, conn, args.package.fileName));
+    const isThere = (await areClaimed(ctx, args)) && (await imageIdOf(ctx, args.package.fileName));
     return isThere ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     const { fileName } = args.package;
-    for (const dir of args.dirs) await claim(ctx, conn, dir, args);
-    if (await imageIdOf(ctx, conn, fileName)) return;
-    await fetchImage(ctx, conn, fileName, shell`docker pull ${fileName}`);
+    for (const dir of args.dirs) await claim(ctx, dir, args);
+    if (await imageIdOf(ctx, fileName)) return;
+    await fetchImage(ctx, fileName, shell`docker pull ${fileName}`);
   },
-};
+});
 
 /** Says which file an image was loaded from: its name alone could be another one's. */
 const loadedPath = ({ dirs, package: { sha256 } }: ImageArgs) =>
   `${ownPathsOf(dirs[0] ?? '').staging}/image-${sha256?.slice(0, 12)}`;
 
 /** Sends a saved image to one host and has its engine load it. */
-export const loadImage: Action<ImageArgs> = {
+export const loadImage = hostAction<ImageArgs>({
   name: 'load-image',
   args: ImageArgs,
   describe: ({ dirs, file = '', package: { fileName, sha256 } }) => ({
@@ -113,27 +104,25 @@ export const loadImage: Action<ImageArgs> = {
     ],
   }),
   async check(ctx, args) {
-    const conn = await hostOf(ctx);
-    if (!(await areClaimed(ctx, conn, args))) return 'needed';
-    const loaded = await readText(ctx, conn, loadedPath(args));
-    const id = await imageIdOf(ctx, conn, args.package.fileName);
+    if (!(await areClaimed(ctx, args))) return 'needed';
+    const loaded = await readText(ctx, loadedPath(args));
+    const id = await imageIdOf(ctx, args.package.fileName);
     return id && loaded?.trim() === id ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     const { file = '', dirs } = args;
     const saved = await sources().packageFile(args.package.id);
-    for (const dir of dirs) await claim(ctx, conn, dir, args);
-    await conn.upload(saved.path, file, {
+    for (const dir of dirs) await claim(ctx, dir, args);
+    await ctx.conn.upload(saved.path, file, {
       timeoutMs: ctx.step.timeoutMs,
       signal: ctx.signal,
       sha256: args.package.sha256 ?? saved.sha256,
       sizeBytes: saved.sizeBytes,
       onProgress: (sent) => ctx.progress(sent, saved.sizeBytes, 'bytes'),
     });
-    const id = await fetchImage(ctx, conn, args.package.fileName, shell`docker load -i ${file}`);
+    const id = await fetchImage(ctx, args.package.fileName, shell`docker load -i ${file}`);
     const options = { timeoutMs: LOOK_MS, signal: ctx.signal };
-    await conn.writeFile(loadedPath(args), `${id}\n`, options);
-    await conn.exec(`rm -f ${quote(file)}`, options);
+    await ctx.conn.writeFile(loadedPath(args), `${id}\n`, options);
+    await ctx.conn.exec(`rm -f ${quote(file)}`, options);
   },
-};
+});

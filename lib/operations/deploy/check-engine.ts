@@ -9,11 +9,11 @@ import type { Text } from '@/lib/text';
 import { refusal } from '../operation';
 
 async function look(ctx: ActionContext): Promise<Text> {
-  const conn = await hostOf(ctx);
-  const facts = parseEngine(await run(ctx, conn, engineCommand, 'look at the engine'));
+  const remote = await hostOf(ctx);
+  const facts = parseEngine(await run(remote, engineCommand, 'look at the engine'));
   const findings = engineFindings(facts);
   const against = findings.filter(forbids);
-  if (against.length > 0) throw refusal(against.map((each) => ({ ...each, host: conn.address })));
+  if (against.length > 0) throw refusal(against.map((each) => ({ ...each, host: remote.conn.address })));
   const { engine, compose } = facts;
   const versions = `Docker ${engine?.version}, ${engine?.driver}, Compose ${compose}`;
   return inOneLine([versions, ...findings.map(({ message }) => message)]);

@@ -16,9 +16,8 @@ import { portOwners, processesOf } from '@/lib/installations/processes';
 import { hostOf } from '@/lib/installations/remote';
 import { otherPackage, replaceable } from '@/lib/installations/replace';
 import { ownMarkerIn } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
+import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { inOneLine } from '@/lib/runs/log-words';
-import type { HostConnection } from '@/lib/ssh/types';
 import type { Text } from '@/lib/text';
 
 const CLOCK_NOTE_MS = 1000;
@@ -30,38 +29,35 @@ const installedIn = ({ nodes }: CheckHostArgs, dir: string): InstalledAt =>
 
 /** Gives the marker of each directory that is ours; throws where something else is there. */
 async function checkDirectory(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   args: CheckHostArgs,
   dir: string,
 ): Promise<Marker | undefined> {
-  const marker = await ownMarkerIn(ctx, conn, dir, args);
+  const marker = await ownMarkerIn(ctx, dir, args);
   const at = installedIn(args, dir);
-  const running = await processesOf(ctx, conn, at);
+  const running = await processesOf(ctx, at);
   if (!marker && running.length > 0) {
     throw occupied(
-      conn.address,
+      ctx.conn.address,
       dir,
       running.map(({ pid, args }) => `process ${pid}: ${args.join(' ')}`).join('\n'),
     );
   }
-  if (marker?.package && !isUnpacked(marker, args.package) && !(await replaceable(ctx, conn, at))) {
-    throw otherPackage(conn.address, dir, marker.package, args.package);
+  if (marker?.package && !isUnpacked(marker, args.package) && !(await replaceable(ctx, at))) {
+    throw otherPackage(ctx.conn.address, dir, marker.package, args.package);
   }
   return marker;
 }
 
-async function checkPorts(ctx: ActionContext, conn: HostConnection, args: CheckHostArgs): Promise<void> {
+async function checkPorts(ctx: HostContext, args: CheckHostArgs): Promise<void> {
   const { dirs, nodes } = args;
   const owners = await portOwners(
     ctx,
-    conn,
     nodes.map(({ port }) => port),
   );
   if (owners.length === 0) return;
   const own = new Set<number>();
-  for (const dir of dirs)
-    for (const { pid } of await processesOf(ctx, conn, installedIn(args, dir))) own.add(pid);
+  for (const dir of dirs) for (const { pid } of await processesOf(ctx, installedIn(args, dir))) own.add(pid);
   for (const owner of owners) {
     if (owner.pid !== undefined && own.has(owner.pid)) continue;
     const node = nodes.find(({ port }) => port === owner.port);
@@ -70,20 +66,21 @@ async function checkPorts(ctx: ActionContext, conn: HostConnection, args: CheckH
 }
 
 async function checkAll(ctx: ActionContext, args: CheckHostArgs): Promise<Text> {
-  const conn = await hostOf(ctx);
+  const remote = await hostOf(ctx);
   const [dir = ''] = args.dirs;
-  const facts = await quickFacts(ctx, conn, dir, args.tools);
-  if (facts.missingTools.length > 0) throw toolsMissing(conn.address, facts.missingTools);
+  const facts = await quickFacts(remote, dir, args.tools);
+  if (facts.missingTools.length > 0) throw toolsMissing(remote.conn.address, facts.missingTools);
   const { arch } = args.package;
   if (arch && facts.machine && arch !== facts.machine)
-    throw wrongArchitecture(conn.address, facts.machine, arch);
-  if (Math.abs(facts.clockOffsetMs) > CLOCK_LIMIT_MS) throw clockWrong(conn.address, facts.clockOffsetMs);
+    throw wrongArchitecture(remote.conn.address, facts.machine, arch);
+  if (Math.abs(facts.clockOffsetMs) > CLOCK_LIMIT_MS)
+    throw clockWrong(remote.conn.address, facts.clockOffsetMs);
   const markers = [];
-  for (const each of args.dirs) markers.push(await checkDirectory(ctx, conn, args, each));
+  for (const each of args.dirs) markers.push(await checkDirectory(remote, args, each));
   const unpacked = markers.every((marker) => marker && isUnpacked(marker, args.package));
   if (!unpacked && facts.freeBytes < args.needBytes)
-    throw spaceMissing(conn.address, dir, facts.freeBytes, args.needBytes);
-  await checkPorts(ctx, conn, args);
+    throw spaceMissing(remote.conn.address, dir, facts.freeBytes, args.needBytes);
+  await checkPorts(remote, args);
   const offset = (facts.clockOffsetMs / 1000).toFixed(1);
   const megabytes = Math.floor(facts.freeBytes / 1e6);
   return inOneLine([

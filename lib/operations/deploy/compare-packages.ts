@@ -2,6 +2,7 @@ import { shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
 import { ComparePackagesArgs } from '@/lib/installations/args';
 import { hashOf } from '@/lib/installations/hash';
+import { hostOf } from '@/lib/installations/remote';
 import type { Action } from '@/lib/runs/action';
 
 /** Proves that all hosts downloaded the same bytes, where no hash was known before. Changes nothing and therefore runs every time. */
@@ -15,7 +16,7 @@ export const comparePackages: Action<ComparePackagesArgs> = {
     const found = await Promise.all(
       hosts.map(async ({ id, address }) => ({
         address,
-        hash: (await hashOf(ctx, await ctx.connect(id), zip)) ?? 'no file',
+        hash: (await hashOf(await hostOf(ctx, id), zip)) ?? 'no file',
       })),
     );
     const seen = found.map(({ address, hash }) => `${address} ${hash}`).join('\n');

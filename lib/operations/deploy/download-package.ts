@@ -4,10 +4,9 @@ import { DownloadArgs } from '@/lib/installations/args';
 import { claim } from '@/lib/installations/claim';
 import { hashOf } from '@/lib/installations/hash';
 import { packagePresent } from '@/lib/installations/package-on-host';
-import { hostOf } from '@/lib/installations/remote';
+import { hostAction } from '@/lib/installations/remote';
 import { run } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 
 /** The transfer ends by itself when nothing has come for a minute. */
 function fetchCommand(url: string, part: string): string {
@@ -21,13 +20,8 @@ function fetchCommand(url: string, part: string): string {
   ].join('\n');
 }
 
-async function fetchPart(
-  ctx: ActionContext,
-  conn: HostConnection,
-  { url, package: pkg }: DownloadArgs,
-  part: string,
-): Promise<void> {
-  const result = await conn.exec(fetchCommand(url, part), {
+async function fetchPart(ctx: HostContext, { url, package: pkg }: DownloadArgs, part: string): Promise<void> {
+  const result = await ctx.conn.exec(fetchCommand(url, part), {
     timeoutMs: ctx.step.timeoutMs,
     signal: ctx.signal,
     label: `download ${pkg.fileName}`,
@@ -40,8 +34,8 @@ async function fetchPart(
   });
   if (result.exitCode !== 0)
     throw new AppError('DEPLOY-DOWNLOAD', {
-      en: `${conn.address} could not download ${url}.`,
-      zh: `${conn.address} 无法下载 ${url}。`,
+      en: `${ctx.conn.address} could not download ${url}.`,
+      zh: `${ctx.conn.address} 无法下载 ${url}。`,
       seen: result.stderr.trim() || `exit ${result.exitCode}`,
       remedy: {
         en: 'Check the version and that the host reaches the address, or upload the package to Deck instead.',
@@ -51,7 +45,7 @@ async function fetchPart(
 }
 
 /** Lets one host download the package; the zip gets its name only after its hash (or, where none is known, its inner checks) was right. */
-export const downloadPackage: Action<DownloadArgs> = {
+export const downloadPackage = hostAction<DownloadArgs>({
   name: 'download-package',
   args: DownloadArgs,
   describe({ dirs, zip, url, package: pkg }) {
@@ -67,24 +61,23 @@ export const downloadPackage: Action<DownloadArgs> = {
     };
   },
   async check(ctx, args) {
-    return (await packagePresent(ctx, await hostOf(ctx), args)) ? 'done' : 'needed';
+    return (await packagePresent(ctx, args)) ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     const { sha256 } = args.package;
     const part = `${args.zip}.part`;
-    for (const dir of args.dirs) await claim(ctx, conn, dir, args);
-    await fetchPart(ctx, conn, args, part);
-    const found = await hashOf(ctx, conn, part);
+    for (const dir of args.dirs) await claim(ctx, dir, args);
+    await fetchPart(ctx, args, part);
+    const found = await hashOf(ctx, part);
     const options = { timeoutMs: 120_000, signal: ctx.signal, check: false };
     const intact = sha256
       ? found === sha256
-      : (await conn.exec(`unzip -tqq ${quote(part)}`, options)).exitCode === 0;
+      : (await ctx.conn.exec(`unzip -tqq ${quote(part)}`, options)).exitCode === 0;
     if (!intact) {
-      await run(ctx, conn, `rm -f ${quote(part)}`);
+      await run(ctx, `rm -f ${quote(part)}`);
       throw new AppError('DEPLOY-PACKAGE-HASH', {
-        en: `What ${conn.address} downloaded from ${args.url} is not the expected package.`,
-        zh: `${conn.address} 从 ${args.url} 下载的文件不是预期的安装包。`,
+        en: `What ${ctx.conn.address} downloaded from ${args.url} is not the expected package.`,
+        zh: `${ctx.conn.address} 从 ${args.url} 下载的文件不是预期的安装包。`,
         seen: sha256 ? `expected ${sha256}, seen ${found ?? 'nothing'}` : 'not an intact zip',
         remedy: {
           en: 'Try again; if it happens again, upload the package to Deck instead.',
@@ -92,7 +85,7 @@ export const downloadPackage: Action<DownloadArgs> = {
         },
       });
     }
-    await run(ctx, conn, `mv -f ${quote(part)} ${quote(args.zip)}`);
+    await run(ctx, `mv -f ${quote(part)} ${quote(args.zip)}`);
     ctx.log(`${args.zip}: SHA-256 ${found ?? ''}`);
   },
-};
+});

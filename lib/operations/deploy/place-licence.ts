@@ -5,11 +5,10 @@ import { LicenceArgs } from '@/lib/installations/args';
 import { hashOf } from '@/lib/installations/hash';
 import { clearForWriting } from '@/lib/installations/leftovers';
 import { pathsOf } from '@/lib/installations/places';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
-import type { Action } from '@/lib/runs/action';
+import { hostAction, LOOK_MS } from '@/lib/installations/remote';
 
 /** Puts the licence in place of the community licence that the package brings. */
-export const placeLicence: Action<LicenceArgs> = {
+export const placeLicence = hostAction<LicenceArgs>({
   name: 'place-licence',
   args: LicenceArgs,
   describe(args) {
@@ -22,17 +21,16 @@ export const placeLicence: Action<LicenceArgs> = {
     };
   },
   async check(ctx, args) {
-    return (await hashOf(ctx, await hostOf(ctx), pathsOf(args).licence)) === args.sha256 ? 'done' : 'needed';
+    return (await hashOf(ctx, pathsOf(args).licence)) === args.sha256 ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     const content = await licenceBytes(args);
     const path = pathsOf(args).licence;
-    await clearForWriting(ctx, conn, dirname(path));
-    await conn.writeFile(path, content, { timeoutMs: LOOK_MS, mode: 0o644, signal: ctx.signal });
+    await clearForWriting(ctx, dirname(path));
+    await ctx.conn.writeFile(path, content, { timeoutMs: LOOK_MS, mode: 0o644, signal: ctx.signal });
     ctx.log({
       en: `${path}: ${content.length} bytes, SHA-256 ${args.sha256}`,
       zh: `${path}：${content.length} 字节，SHA-256 ${args.sha256}`,
     });
   },
-};
+});

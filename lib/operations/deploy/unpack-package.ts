@@ -5,11 +5,10 @@ import { claim } from '@/lib/installations/claim';
 import { hashesOf, hashOf } from '@/lib/installations/hash';
 import { isUnpacked, type Marker, writeMarker } from '@/lib/installations/marker';
 import { ownPathsOf, pathsOf } from '@/lib/installations/places';
-import { hostOf } from '@/lib/installations/remote';
+import { hostAction } from '@/lib/installations/remote';
 import { otherPackage, replaceable } from '@/lib/installations/replace';
 import { ownMarkerIn, run, succeeds, tryLong } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 
 /** What a zip must hold to be taken for a DolphinDB package (dolphindb-package.md 2). */
 const LAYOUT = ['dolphindb', 'dolphindb.dos', 'clusterDemo/startController.sh', 'clusterDemo/startAgent.sh'];
@@ -54,25 +53,20 @@ function badPackage(address: string, zip: string, en: string, zh: string, seen: 
   });
 }
 
-async function unzip(
-  ctx: ActionContext,
-  conn: HostConnection,
-  zip: string,
-  temporary: string,
-): Promise<void> {
-  const { exitCode, stdout, seen } = await tryLong(ctx, conn, unzipCommand(zip, temporary), `unzip ${zip}`);
+async function unzip(ctx: HostContext, zip: string, temporary: string): Promise<void> {
+  const { exitCode, stdout, seen } = await tryLong(ctx, unzipCommand(zip, temporary), `unzip ${zip}`);
   if (exitCode === 0) return;
-  await run(ctx, conn, `rm -rf ${quote(temporary)}`);
-  if (/No space left|disk full|write error/i.test(seen)) throw diskFull(conn.address, temporary, seen);
+  await run(ctx, `rm -rf ${quote(temporary)}`);
+  if (/No space left|disk full|write error/i.test(seen)) throw diskFull(ctx.conn.address, temporary, seen);
   if (exitCode === 5)
     throw badPackage(
-      conn.address,
+      ctx.conn.address,
       zip,
       'does not hold a DolphinDB server',
       '不是 DolphinDB server 安装包',
       `missing: ${stdout.trim()}`,
     );
-  throw badPackage(conn.address, zip, 'cannot be unpacked', '无法解压', seen || `exit ${exitCode}`);
+  throw badPackage(ctx.conn.address, zip, 'cannot be unpacked', '无法解压', seen || `exit ${exitCode}`);
 }
 
 function diskFull(address: string, path: string, seen: string): AppError {
@@ -84,25 +78,15 @@ function diskFull(address: string, path: string, seen: string): AppError {
   });
 }
 
-async function stillUnpacked(
-  ctx: ActionContext,
-  conn: HostConnection,
-  marker: Marker,
-  args: UnpackArgs,
-): Promise<boolean> {
+async function stillUnpacked(ctx: HostContext, marker: Marker, args: UnpackArgs): Promise<boolean> {
   if (!isUnpacked(marker, args.package)) return false;
   const { binary } = pathsOf({ dir: args.dir });
-  if ((await hashOf(ctx, conn, binary)) !== marker.package?.binarySha256) return false;
-  return succeeds(ctx, conn, `[ -x ${quote(binary)} ]`);
+  if ((await hashOf(ctx, binary)) !== marker.package?.binarySha256) return false;
+  return succeeds(ctx, `[ -x ${quote(binary)} ]`);
 }
 
-async function mayReplace(
-  ctx: ActionContext,
-  conn: HostConnection,
-  args: UnpackArgs,
-  marker: Marker,
-): Promise<void> {
-  if (await replaceable(ctx, conn, args)) return;
+async function mayReplace(ctx: HostContext, args: UnpackArgs, marker: Marker): Promise<void> {
+  if (await replaceable(ctx, args)) return;
   const found = marker.package ?? {
     fileName: 'an unknown package',
     version: '',
@@ -110,11 +94,11 @@ async function mayReplace(
     sha256: '',
     binarySha256: '',
   };
-  throw otherPackage(conn.address, args.dir, found, args.package);
+  throw otherPackage(ctx.conn.address, args.dir, found, args.package);
 }
 
 /** Unpacks the package beside its place, checks what came out and renames it into place. */
-export const unpackPackage: Action<UnpackArgs> = {
+export const unpackPackage = hostAction<UnpackArgs>({
   name: 'unpack-package',
   args: UnpackArgs,
   describe({ dir, zip }) {
@@ -129,30 +113,28 @@ export const unpackPackage: Action<UnpackArgs> = {
     };
   },
   async check(ctx, args) {
-    const conn = await hostOf(ctx);
-    const marker = await ownMarkerIn(ctx, conn, args.dir, args);
-    return marker && (await stillUnpacked(ctx, conn, marker, args)) ? 'done' : 'needed';
+    const marker = await ownMarkerIn(ctx, args.dir, args);
+    return marker && (await stillUnpacked(ctx, marker, args)) ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     const { dir, zip, package: pkg } = args;
     const { binary } = pathsOf({ dir });
-    const marker = await claim(ctx, conn, dir, args);
-    await mayReplace(ctx, conn, args, marker);
+    const marker = await claim(ctx, dir, args);
+    await mayReplace(ctx, args, marker);
     const temporary = `${ownPathsOf(dir).staging}/unpack`;
-    await unzip(ctx, conn, zip, temporary);
+    await unzip(ctx, zip, temporary);
     const fresh = `${temporary}/server/dolphindb`;
-    const hashes = await hashesOf(ctx, conn, [zip, fresh]);
+    const hashes = await hashesOf(ctx, [zip, fresh]);
     const sha256 = hashes.get(zip) ?? '';
     const binarySha256 = hashes.get(fresh) ?? '';
     if (pkg.sha256 && sha256 !== pkg.sha256)
-      throw badPackage(conn.address, zip, 'has changed on the host', '在主机上已被改动', sha256);
-    await run(ctx, conn, placeCommand(dir, temporary), 'put in place');
+      throw badPackage(ctx.conn.address, zip, 'has changed on the host', '在主机上已被改动', sha256);
+    await run(ctx, placeCommand(dir, temporary), 'put in place');
     const { fileName, version, variant } = pkg;
-    await writeMarker(ctx, conn, dir, {
+    await writeMarker(ctx, dir, {
       cluster: marker.cluster,
       package: { fileName, version, variant, sha256, binarySha256 },
     });
     ctx.log(`${binary}: SHA-256 ${binarySha256}`);
   },
-};
+});

@@ -6,11 +6,10 @@ import { PackageOnHostArgs } from '@/lib/installations/args';
 import { claim } from '@/lib/installations/claim';
 import { hashOf } from '@/lib/installations/hash';
 import { packagePresent } from '@/lib/installations/package-on-host';
-import { hostOf } from '@/lib/installations/remote';
-import type { Action, ActionContext } from '@/lib/runs/action';
+import { hostAction, hostOf } from '@/lib/installations/remote';
+import type { HostContext } from '@/lib/runs/action';
 import { temporaryName } from '@/lib/ssh/files';
 import { pipeStraight } from '@/lib/ssh/straight';
-import type { HostConnection } from '@/lib/ssh/types';
 
 function changedPackage(fileName: string, expected: string, seen: string): AppError {
   return new AppError('DEPLOY-PACKAGE-CHANGED', {
@@ -23,19 +22,18 @@ function changedPackage(fileName: string, expected: string, seen: string): AppEr
 
 /** Has another host send it, whose line is not Deck's; false where that host does not have it or cannot sign in here. */
 async function fetchFrom(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   { near, zip }: PackageOnHostArgs,
   { sha256, sizeBytes }: { sha256: string; sizeBytes: number },
 ): Promise<boolean> {
   if (!near) return false;
-  const source = await ctx.connect(near.hostId);
-  if ((await hashOf(ctx, source, near.zip)) !== sha256) return false;
+  const source = await hostOf(ctx, near.hostId);
+  if ((await hashOf(source, near.zip)) !== sha256) return false;
   const received = { file: zip, temporary: temporaryName(zip), sha256, mode: 0o644, sizeBytes };
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `fetch ${zip}` };
   const isSent = await pipeStraight(
-    { conn: source, command: shell`cat ${near.zip}` },
-    { conn, command: receiveUpload(received) },
+    { conn: source.conn, command: shell`cat ${near.zip}` },
+    { conn: ctx.conn, command: receiveUpload(received) },
     { ...options, onBytes: (sent) => ctx.progress(sent, sizeBytes, 'bytes') },
   );
   if (isSent) ctx.log({ en: `${zip}: from ${near.address}`, zh: `${zip}：来自 ${near.address}` });
@@ -43,7 +41,7 @@ async function fetchFrom(
 }
 
 /** Sends the package to one host; a host that has it with the same hash, or has unpacked it, is skipped. */
-export const uploadPackage: Action<PackageOnHostArgs> = {
+export const uploadPackage = hostAction<PackageOnHostArgs>({
   name: 'upload-package',
   args: PackageOnHostArgs,
   describe({ dirs, zip, package: pkg, near }) {
@@ -62,17 +60,16 @@ export const uploadPackage: Action<PackageOnHostArgs> = {
     };
   },
   async check(ctx, args) {
-    return (await packagePresent(ctx, await hostOf(ctx), args)) ? 'done' : 'needed';
+    return (await packagePresent(ctx, args)) ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     const file = await sources().packageFile(args.package.id);
     const sha256 = args.package.sha256 ?? file.sha256;
     if (file.sha256 !== sha256) throw changedPackage(args.package.fileName, sha256, file.sha256);
-    for (const dir of args.dirs) await claim(ctx, conn, dir, args);
-    if ((await hashOf(ctx, conn, args.zip)) === sha256) return;
-    if (await fetchFrom(ctx, conn, args, { sha256, sizeBytes: file.sizeBytes })) return;
-    await conn.upload(file.path, args.zip, {
+    for (const dir of args.dirs) await claim(ctx, dir, args);
+    if ((await hashOf(ctx, args.zip)) === sha256) return;
+    if (await fetchFrom(ctx, args, { sha256, sizeBytes: file.sizeBytes })) return;
+    await ctx.conn.upload(file.path, args.zip, {
       timeoutMs: ctx.step.timeoutMs,
       signal: ctx.signal,
       sha256,
@@ -84,4 +81,4 @@ export const uploadPackage: Action<PackageOnHostArgs> = {
       zh: `${args.zip}：${file.sizeBytes} 字节，SHA-256 ${sha256}`,
     });
   },
-};
+});

@@ -6,6 +6,7 @@ import { VerifyArgs } from '@/lib/installations/args';
 import { askControllers, ControllerGuard, onLeader } from '@/lib/installations/controllers';
 import { hashOf } from '@/lib/installations/hash';
 import { pathsOf } from '@/lib/installations/places';
+import { hostOf } from '@/lib/installations/remote';
 import { requireVersion } from '@/lib/installations/version';
 import { patienceOf, poll } from '@/lib/installations/wait';
 import { offline } from '@/lib/rollout/await-agents';
@@ -50,7 +51,7 @@ async function requireLicence(
   for (const at of installations) {
     const { hostId, address } = at;
     const path = pathsOf(at).licence;
-    const found = await hashOf(ctx, await ctx.connect(hostId), path);
+    const found = await hashOf(await hostOf(ctx, hostId), path);
     if (found === licenceSha256) continue;
     throw new AppError('VERIFY-LICENCE', {
       en: `${path} on ${address} is not the licence that was deployed.`,

@@ -3,10 +3,9 @@ import { AppError } from '@/lib/errors';
 import { ConfigArgs } from '@/lib/installations/args';
 import { differing, plannedFiles, writeFiles } from '@/lib/installations/config-files';
 import { fileOf, pathsOf } from '@/lib/installations/places';
-import { hostOf } from '@/lib/installations/remote';
+import { hostAction } from '@/lib/installations/remote';
 import { readText, succeeds } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 
 type ConfigFile = ConfigArgs['files'][number];
 
@@ -19,11 +18,11 @@ const meaning = (text: string) =>
     .filter((line) => line !== '' && !line.startsWith('#'))
     .join('\n');
 
-async function startedBefore(ctx: ActionContext, conn: HostConnection, args: ConfigArgs): Promise<boolean> {
+async function startedBefore(ctx: HostContext, args: ConfigArgs): Promise<boolean> {
   const { ha, controller } = args;
   if (!ha || !controller) return false;
   const raft = quote(`${pathsOf(args).data}/${controller}/raft`);
-  return succeeds(ctx, conn, `[ -d ${raft} ]`);
+  return succeeds(ctx, `[ -d ${raft} ]`);
 }
 
 function groupOwns(address: string, path: string, now: string, planned: string): AppError {
@@ -46,37 +45,31 @@ function groupOwns(address: string, path: string, now: string, planned: string):
 }
 
 /** Gives the files to write; those of a group that has started are left alone when they mean the same and refused when not. */
-async function filesToWrite(
-  ctx: ActionContext,
-  conn: HostConnection,
-  args: ConfigArgs,
-): Promise<ConfigFile[]> {
-  const changed = await differing(ctx, conn, args);
-  if (!changed.some(({ name }) => GROUP_FILES.has(name)) || !(await startedBefore(ctx, conn, args)))
-    return changed;
+async function filesToWrite(ctx: HostContext, args: ConfigArgs): Promise<ConfigFile[]> {
+  const changed = await differing(ctx, args);
+  if (!changed.some(({ name }) => GROUP_FILES.has(name)) || !(await startedBefore(ctx, args))) return changed;
   const own = changed.filter(({ name }) => !GROUP_FILES.has(name));
   if (args.groupKnown) return own;
   for (const { name, content } of changed.filter((file) => GROUP_FILES.has(file.name))) {
     const path = fileOf(args, name);
-    const now = (await readText(ctx, conn, path)) ?? '';
-    if (meaning(now) !== meaning(content)) throw groupOwns(conn.address, path, now, content);
+    const now = (await readText(ctx, path)) ?? '';
+    if (meaning(now) !== meaning(content)) throw groupOwns(ctx.conn.address, path, now, content);
   }
   return own;
 }
 
 /** Writes the configuration files of one installation, each by a rename. */
-export const writeConfig: Action<ConfigArgs> = {
+export const writeConfig = hostAction<ConfigArgs>({
   name: 'write-config',
   args: ConfigArgs,
   describe(args) {
     return { commands: [shell`mkdir -p ${pathsOf(args).config}`], files: plannedFiles(args) };
   },
   async check(ctx, args) {
-    return (await filesToWrite(ctx, await hostOf(ctx), args)).length === 0 ? 'done' : 'needed';
+    return (await filesToWrite(ctx, args)).length === 0 ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
-    const files = await filesToWrite(ctx, conn, args);
-    await writeFiles(ctx, conn, { ...args, files });
+    const files = await filesToWrite(ctx, args);
+    await writeFiles(ctx, { ...args, files });
   },
-};
+});

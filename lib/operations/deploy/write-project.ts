@@ -7,12 +7,11 @@ import { clearForWriting } from '@/lib/installations/leftovers';
 import { isUnpacked } from '@/lib/installations/marker';
 import { findNode } from '@/lib/installations/process-scan';
 import { processesOf } from '@/lib/installations/processes';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostAction, LOOK_MS } from '@/lib/installations/remote';
 import { recordPrograms } from '@/lib/installations/replacing';
 import { ownMarkerIn } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
+import type { HostContext } from '@/lib/runs/action';
 import { sha256 } from '@/lib/sha256';
-import type { HostConnection } from '@/lib/ssh/types';
 
 const COMPOSE_MS = 60_000;
 const MODE = 0o644;
@@ -29,46 +28,41 @@ const servicesIn = ({ files }: ProjectArgs): string[] => {
 const removing = ({ project }: ProjectArgs, services: string[]) =>
   shell`cd ${project} && docker compose rm -sf ${services}`;
 
-async function removeIdle(ctx: ActionContext, conn: HostConnection, args: ProjectArgs): Promise<void> {
-  const running = await processesOf(ctx, conn, args);
+async function removeIdle(ctx: HostContext, args: ProjectArgs): Promise<void> {
+  const running = await processesOf(ctx, args);
   const controller = findNode(running, 'controller', '');
   const isBusy = (service: string) =>
     service === 'controller' ? controller !== undefined : running.some((process) => process !== controller);
   const idle = servicesIn(args).filter((service) => !isBusy(service));
   if (idle.length === 0) return;
   const options = { timeoutMs: COMPOSE_MS, signal: ctx.signal, label: 'docker compose rm' };
-  await conn.exec(removing(args, idle), options);
+  await ctx.conn.exec(removing(args, idle), options);
 }
 
 /** Writes the Docker Compose project of one installation, and records the image as what it runs. */
-export const writeProject: Action<ProjectArgs> = {
+export const writeProject = hostAction<ProjectArgs>({
   name: 'write-project',
   args: ProjectArgs,
   describe: (args) => ({ commands: [removing(args, servicesIn(args))], files: filesOf(args) }),
   async check(ctx, args) {
-    const conn = await hostOf(ctx);
     const { dir, package: pkg } = args;
     const files = filesOf(args);
     const found = await hashesOf(
       ctx,
-      conn,
       files.map(({ path }) => path),
     );
     if (files.some(({ path, content }) => found.get(path) !== sha256(content))) return 'needed';
-    const marker = await ownMarkerIn(ctx, conn, dir, args);
+    const marker = await ownMarkerIn(ctx, dir, args);
     const isRecorded = marker !== undefined && isUnpacked(marker, pkg);
-    return isRecorded && marker.package?.binarySha256 === (await programsOf(ctx, conn, args))
-      ? 'done'
-      : 'needed';
+    return isRecorded && marker.package?.binarySha256 === (await programsOf(ctx, args)) ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
-    await clearForWriting(ctx, conn, args.project);
+    await clearForWriting(ctx, args.project);
     for (const { path, content, mode } of filesOf(args)) {
-      await conn.writeFile(path, content, { timeoutMs: LOOK_MS, mode, signal: ctx.signal });
+      await ctx.conn.writeFile(path, content, { timeoutMs: LOOK_MS, mode, signal: ctx.signal });
       ctx.log(writtenFile(path, content));
     }
-    await removeIdle(ctx, conn, args);
-    await recordPrograms(ctx, conn, args, args.package.sha256 ?? '');
+    await removeIdle(ctx, args);
+    await recordPrograms(ctx, args, args.package.sha256 ?? '');
   },
-};
+});

@@ -4,9 +4,9 @@ import { type LoadedLicence, licenceInFile } from '@/lib/dolphindb/licence';
 import { AppError, isAppError } from '@/lib/errors';
 import { openNode } from '@/lib/installations/open-node';
 import { ownPathsOf } from '@/lib/installations/places';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostAction, LOOK_MS } from '@/lib/installations/remote';
 import { sameTerms } from '@/lib/licences/terms';
-import type { Action, ActionContext } from '@/lib/runs/action';
+import type { ActionContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
 import { InspectLicenceArgs } from './args';
 
@@ -67,7 +67,7 @@ const stagedPath = ({ node, sha256 }: InspectLicenceArgs) =>
   `${ownPathsOf(node.dir).staging}/licence-${sha256.slice(0, 12)}.lic`;
 
 /** Has the server itself read the new licence from a file of Deck's own, before the real one is touched. */
-export const inspectLicence: Action<InspectLicenceArgs> = {
+export const inspectLicence = hostAction<InspectLicenceArgs>({
   name: 'inspect-licence',
   args: InspectLicenceArgs,
   describe: (args) => ({
@@ -78,11 +78,10 @@ export const inspectLicence: Action<InspectLicenceArgs> = {
     ],
   }),
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     const path = stagedPath(args);
     const options = { timeoutMs: LOOK_MS, signal: ctx.signal };
-    await conn.exec(`mkdir -p ${quote(ownPathsOf(args.node.dir).staging)}`, options);
-    await conn.writeFile(path, await licenceBytes(args), { ...options, mode: 0o644 });
+    await ctx.conn.exec(`mkdir -p ${quote(ownPathsOf(args.node.dir).staging)}`, options);
+    await ctx.conn.writeFile(path, await licenceBytes(args), { ...options, mode: 0o644 });
     try {
       const found = await readBy(args, path, ctx);
       compare(args, found);
@@ -91,7 +90,7 @@ export const inspectLicence: Action<InspectLicenceArgs> = {
         zh: `${args.node.alias} 读取到：${found.client}，${found.authorization}，有效期至 ${found.expiration}`,
       });
     } finally {
-      await conn.exec(`rm -f ${quote(path)}`, { timeoutMs: LOOK_MS });
+      await ctx.conn.exec(`rm -f ${quote(path)}`, { timeoutMs: LOOK_MS });
     }
   },
-};
+});

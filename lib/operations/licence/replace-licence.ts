@@ -43,14 +43,14 @@ export const replaceLicence: Action<ReplaceLicenceArgs> = {
   }),
   check: placeLicence.check,
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
+    const remote = await hostOf(ctx);
     const path = pathsOf(args).licence;
     const options = { timeoutMs: LOOK_MS, signal: ctx.signal };
     const content = await licenceBytes(args);
-    await clearForWriting(ctx, conn, dirname(path));
-    await conn.exec(keepCommand(args), { ...options, label: 'keep the old licence' });
-    await conn.writeFile(path, content, { ...options, mode: 0o644 });
-    const found = await hashOf(ctx, conn, path);
+    await clearForWriting(remote, dirname(path));
+    await remote.conn.exec(keepCommand(args), { ...options, label: 'keep the old licence' });
+    await remote.conn.writeFile(path, content, { ...options, mode: 0o644 });
+    const found = await hashOf(remote, path);
     if (found !== args.sha256) throw notThere(path, found);
     ctx.log({
       en: `${path}: SHA-256 ${args.sha256}; the old file is kept as ${args.kept}`,

@@ -2,6 +2,7 @@ import { shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
 import { hashOf } from '@/lib/installations/hash';
 import { pathsOf } from '@/lib/installations/places';
+import { hostOf } from '@/lib/installations/remote';
 import { patienceOf, poll } from '@/lib/installations/wait';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { VerifyLicenceArgs } from './args';
@@ -15,7 +16,7 @@ async function oddFiles(ctx: ActionContext, { installations, sha256 }: VerifyLic
   const found = await Promise.all(
     installations.map(async (at) => {
       const path = pathsOf(at).licence;
-      const hash = await hashOf(ctx, await ctx.connect(at.hostId), path);
+      const hash = await hashOf(await hostOf(ctx, at.hostId), path);
       return hash === sha256 ? [] : [`${at.address} ${path}: ${hash ?? 'no file'}`];
     }),
   );

@@ -6,9 +6,8 @@ import { sightNode } from '@/lib/installations/node-watch';
 import { hostOf } from '@/lib/installations/remote';
 import { patienceOf, poll } from '@/lib/installations/wait';
 import { startCommand, startUnlessRunning } from '@/lib/rollout/start-process';
-import type { Action, ActionContext } from '@/lib/runs/action';
+import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { calledOn } from '@/lib/runs/log-words';
-import type { HostConnection } from '@/lib/ssh/types';
 import { AddAgentArgs } from './args';
 import { awaitEveryController } from './every-controller';
 import { hasRows, ifAsked, listedNodes, onLeaderAgain, saveRows } from './membership';
@@ -26,12 +25,12 @@ async function isIn(ctx: ActionContext, args: AddAgentArgs): Promise<boolean> {
 }
 
 /** An agent that no controller knows listens but does not count as started; that it answers must do. */
-async function startAndAnswer(ctx: ActionContext, conn: HostConnection, node: NodeArgs): Promise<void> {
-  const before = await markOutputs(ctx, conn, [node]);
-  await startUnlessRunning(ctx, conn, node, 'agent');
+async function startAndAnswer(ctx: HostContext, node: NodeArgs): Promise<void> {
+  const before = await markOutputs(ctx, [node]);
+  await startUnlessRunning(ctx, node, 'agent');
   let misses = 0;
   const sight = await poll(ctx, patienceOf(ctx), async () => {
-    const now = await sightNode(ctx, conn, node);
+    const now = await sightNode(ctx, node);
     misses = now.state === 'gone' ? misses + 1 : 0;
     return now.state === 'starting' || now.state === 'proven' || misses >= MISSES ? now : undefined;
   });
@@ -40,7 +39,7 @@ async function startAndAnswer(ctx: ActionContext, conn: HostConnection, node: No
       en: `${node.alias} answers on ${node.address}:${node.port}`,
       zh: `${node.alias} 已在 ${node.address}:${node.port} 应答`,
     });
-  throw startError(node, sight ? 'gone' : 'silent', await collectEvidence(ctx, conn, node, before));
+  throw startError(node, sight ? 'gone' : 'silent', await collectEvidence(ctx, node, before));
 }
 
 async function takeIn(ctx: ActionContext, args: AddAgentArgs): Promise<void> {
@@ -71,13 +70,13 @@ export const addAgent: Action<AddAgentArgs> = {
     return (await ifAsked(ctx, () => isIn(ctx, args))) ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
+    const remote = await hostOf(ctx);
     const { node } = args;
     await awaitEveryController(ctx, args);
-    await startAndAnswer(ctx, conn, node);
+    await startAndAnswer(remote, node);
     await takeIn(ctx, args);
     const online = await poll(ctx, patienceOf(ctx), async () => ((await isIn(ctx, args)) ? true : undefined));
-    if (!online) throw startError(node, 'silent', await collectEvidence(ctx, conn, node));
+    if (!online) throw startError(node, 'silent', await collectEvidence(remote, node));
     ctx.log({ en: `the leader sees ${node.alias} online`, zh: `leader 确认 ${node.alias} 在线` });
   },
 };

@@ -4,16 +4,15 @@ import { copyFailed } from '@/lib/operations/backup/errors';
 import { entriesNow, requireSpace, requireStopped } from '@/lib/operations/backup/files';
 import { type BackupEntry, differences } from '@/lib/operations/backup/manifest';
 import { run } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
+import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { pipe } from '@/lib/ssh/pipe';
 import { pipeStraight, WORTH_BYTES } from '@/lib/ssh/straight';
-import type { HostConnection } from '@/lib/ssh/types';
 import { CarryNodeArgs, ReturnNodeArgs } from './args';
 import { asideOf, enter, type Handed, handedOf, leave, settled, sight } from './hand-over';
 
 interface Ends {
-  source: HostConnection;
-  target: HostConnection;
+  source: HostContext;
+  target: HostContext;
 }
 
 const sameAs = (wanted: BackupEntry, seen: Map<string, BackupEntry>) => {
@@ -25,53 +24,56 @@ const sameAs = (wanted: BackupEntry, seen: Map<string, BackupEntry>) => {
 async function copy(ctx: ActionContext, { source, target }: Ends, handed: Handed): Promise<number> {
   const { path } = handed;
   const to = asideOf(handed, 'half');
-  const wanted = (await entriesNow(ctx, source, handed)) ?? [];
+  const wanted = (await entriesNow(source, handed)) ?? [];
   const known = new Set(wanted.map((each) => each.path));
-  let there = (await entriesNow(ctx, target, { path: to })) ?? [];
+  let there = (await entriesNow(target, { path: to })) ?? [];
   if (there.some((each) => !known.has(each.path))) {
-    await run(ctx, target, `rm -rf ${quote(to)}`, 'remove another copy');
+    await run(target, `rm -rf ${quote(to)}`, 'remove another copy');
     there = [];
   }
   const seen = new Map(there.map((each) => [each.path, each]));
   const missing = wanted.filter((each) => !sameAs(each, seen));
-  await requireSpace(ctx, target, to, missing);
+  await requireSpace(target, to, missing);
   const total = missing.reduce((sum, { size }) => sum + size, 0);
   const from = {
-    conn: source,
+    conn: source.conn,
     command: `cd ${quote(path)} && tar --null --no-recursion -T - -cf -`,
     stdin: ['.', ...missing.map((each) => `./${each.path}`)].map((name) => `${name}\0`).join(''),
   };
-  const into = { conn: target, command: `tar -C ${quote(to)} -xpf - && sync` };
+  const into = { conn: target.conn, command: `tar -C ${quote(to)} -xpf - && sync` };
   const options = {
     ...{ timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `copy ${path}` },
     onBytes: (sent: number) => ctx.progress(Math.min(sent, total), total, 'bytes'),
   };
   const isStraight = total >= WORTH_BYTES && (await pipeStraight(from, into, options));
   if (isStraight)
-    ctx.log({ en: `${path}: straight from ${source.address}`, zh: `${path}：直接从 ${source.address} 传输` });
+    ctx.log({
+      en: `${path}: straight from ${source.conn.address}`,
+      zh: `${path}：直接从 ${source.conn.address} 传输`,
+    });
   else await pipe(from, into, options);
-  const wrong = differences(wanted, (await entriesNow(ctx, target, { path: to })) ?? []);
-  if (wrong.length > 0) throw copyFailed(target.address, to, wrong.slice(0, 10).join('\n'));
+  const wrong = differences(wanted, (await entriesNow(target, { path: to })) ?? []);
+  if (wrong.length > 0) throw copyFailed(target.conn.address, to, wrong.slice(0, 10).join('\n'));
   return total;
 }
 
 /** Hands a directory over. Whoever has it under its own name has the truth; the old host gives it up first. */
 async function carry(ctx: ActionContext, { source, target }: Ends, handed: Handed): Promise<void> {
   const { path } = handed;
-  const [there, here] = [await settled(ctx, source, handed), await settled(ctx, target, handed)];
+  const [there, here] = [await settled(source, handed), await settled(target, handed)];
   if (there.here) {
     const bytes = await copy(ctx, { source, target }, handed);
-    await leave(ctx, source, handed, 'moved');
+    await leave(source, handed, 'moved');
     const aside = asideOf(handed, 'moved');
     ctx.log({
-      en: `${path}: ${bytes} bytes from ${source.address}, where it is ${aside} now`,
-      zh: `${path}：从 ${source.address} 复制 ${bytes} 字节，原目录现为 ${aside}`,
+      en: `${path}: ${bytes} bytes from ${source.conn.address}, where it is ${aside} now`,
+      zh: `${path}：从 ${source.conn.address} 复制 ${bytes} 字节，原目录现为 ${aside}`,
     });
   } else if (here.here) return ctx.log({ en: `${path}: here already`, zh: `${path}：已在本机` });
   else if (!(there.moved && here.half))
     return ctx.log({ en: `${path}: nothing was ever written there`, zh: `${path}：从未写入数据` });
-  if (here.here) await leave(ctx, target, handed, 'moved');
-  await enter(ctx, target, handed, 'half');
+  if (here.here) await leave(target, handed, 'moved');
+  await enter(target, handed, 'half');
 }
 
 /** Brings what a stopped node keeps to its new host, with the same paths; the old copy stays under another name. */
@@ -90,17 +92,17 @@ export const carryNode: Action<CarryNodeArgs> = {
     }),
   }),
   async check(ctx, args) {
-    const [source, target] = [await ctx.connect(args.from.hostId), await hostOf(ctx)];
+    const [source, target] = [await hostOf(ctx, args.from.hostId), await hostOf(ctx)];
     for (const each of handedOf(args)) {
-      const [there, here] = [await sight(ctx, source, each), await sight(ctx, target, each)];
+      const [there, here] = [await sight(source, each), await sight(target, each)];
       if (there.here || there.unsettled || here.unsettled || (!here.here && here.half)) return 'needed';
     }
     return 'done';
   },
   async apply(ctx, args) {
-    const source = await ctx.connect(args.from.hostId);
+    const source = await hostOf(ctx, args.from.hostId);
     const target = await hostOf(ctx);
-    await requireStopped(ctx, source, args.from);
+    await requireStopped(source, args.from);
     for (const each of handedOf(args)) await carry(ctx, { source, target }, each);
   },
 };
@@ -113,22 +115,22 @@ export const returnNode: Action<ReturnNodeArgs> = {
     commands: handedOf(args).map((each) => shell`mv ${asideOf(each, 'moved')} ${each.path}`),
   }),
   async check(ctx, args) {
-    const conn = await hostOf(ctx);
+    const home = await hostOf(ctx);
     for (const each of handedOf(args)) {
-      const { here, moved, unsettled } = await sight(ctx, conn, each);
+      const { here, moved, unsettled } = await sight(home, each);
       if (unsettled || (!here && moved)) return 'needed';
     }
     return 'done';
   },
   async apply(ctx, { to, ...args }) {
     const home = await hostOf(ctx);
-    const other = to && (await ctx.connect(to.hostId));
-    if (to && other) await requireStopped(ctx, other, to);
+    const other = to && (await hostOf(ctx, to.hostId));
+    if (to && other) await requireStopped(other, to);
     for (const each of handedOf(args)) {
-      const { here, moved } = await settled(ctx, home, each);
+      const { here, moved } = await settled(home, each);
       if (here || !moved) continue;
-      if (other && (await settled(ctx, other, each)).here) await leave(ctx, other, each, 'half');
-      await enter(ctx, home, each, 'moved');
+      if (other && (await settled(other, each)).here) await leave(other, each, 'half');
+      await enter(home, each, 'moved');
       ctx.log({ en: `${each.path}: as it was`, zh: `${each.path}：已恢复原状` });
     }
   },

@@ -64,18 +64,18 @@ export const deleteMoved: Action<CarryNodeArgs> = {
     ),
   }),
   async apply(ctx, move) {
-    const conn = ctx.step.hostId ? await hostOf(ctx) : undefined;
-    const found = conn && (await inspectDirectory(ctx, conn, move.from.dir));
+    const remote = ctx.step.hostId ? await hostOf(ctx) : undefined;
+    const found = remote && (await inspectDirectory(remote, move.from.dir));
     const place = `${move.from.address}: ${pathsLeft(move).join(', ')}`;
     // The directory may have gone to another cluster since, whose own way back has the same names.
-    if (!conn || found?.kind !== 'marked' || found.marker.cluster.id !== ctx.clusterId)
+    if (!remote || found?.kind !== 'marked' || found.marker.cluster.id !== ctx.clusterId)
       return ctx.log({
         en: `${place}: left alone, the installation is out of reach or no longer this cluster's`,
         zh: `${place}：未删除，该安装无法访问或已不属于本集群`,
       });
     const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `old copy of ${move.alias}` };
     for (const path of pathsLeft(move))
-      await conn.exec(`rm -rf --one-file-system ${quote(path)} && [ ! -e ${quote(path)} ]`, options);
+      await remote.conn.exec(`rm -rf --one-file-system ${quote(path)} && [ ! -e ${quote(path)} ]`, options);
     ctx.log({ en: `${place}: deleted`, zh: `${place}：已删除` });
   },
 };

@@ -1,8 +1,7 @@
 import { posix } from 'node:path';
 import { quote } from '@/lib/commands/quote';
 import { run } from '@/lib/operations/on-host';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import type { CarryNodeArgs } from './args';
 
 /** A directory that changes hands. Only one host has it under its own name, so that no node starts on an old copy. */
@@ -64,8 +63,8 @@ function functions({ path, byContent, except }: Handed): string {
   return [aside, room, ...(byContent ? entries : whole)].join('\n');
 }
 
-const call = (ctx: ActionContext, conn: HostConnection, handed: Handed, command: string) =>
-  run(ctx, conn, `${functions(handed)}\n${command}`, `${handed.path}: ${command}`);
+const call = (ctx: HostContext, handed: Handed, command: string) =>
+  run(ctx, `${functions(handed)}\n${command}`, `${handed.path}: ${command}`);
 
 /** What a host has of a directory. */
 export interface Sight {
@@ -77,29 +76,29 @@ export interface Sight {
 }
 
 /** Gives what a host has of a directory; changes nothing. */
-export async function sight(ctx: ActionContext, conn: HostConnection, handed: Handed): Promise<Sight> {
+export async function sight(ctx: HostContext, handed: Handed): Promise<Sight> {
   const look = [
     '! here || echo here',
     'for w in half moved; do [ ! -e "$a$w" ] || echo $w; done',
     '[ ! -e "$a"in ] && [ ! -e "$a"to-half ] && [ ! -e "$a"to-moved ] || echo unsettled',
   ];
-  const seen = new Set((await call(ctx, conn, handed, look.join('\n'))).split('\n'));
+  const seen = new Set((await call(ctx, handed, look.join('\n'))).split('\n'));
   const has = (word: string) => seen.has(word);
   return { here: has('here'), half: has('half'), moved: has('moved'), unsettled: has('unsettled') };
 }
 
 /** Ends what was cut off, and gives what the host has then. */
-export async function settled(ctx: ActionContext, conn: HostConnection, handed: Handed): Promise<Sight> {
-  const seen = await sight(ctx, conn, handed);
+export async function settled(ctx: HostContext, handed: Handed): Promise<Sight> {
+  const seen = await sight(ctx, handed);
   if (!seen.unsettled) return seen;
-  await call(ctx, conn, handed, 'settle && sync');
-  return sight(ctx, conn, handed);
+  await call(ctx, handed, 'settle && sync');
+  return sight(ctx, handed);
 }
 
 /** Takes a directory out of use on a host. */
-export const leave = (ctx: ActionContext, conn: HostConnection, handed: Handed, word: Aside) =>
-  call(ctx, conn, handed, `leave ${word} && sync`);
+export const leave = (ctx: HostContext, handed: Handed, word: Aside) =>
+  call(ctx, handed, `leave ${word} && sync`);
 
 /** Brings a directory into use on a host that does not have it under its own name. */
-export const enter = (ctx: ActionContext, conn: HostConnection, handed: Handed, word: Aside) =>
-  call(ctx, conn, handed, `enter ${word} && sync`);
+export const enter = (ctx: HostContext, handed: Handed, word: Aside) =>
+  call(ctx, handed, `enter ${word} && sync`);

@@ -2,30 +2,24 @@ import type { InstalledAt } from '@/lib/clusters/node';
 import { quote, shell } from '@/lib/commands/quote';
 import { differing, plannedFiles, writeFiles } from '@/lib/installations/config-files';
 import { fileOf } from '@/lib/installations/places';
-import { hostOf, linesOf } from '@/lib/installations/remote';
+import { hostAction, hostOf, linesOf } from '@/lib/installations/remote';
 import { run } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { MakeRoomArgs, RecallFilesArgs, ReplaceFilesArgs } from './args';
 import { renamed } from './hand-over';
 import { copiesOf } from './kept';
 
 /** Keeps what was there before in Deck's own directory of the installation, one folder a run. */
-async function keepCopy(
-  ctx: ActionContext,
-  conn: HostConnection,
-  at: InstalledAt,
-  name: string,
-): Promise<void> {
+async function keepCopy(ctx: HostContext, at: InstalledAt, name: string): Promise<void> {
   const copies = copiesOf(at, ctx.runId);
   const [from, to] = [fileOf(at, name), `${copies}/${name}`];
   // A second attempt must not take its own half for what was there before.
   const command = `mkdir -p ${quote(copies)} && { [ ! -e ${quote(from)} ] || [ -e ${quote(to)} ] || cp -p ${quote(from)} ${quote(to)}; }`;
-  await run(ctx, conn, command, `keep ${name}`);
+  await run(ctx, command, `keep ${name}`);
 }
 
 /** Replaces configuration files of one installation, each by a rename, after keeping a copy of what was there. */
-export const replaceFiles: Action<ReplaceFilesArgs> = {
+export const replaceFiles = hostAction<ReplaceFilesArgs>({
   name: 'replace-files',
   args: ReplaceFilesArgs,
   describe(args) {
@@ -37,17 +31,16 @@ export const replaceFiles: Action<ReplaceFilesArgs> = {
     };
   },
   async check(ctx, args) {
-    return (await differing(ctx, await hostOf(ctx), args)).length === 0 ? 'done' : 'needed';
+    return (await differing(ctx, args)).length === 0 ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
-    const files = await differing(ctx, conn, args);
-    await writeFiles(ctx, conn, { ...args, files }, (name) => keepCopy(ctx, conn, args, name));
+    const files = await differing(ctx, args);
+    await writeFiles(ctx, { ...args, files }, (name) => keepCopy(ctx, args, name));
   },
-};
+});
 
 async function runLines(ctx: ActionContext, lines: string[], label: string): Promise<string[]> {
-  return linesOf(await run(ctx, await hostOf(ctx), lines.join('\n'), label));
+  return linesOf(await run(await hostOf(ctx), lines.join('\n'), label));
 }
 
 const copies = (args: RecallFilesArgs, runId: string) =>

@@ -1,20 +1,19 @@
 import { quote, shell } from '@/lib/commands/quote';
 import { AppError, isAppError } from '@/lib/errors';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostAction, hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { asRoot, needsRoot, unitState } from '@/lib/installations/systemd';
 import type { UnitSight } from '@/lib/installations/systemd-scan';
 import { unitPath } from '@/lib/installations/systemd-unit';
 import { readText, succeeds } from '@/lib/operations/on-host';
 import { InstallUnitArgs, UnitArgs } from '@/lib/rollout/args';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 
-async function requireSystemd(ctx: ActionContext, conn: HostConnection): Promise<void> {
+async function requireSystemd(ctx: HostContext): Promise<void> {
   const command = '[ -d /run/systemd/system ] && command -v systemctl';
-  if (await succeeds(ctx, conn, command)) return;
+  if (await succeeds(ctx, command)) return;
   throw new AppError('SYSTEMD-MISSING', {
-    en: `${conn.address} does not run systemd.`,
-    zh: `${conn.address} 未使用 systemd。`,
+    en: `${ctx.conn.address} does not run systemd.`,
+    zh: `${ctx.conn.address} 未使用 systemd。`,
     remedy: {
       en: 'Start controllers and agents from Deck, or by the start mechanism of this host.',
       zh: '请在 Deck 中启动控制节点和代理节点，或使用该主机自身的启动机制。',
@@ -34,17 +33,13 @@ function notSo(unit: string, address: string, sight: UnitSight): AppError {
   });
 }
 
-async function writeUnit(
-  ctx: ActionContext,
-  conn: HostConnection,
-  { unit, content }: InstallUnitArgs,
-): Promise<void> {
+async function writeUnit(ctx: HostContext, { unit, content }: InstallUnitArgs): Promise<void> {
   try {
     const options = { timeoutMs: LOOK_MS, signal: ctx.signal, mode: 0o644, root: true };
-    await conn.writeFile(unitPath(unit), content, options);
+    await ctx.conn.writeFile(unitPath(unit), content, options);
   } catch (error) {
     if (isAppError(error) && /^SSH-(NO-SUDO|SUDO-PASSWORD)$/.test(error.code))
-      throw needsRoot(conn.address, error.detail.seen);
+      throw needsRoot(ctx.conn.address, error.detail.seen);
     throw error;
   }
 }
@@ -55,11 +50,11 @@ async function change(
   command: string,
   so: (sight: UnitSight) => boolean,
 ): Promise<void> {
-  const conn = await hostOf(ctx);
-  await requireSystemd(ctx, conn);
-  await asRoot(ctx, conn, command);
-  const sight = await unitState(ctx, conn, unit);
-  if (!so(sight)) throw notSo(unit, conn.address, sight);
+  const remote = await hostOf(ctx);
+  await requireSystemd(remote);
+  await asRoot(remote, command);
+  const sight = await unitState(remote, unit);
+  if (!so(sight)) throw notSo(unit, remote.conn.address, sight);
   ctx.log({
     en: `${unit}: ${sight.file || 'no file'}, ${sight.active}`,
     zh: `${unit}：${sight.file || '无单元文件'}，${sight.active}`,
@@ -70,7 +65,7 @@ const isEnabled = ({ load, file }: UnitSight) => load === 'loaded' && file === '
 const isGone = ({ file }: UnitSight) => file === '';
 
 /** Writes the unit file and enables it; a process that runs already comes under systemd with its next start. */
-export const installUnit: Action<InstallUnitArgs> = {
+export const installUnit = hostAction<InstallUnitArgs>({
   name: 'install-unit',
   args: InstallUnitArgs,
   describe: ({ unit, content }) => ({
@@ -78,17 +73,16 @@ export const installUnit: Action<InstallUnitArgs> = {
     files: [{ path: unitPath(unit), content, mode: 0o644 }],
   }),
   async check(ctx, { unit, content }) {
-    const conn = await hostOf(ctx);
-    await requireSystemd(ctx, conn);
-    const same = (await readText(ctx, conn, unitPath(unit))) === content;
-    return same && isEnabled(await unitState(ctx, conn, unit)) ? 'done' : 'needed';
+    await requireSystemd(ctx);
+    const same = (await readText(ctx, unitPath(unit))) === content;
+    return same && isEnabled(await unitState(ctx, unit)) ? 'done' : 'needed';
   },
   async apply(ctx, args) {
     const { unit } = args;
-    await writeUnit(ctx, await hostOf(ctx), args);
+    await writeUnit(ctx, args);
     await change(ctx, unit, `systemctl daemon-reload && systemctl enable ${quote(unit)}`, isEnabled);
   },
-};
+});
 
 function switchAction(
   name: string,
@@ -100,7 +94,7 @@ function switchAction(
     args: UnitArgs,
     describe: ({ unit }) => ({ commands: commands(unit) }),
     async check(ctx, { unit }) {
-      return so(await unitState(ctx, await hostOf(ctx), unit)) ? 'done' : 'needed';
+      return so(await unitState(await hostOf(ctx), unit)) ? 'done' : 'needed';
     },
     apply: (ctx, { unit }) => change(ctx, unit, commands(unit).join(' && '), so),
   };

@@ -10,8 +10,7 @@ import { hostOf } from '@/lib/installations/remote';
 import { recordPrograms } from '@/lib/installations/replacing';
 import { versionOf } from '@/lib/installations/version';
 import { run } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { Action, HostContext } from '@/lib/runs/action';
 
 export const MarkArgs = InstalledAt.extend({
   clusterId: z.string(),
@@ -22,8 +21,8 @@ export const MarkArgs = InstalledAt.extend({
 });
 export type MarkArgs = z.infer<typeof MarkArgs>;
 
-async function markerIn(ctx: ActionContext, conn: HostConnection, dir: string): Promise<Marker | undefined> {
-  const state = await inspectDirectory(ctx, conn, dir);
+async function markerIn(ctx: HostContext, dir: string): Promise<Marker | undefined> {
+  const state = await inspectDirectory(ctx, dir);
   return state.kind === 'marked' ? state.marker : undefined;
 }
 
@@ -51,19 +50,19 @@ export const markInstallation: Action<MarkArgs> = {
   }),
   async check(ctx, args) {
     const { clusterId, dir, package: pkg } = args;
-    const conn = await hostOf(ctx);
-    const marker = await markerIn(ctx, conn, dir);
+    const remote = await hostOf(ctx);
+    const marker = await markerIn(remote, dir);
     if (marker?.cluster.id !== clusterId || marker.package?.version !== pkg.version) return 'needed';
-    const now = await programsOf(ctx, conn, args);
+    const now = await programsOf(remote, args);
     return (now ?? '') === marker.package.binarySha256 ? 'done' : 'needed';
   },
   async apply(ctx, args) {
     const { dir, node, package: pkg } = args;
     const found = await versionOf(node);
     if (found !== pkg.version) throw otherVersion(node.alias, found, pkg.version);
-    const conn = await hostOf(ctx);
-    const before = (await markerIn(ctx, conn, dir))?.package;
-    await run(ctx, conn, `mkdir -p ${quote(ownPathsOf(dir).staging)}`);
-    await recordPrograms(ctx, conn, args, before?.version === found ? before.sha256 : '');
+    const remote = await hostOf(ctx);
+    const before = (await markerIn(remote, dir))?.package;
+    await run(remote, `mkdir -p ${quote(ownPathsOf(dir).staging)}`);
+    await recordPrograms(remote, args, before?.version === found ? before.sha256 : '');
   },
 };

@@ -7,15 +7,14 @@ import { isWithin } from '@/lib/installations/identity';
 import { ownPathsOf } from '@/lib/installations/places';
 import { isRole, type ScannedProcess } from '@/lib/installations/process-scan';
 import { processesOf } from '@/lib/installations/processes';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostAction, hostOf, LOOK_MS } from '@/lib/installations/remote';
 import { requireStopped } from '@/lib/installations/replacing';
 import { terminate } from '@/lib/installations/terminate';
 import { patienceOf, poll } from '@/lib/installations/wait';
 import { copyFailed } from '@/lib/operations/backup/errors';
 import { requireSpace } from '@/lib/operations/backup/files';
 import { onlyLooks, run, succeeds } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
 import { IMAGE_LICENCE } from './apart';
 
@@ -60,17 +59,19 @@ const weighing = ({ dir, copies }: CopyContainersArgs) =>
     .join('\n');
 
 async function requireRoom(ctx: ActionContext, args: CopyContainersArgs): Promise<Text> {
-  const conn = await hostOf(ctx);
+  const remote = await hostOf(ctx);
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: 'size of the containers' };
-  const lines = (await conn.exec(weighing(args), options)).stdout.split('\n').map((line) => line.split('\t'));
+  const lines = (await remote.conn.exec(weighing(args), options)).stdout
+    .split('\n')
+    .map((line) => line.split('\t'));
   const taken = lines.flatMap(([word, path = '']) => (word === 'taken' ? [path] : []));
-  if (taken[0]) throw occupied(conn.address, taken[0], taken.join(' '));
+  if (taken[0]) throw occupied(remote.conn.address, taken[0], taken.join(' '));
   // Containers may share a folder.
   const sizes = new Map(
     lines.flatMap(([word, size, file]) => (word === 'bytes' ? [[file, Number(size)]] : [])),
   );
   const size = [...sizes.values()].reduce((sum, each) => sum + each, 0) * 1024;
-  await requireSpace(ctx, conn, args.dir, [{ path: '.', type: 'file', mode: '644', size }]);
+  await requireSpace(remote, args.dir, [{ path: '.', type: 'file', mode: '644', size }]);
   return { en: `${size} bytes to copy, and room for them`, zh: `需复制 ${size} 字节，空间充足` };
 }
 
@@ -84,8 +85,8 @@ export const checkContainers: Action<CopyContainersArgs> = {
   ...onlyLooks(requireRoom),
 };
 
-const running = async (ctx: ActionContext, conn: HostConnection, args: EndContainersArgs) =>
-  (await processesOf(ctx, conn, args)).filter(isRole(args.role));
+const running = async (ctx: HostContext, args: EndContainersArgs) =>
+  (await processesOf(ctx, args)).filter(isRole(args.role));
 
 function goesOn(address: string, processes: ScannedProcess[]): AppError {
   const pids = processes.map(({ pid }) => pid).join(', ');
@@ -101,7 +102,7 @@ function goesOn(address: string, processes: ScannedProcess[]): AppError {
 }
 
 /** Has the controllers or agents of old containers end by themselves, and keeps the engine from starting them again. */
-export const endContainers: Action<EndContainersArgs> = {
+export const endContainers = hostAction<EndContainersArgs>({
   name: 'end-containers',
   args: EndContainersArgs,
   describe: ({ containers, role }) => ({
@@ -112,33 +113,31 @@ export const endContainers: Action<EndContainersArgs> = {
     ],
   }),
   async check(ctx, args) {
-    const conn = await hostOf(ctx);
     const format = '{{.State.Running}} {{.HostConfig.RestartPolicy.Name}}';
     const command = args.containers.map((id) => inspected(format, id)).join('; ');
-    const stdout = await run(ctx, conn, command);
+    const stdout = await run(ctx, command);
     const states = stdout.trim().split('\n');
     return states.length === args.containers.length && states.every((state) => state === 'false no')
       ? 'done'
       : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     const { containers } = args;
     const options = { timeoutMs: 2 * LOOK_MS, signal: ctx.signal, label: 'stop containers' };
-    await conn.exec(shell`docker update --restart=no ${containers}`, options);
+    await ctx.conn.exec(shell`docker update --restart=no ${containers}`, options);
     // The first process of a container may be a shell that hands no order on.
-    await terminate(ctx, conn, await running(ctx, conn, args));
+    await terminate(ctx, await running(ctx, args));
     let left: ScannedProcess[] = [];
     const gone = await poll(ctx, patienceOf(ctx), async () => {
-      left = await running(ctx, conn, args);
+      left = await running(ctx, args);
       return left.length === 0 ? true : undefined;
     });
-    if (!gone) throw goesOn(conn.address, left);
-    await conn.exec(shell`docker stop ${containers}`, options);
+    if (!gone) throw goesOn(ctx.conn.address, left);
+    await ctx.conn.exec(shell`docker stop ${containers}`, options);
     const ids = containers.map((id) => id.slice(0, 12)).join(', ');
     ctx.log({ en: `ended, and kept as they are: ${ids}`, zh: `已停止并原样保留：${ids}` });
   },
-};
+});
 
 /** Written once everything has arrived: from then on the new containers have the newer state. */
 const doneFile = ({ dir }: CopyContainersArgs) => `${ownPathsOf(dir).staging}/copied`;
@@ -152,37 +151,35 @@ const copyLicence = (dir: string, container: string) =>
 const Mounts = z.array(z.object({ Source: z.string(), Destination: z.string() }));
 
 /** Gives where on the host a directory of a container is, if it is on a volume. */
-async function sourceOf(ctx: ActionContext, conn: HostConnection, { container, from }: Copy) {
-  const stdout = await run(ctx, conn, inspected('{{json .Mounts}}', container));
+async function sourceOf(ctx: HostContext, { container, from }: Copy) {
+  const stdout = await run(ctx, inspected('{{json .Mounts}}', container));
   const mounts = Mounts.parse(JSON.parse(stdout)).filter(({ Destination }) => isWithin(from, Destination));
   const [nearest] = mounts.sort((a, b) => b.Destination.length - a.Destination.length);
   return nearest && `${nearest.Source}${from.slice(nearest.Destination.length)}`;
 }
 
 /** Copies what stopped containers have written to where the new ones have it. The old ones keep theirs. */
-export const copyContainers: Action<CopyContainersArgs> = {
+export const copyContainers = hostAction<CopyContainersArgs>({
   name: 'copy-containers',
   args: CopyContainersArgs,
   describe: ({ dir, copies, licence }) => ({
     commands: [...copies.map(copying), ...(licence ? [copyLicence(dir, licence)] : [])],
   }),
   async check(ctx, args) {
-    const conn = await hostOf(ctx);
-    return (await succeeds(ctx, conn, `[ -e ${quote(doneFile(args))} ]`)) ? 'done' : 'needed';
+    return (await succeeds(ctx, `[ -e ${quote(doneFile(args))} ]`)) ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
-    await requireStopped(ctx, conn, args);
+    await requireStopped(ctx, args);
     const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: 'docker cp' };
     const done = new Set<string>();
     for (const copy of args.copies) {
-      const source = await sourceOf(ctx, conn, copy);
+      const source = await sourceOf(ctx, copy);
       // Containers may share a folder with each other, or with the host under the same path.
       if (source === copy.to || (source && done.has(`${source} ${copy.to}`))) continue;
-      const { exitCode, stderr } = await conn.exec(copying(copy), { ...options, check: false });
+      const { exitCode, stderr } = await ctx.conn.exec(copying(copy), { ...options, check: false });
       // Not every node has written everywhere.
       if (exitCode !== 0 && !/could not find the file/i.test(stderr))
-        throw copyFailed(conn.address, copy.to, stderr);
+        throw copyFailed(ctx.conn.address, copy.to, stderr);
       if (source) done.add(`${source} ${copy.to}`);
       const from = copy.container.slice(0, 12);
       ctx.log(
@@ -191,10 +188,10 @@ export const copyContainers: Action<CopyContainersArgs> = {
           : { en: `${copy.to}: nothing in ${from}`, zh: `${copy.to}：${from} 中没有内容` },
       );
     }
-    if (args.licence) await conn.exec(copyLicence(args.dir, args.licence), options);
-    await conn.exec(`sync; : > ${quote(doneFile(args))}`, options);
+    if (args.licence) await ctx.conn.exec(copyLicence(args.dir, args.licence), options);
+    await ctx.conn.exec(`sync; : > ${quote(doneFile(args))}`, options);
   },
-};
+});
 
 export const LendAddressesArgs = z.object({ addresses: z.array(z.ipv4()).min(1), lend: z.boolean() });
 export type LendAddressesArgs = z.infer<typeof LendAddressesArgs>;
@@ -207,15 +204,14 @@ const lending = ({ addresses, lend }: LendAddressesArgs) =>
   );
 
 /** Gives the host, for itself only, addresses that containers had, or takes them away again: a Raft group takes others only while it runs with those that it knows. */
-export const lendAddresses: Action<LendAddressesArgs> = {
+export const lendAddresses = hostAction<LendAddressesArgs>({
   name: 'lend-addresses',
   args: LendAddressesArgs,
   describe: (args) => ({ commands: lending(args) }),
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     for (const command of lending(args)) {
-      await run(ctx, conn, command);
+      await run(ctx, command);
       ctx.log(command);
     }
   },
-};
+});

@@ -12,15 +12,15 @@ const isWritten = ({ kind, state, changed }: PartState) =>
   (state !== 'changed' || changed.some((line) => line.includes('editlog')));
 
 async function requireNothingNew(ctx: ActionContext, at: CheckRollbackArgs): Promise<void> {
-  const conn = await hostOf(ctx);
-  if (await isUntouched(ctx, conn, at)) return;
-  const parts = await compareWithBackup(ctx, conn, at);
+  const remote = await hostOf(ctx);
+  if (await isUntouched(remote, at)) return;
+  const parts = await compareWithBackup(remote, at);
   const written = parts.filter(isWritten);
   if (written.length === 0) return;
   throw losesData(
     {
-      en: `The data nodes on ${conn.address} have written since the backup: a rollback would lose it. Nothing was changed.`,
-      zh: `${conn.address} 上的数据节点在备份之后有写入，回退会丢失这些数据。未做任何改动。`,
+      en: `The data nodes on ${remote.conn.address} have written since the backup: a rollback would lose it. Nothing was changed.`,
+      zh: `${remote.conn.address} 上的数据节点在备份之后有写入，回退会丢失这些数据。未做任何改动。`,
     },
     written.flatMap(({ key, changed }) => [key, ...changed.slice(0, 20)]).join('\n'),
   );

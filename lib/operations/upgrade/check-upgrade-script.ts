@@ -2,8 +2,7 @@ import { quote, shell } from '@/lib/commands/quote';
 import { quickFacts, toolsMissing, wrongArchitecture } from '@/lib/installations/host-facts';
 import { hostOf, LOOK_MS, linesOf } from '@/lib/installations/remote';
 import { onlyLooks } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
 import { UpgradeScriptArgs } from './args';
 import { KNOWN_WORDS, scriptPathsOf } from './upgrade-script';
@@ -30,52 +29,47 @@ function readCommand(script: string): string {
 }
 
 /** Gives the address up to the version; throws UPGRADE-SCRIPT-UNKNOWN. */
-async function addressIn(
-  ctx: ActionContext,
-  conn: HostConnection,
-  args: UpgradeScriptArgs,
-): Promise<string | undefined> {
+async function addressIn(ctx: HostContext, args: UpgradeScriptArgs): Promise<string | undefined> {
   const { script } = scriptPathsOf(args);
   const options = { timeoutMs: LOOK_MS, signal: ctx.signal, label: `read ${script}` };
-  const lines = linesOf((await conn.exec(readCommand(script), { ...options, check: false })).stdout);
+  const lines = linesOf((await ctx.conn.exec(readCommand(script), { ...options, check: false })).stdout);
   const lacks = lines.filter((line) => line.startsWith('LACKS '));
-  if (lacks.length > 0) throw unknownScript(conn.address, lacks.join('\n'));
-  if (lines.includes('NOTERMINAL')) throw toolsMissing(conn.address, [`terminfo ${TERMINAL}`]);
+  if (lacks.length > 0) throw unknownScript(ctx.conn.address, lacks.join('\n'));
+  if (lines.includes('NOTERMINAL')) throw toolsMissing(ctx.conn.address, [`terminfo ${TERMINAL}`]);
   const base = lines.find((line) => line.startsWith('http'));
   if (!base && args.mode === 'online')
-    throw unknownScript(conn.address, `${script}: no download address in it`);
+    throw unknownScript(ctx.conn.address, `${script}: no download address in it`);
   return base;
 }
 
 /** Asks for the head of the package only, with the tool that the script will use. */
 async function requireThere(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   url: string,
   sizeBytes: number | undefined,
 ): Promise<number | undefined> {
   const command = `LC_ALL=C wget -nv -S --spider --tries=1 --timeout=${ASK_SECONDS} ${quote(url)} 2>&1`;
   const options = { timeoutMs: 2 * ASK_SECONDS * 1000, signal: ctx.signal, label: `ask for ${url}` };
-  const { exitCode, stdout } = await conn.exec(command, { ...options, check: false });
+  const { exitCode, stdout } = await ctx.conn.exec(command, { ...options, check: false });
   const seen = stdout.trim().slice(-600);
-  if (exitCode !== 0) throw notThere(conn.address, url, `${seen}\nexit ${exitCode}`);
+  if (exitCode !== 0) throw notThere(ctx.conn.address, url, `${seen}\nexit ${exitCode}`);
   const length = [...stdout.matchAll(/^\s*content-length: *(\d+)/gim)].at(-1)?.[1];
   const size = length === undefined ? undefined : Number(length);
   if (size !== undefined && sizeBytes !== undefined && size !== sizeBytes)
-    throw notThere(conn.address, url, `${size} bytes, expected ${sizeBytes}`);
+    throw notThere(ctx.conn.address, url, `${size} bytes, expected ${sizeBytes}`);
   return size;
 }
 
 async function look(ctx: ActionContext, args: UpgradeScriptArgs): Promise<Text> {
-  const conn = await hostOf(ctx);
-  const { missingTools, machine } = await quickFacts(ctx, conn, args.dir, toolsOf(args));
-  if (missingTools.length > 0) throw toolsMissing(conn.address, missingTools);
-  if (machine && machine !== MACHINE) throw wrongArchitecture(conn.address, machine, MACHINE);
-  const base = await addressIn(ctx, conn, args);
+  const remote = await hostOf(ctx);
+  const { missingTools, machine } = await quickFacts(remote, args.dir, toolsOf(args));
+  if (missingTools.length > 0) throw toolsMissing(remote.conn.address, missingTools);
+  if (machine && machine !== MACHINE) throw wrongArchitecture(remote.conn.address, machine, MACHINE);
+  const base = await addressIn(remote, args);
   const { script, label } = scriptPathsOf(args);
   if (args.mode === 'offline') return { en: `${script}: known`, zh: `${script}：可识别` };
   const url = `${base}${label}.zip`;
-  const size = await requireThere(ctx, conn, url, args.package.sizeBytes);
+  const size = await requireThere(remote, url, args.package.sizeBytes);
   return {
     en: `${script}: known; ${url} is there${size === undefined ? '' : `, ${size} bytes`}`,
     zh: `${script}：可识别；${url} 可下载${size === undefined ? '' : `，${size} 字节`}`,

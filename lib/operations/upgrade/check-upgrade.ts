@@ -10,8 +10,7 @@ import { ownPathsOf } from '@/lib/installations/places';
 import { hostOf } from '@/lib/installations/remote';
 import { noSpace } from '@/lib/operations/backup/errors';
 import { onlyLooks, ownMarkerIn, succeeds } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
 import { CheckUpgradeArgs } from './args';
 
@@ -19,13 +18,13 @@ const TOOLS = ['sha256sum', 'setsid', 'find', 'awk'];
 const toolsFor = ({ project }: CheckUpgradeArgs) => [project ? 'docker' : 'unzip', ...TOOLS];
 
 /** An upgrade writes the new image into `.env`; what a project says itself would stay. */
-async function requireOpenImage(ctx: ActionContext, conn: HostConnection, project: string): Promise<void> {
+async function requireOpenImage(ctx: HostContext, project: string): Promise<void> {
   const names = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
   const command = `cd ${quote(project)} && grep -qsE '[$][{]?IMAGE' ${names.join(' ')} && grep -q '^IMAGE=' .env`;
-  if (await succeeds(ctx, conn, command)) return;
+  if (await succeeds(ctx, command)) return;
   throw new AppError('UPGRADE-IMAGE-FIXED', {
-    en: `The project in ${project} on ${conn.address} does not take its image from .env.`,
-    zh: `${conn.address} 上 ${project} 的项目未使用 .env 中的镜像。`,
+    en: `The project in ${project} on ${ctx.conn.address} does not take its image from .env.`,
+    zh: `${ctx.conn.address} 上 ${project} 的项目未使用 .env 中的镜像。`,
     remedy: {
       en: 'Write IMAGE=… with the present image in .env, and image: $IMAGE in its services.',
       zh: '请在 .env 中以 IMAGE=… 写明当前镜像，并在各服务中使用 image: $IMAGE。',
@@ -39,27 +38,28 @@ function isReady(ready: string | undefined, installed: { sha256: string }, { sha
 }
 
 async function look(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text> {
-  const conn = await hostOf(ctx);
+  const remote = await hostOf(ctx);
   const { dir, package: pkg, needBytes } = args;
-  const marker = await ownMarkerIn(ctx, conn, dir, args);
-  if (!marker?.package) throw occupied(conn.address, dir, 'no package that Deck has unpacked');
-  const facts = await quickFacts(ctx, conn, dir, toolsFor(args));
-  if (facts.missingTools.length > 0) throw toolsMissing(conn.address, facts.missingTools);
-  if (args.project) await requireOpenImage(ctx, conn, args.project);
+  const marker = await ownMarkerIn(remote, dir, args);
+  if (!marker?.package) throw occupied(remote.conn.address, dir, 'no package that Deck has unpacked');
+  const facts = await quickFacts(remote, dir, toolsFor(args));
+  if (facts.missingTools.length > 0) throw toolsMissing(remote.conn.address, facts.missingTools);
+  if (args.project) await requireOpenImage(remote, args.project);
   if (pkg.arch && facts.machine && pkg.arch !== facts.machine)
-    throw wrongArchitecture(conn.address, facts.machine, pkg.arch);
+    throw wrongArchitecture(remote.conn.address, facts.machine, pkg.arch);
   if (marker.package.variant !== pkg.variant)
     throw new AppError('UPGRADE-VARIANT', {
-      en: `${conn.address} has another build of DolphinDB than the package.`,
-      zh: `${conn.address} 上 DolphinDB 的变体与安装包不同。`,
+      en: `${remote.conn.address} has another build of DolphinDB than the package.`,
+      zh: `${remote.conn.address} 上 DolphinDB 的变体与安装包不同。`,
       seen: `${marker.package.variant || 'standard'} / ${pkg.variant || 'standard'}`,
     });
-  const done = isUnpacked(marker, pkg) || isReady(await readyPackage(ctx, conn, dir), marker.package, pkg);
-  if (!done && facts.freeBytes < needBytes) throw spaceMissing(conn.address, dir, facts.freeBytes, needBytes);
+  const done = isUnpacked(marker, pkg) || isReady(await readyPackage(remote, dir), marker.package, pkg);
+  if (!done && facts.freeBytes < needBytes)
+    throw spaceMissing(remote.conn.address, dir, facts.freeBytes, needBytes);
   if (!done && args.base) {
-    const { freeBytes } = await quickFacts(ctx, conn, args.base.dir, []);
+    const { freeBytes } = await quickFacts(remote, args.base.dir, []);
     if (freeBytes < args.base.needBytes)
-      throw noSpace(conn.address, args.base.dir, args.base.needBytes, freeBytes);
+      throw noSpace(remote.conn.address, args.base.dir, args.base.needBytes, freeBytes);
   }
   const { fileName } = marker.package;
   const [free, needed] = [formatBytes(facts.freeBytes), formatBytes(needBytes)];

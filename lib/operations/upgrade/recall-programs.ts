@@ -4,10 +4,9 @@ import { programsCommand, programsName, programsOf } from '@/lib/installations/i
 import { Marker, writeMarker } from '@/lib/installations/marker';
 import { newPathsOf } from '@/lib/installations/new-programs';
 import { ownPathsOf } from '@/lib/installations/places';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostAction, LOOK_MS } from '@/lib/installations/remote';
 import { ownMarkerIn, run } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import { OldProgramsArgs } from './args';
 import { recallImage } from './replace-image';
 
@@ -19,21 +18,17 @@ interface Before {
 }
 
 /** The package as it was before the upgrade: kept when its replacement began, else still in the marker. A record that an earlier upgrade has left names another version. */
-async function packageBefore(
-  ctx: ActionContext,
-  conn: HostConnection,
-  args: OldProgramsArgs,
-): Promise<Before> {
+async function packageBefore(ctx: HostContext, args: OldProgramsArgs): Promise<Before> {
   const { oldMarker } = newPathsOf(args.dir);
-  const bytes = await conn.readFile(oldMarker, { timeoutMs: LOOK_MS, signal: ctx.signal });
+  const bytes = await ctx.conn.readFile(oldMarker, { timeoutMs: LOOK_MS, signal: ctx.signal });
   const kept = bytes && Marker.parse(JSON.parse(bytes.toString('utf8'))).package;
   if (kept?.version === args.version) return { package: kept, kept: true };
-  const marker = await ownMarkerIn(ctx, conn, args.dir, args);
+  const marker = await ownMarkerIn(ctx, args.dir, args);
   return { marker, package: marker?.package, kept: false };
 }
 
 /** Proves by its hash that the executable or the image is the one from before the upgrade, brings Deck's record of it back, and removes what the upgrade had unpacked. */
-export const recallPrograms: Action<OldProgramsArgs> = {
+export const recallPrograms = hostAction<OldProgramsArgs>({
   name: 'recall-programs',
   args: OldProgramsArgs,
   describe: (args) => ({
@@ -43,15 +38,14 @@ export const recallPrograms: Action<OldProgramsArgs> = {
     ],
   }),
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     const { dir, version, project } = args;
-    const { marker, package: before, kept } = await packageBefore(ctx, conn, args);
-    if (project) await recallImage(ctx, conn, project, version);
-    const now = await programsOf(ctx, conn, args);
+    const { marker, package: before, kept } = await packageBefore(ctx, args);
+    if (project) await recallImage(ctx, project, version);
+    const now = await programsOf(ctx, args);
     if (before?.version !== version || !now || (kept && now !== before.binarySha256))
       throw new AppError('ROLLBACK-PROGRAMS', {
-        en: `The programs on ${conn.address} are not those of version ${version} after they were put back.`,
-        zh: `恢复后 ${conn.address} 上的程序不是 ${version} 版本。`,
+        en: `The programs on ${ctx.conn.address} are not those of version ${version} after they were put back.`,
+        zh: `恢复后 ${ctx.conn.address} 上的程序不是 ${version} 版本。`,
         seen: `recorded ${before?.version ?? 'nothing'} ${before?.binarySha256 ?? ''}, seen ${now ?? 'no file'}`,
         remedy: {
           en: 'Look at the step that put the backup back, then resume.',
@@ -60,14 +54,14 @@ export const recallPrograms: Action<OldProgramsArgs> = {
       });
     // Never replaced by Deck, but by somebody else before: what is there now is what was backed up.
     if (marker && now !== before.binarySha256)
-      await writeMarker(ctx, conn, dir, { ...marker, package: { ...before, binarySha256: now } });
+      await writeMarker(ctx, dir, { ...marker, package: { ...before, binarySha256: now } });
     const { oldMarker, root } = newPathsOf(dir);
     const bring = kept ? `mv -f ${quote(oldMarker)} ${quote(ownPathsOf(dir).marker)} && ` : '';
-    await run(ctx, conn, `${bring}rm -rf ${quote(root)}`, 'bring the record back');
+    await run(ctx, `${bring}rm -rf ${quote(root)}`, 'bring the record back');
     const name = programsName(args);
     ctx.log({
       en: `${name}: version ${version}, SHA-256 ${now} as before the upgrade`,
       zh: `${name}：版本 ${version}，SHA-256 ${now}，与升级前一致`,
     });
   },
-};
+});

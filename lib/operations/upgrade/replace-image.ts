@@ -5,8 +5,7 @@ import { imageIdOf, programsOf } from '@/lib/installations/image';
 import { newPathsOf } from '@/lib/installations/new-programs';
 import { keepRecord, recordPrograms, requireStopped } from '@/lib/installations/replacing';
 import { ownMarkerIn, runLong } from '@/lib/operations/on-host';
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 
 /** What `.env` said while this version ran. */
 const keptEnv = (version: string) => `.env.before-upgrade-from-${version}`;
@@ -44,30 +43,25 @@ export const describeReplacement = (
 ];
 
 /** Has the stopped containers of an installation be made anew from another image; the old one stays on the host, and its name beside the project. */
-export async function replaceImage(
-  ctx: ActionContext,
-  conn: HostConnection,
-  args: NewProgramsArgs,
-  project: string,
-): Promise<void> {
+export async function replaceImage(ctx: HostContext, args: NewProgramsArgs, project: string): Promise<void> {
   const { dir, package: pkg } = args;
-  await requireStopped(ctx, conn, args);
-  const marker = await ownMarkerIn(ctx, conn, dir, args);
-  await runLong(ctx, conn, shell`mkdir -p ${newPathsOf(dir).root}`, 'make room');
-  if (marker) await keepRecord(ctx, conn, args, marker);
+  await requireStopped(ctx, args);
+  const marker = await ownMarkerIn(ctx, dir, args);
+  await runLong(ctx, shell`mkdir -p ${newPathsOf(dir).root}`, 'make room');
+  if (marker) await keepRecord(ctx, args, marker);
   const from = marker?.package?.version ?? '';
-  await runLong(ctx, conn, replaceCommand(project, pkg.fileName, from), 'replace the image');
-  const [wanted, now] = [await imageIdOf(ctx, conn, pkg.fileName), await programsOf(ctx, conn, args)];
+  await runLong(ctx, replaceCommand(project, pkg.fileName, from), 'replace the image');
+  const [wanted, now] = [await imageIdOf(ctx, pkg.fileName), await programsOf(ctx, args)];
   if (!wanted || wanted !== now)
     throw new AppError('UPGRADE-IMAGE', {
-      en: `${project}/.env on ${conn.address} does not name the new image, or the host does not have it.`,
-      zh: `${conn.address} 上的 ${project}/.env 未指向新镜像，或主机上没有该镜像。`,
+      en: `${project}/.env on ${ctx.conn.address} does not name the new image, or the host does not have it.`,
+      zh: `${ctx.conn.address} 上的 ${project}/.env 未指向新镜像，或主机上没有该镜像。`,
       seen: `${pkg.fileName}: ${wanted ?? 'not there'}; .env: ${now ?? 'not there'}`,
       remedy: { en: 'Resume, or roll back.', zh: '请继续执行，或回退。' },
     });
-  await recordPrograms(ctx, conn, args, pkg.sha256 ?? '');
+  await recordPrograms(ctx, args, pkg.sha256 ?? '');
 }
 
 /** Has the stopped containers of a project be made anew from the image that this version ran from. */
-export const recallImage = (ctx: ActionContext, conn: HostConnection, project: string, version: string) =>
-  runLong(ctx, conn, recallCommand(project, version), 'bring the image back');
+export const recallImage = (ctx: HostContext, project: string, version: string) =>
+  runLong(ctx, recallCommand(project, version), 'bring the image back');

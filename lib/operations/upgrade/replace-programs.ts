@@ -3,7 +3,7 @@ import { quote, shell } from '@/lib/commands/quote';
 import { NewProgramsArgs } from '@/lib/installations/args';
 import { KEPT, newPathsOf, readyPackage, upgradeNoSpace } from '@/lib/installations/new-programs';
 import { ownPathsOf, pathsOf } from '@/lib/installations/places';
-import { hostOf } from '@/lib/installations/remote';
+import { hostAction } from '@/lib/installations/remote';
 import {
   isReplaced,
   keepRecord,
@@ -12,7 +12,6 @@ import {
   requireStopped,
 } from '@/lib/installations/replacing';
 import { ownMarkerIn, run, tryLong } from '@/lib/operations/on-host';
-import type { Action } from '@/lib/runs/action';
 import { describeReplacement, replaceImage } from './replace-image';
 
 /** File after file by rename: each is the old or the new one at any moment, and what was cut off goes on with the rest. */
@@ -35,7 +34,7 @@ const describeFiles = (args: NewProgramsArgs): string[] => [
 ];
 
 /** Puts the new programs or the new image of one installation in the place of the old ones; configuration, data, logs, licence and plugins that the package lacks stay. */
-export const replacePrograms: Action<NewProgramsArgs> = {
+export const replacePrograms = hostAction<NewProgramsArgs>({
   name: 'replace-programs',
   args: NewProgramsArgs,
   describe: (args) => ({
@@ -46,21 +45,20 @@ export const replacePrograms: Action<NewProgramsArgs> = {
     ],
   }),
   async check(ctx, args) {
-    return (await isReplaced(ctx, await hostOf(ctx), args)) ? 'done' : 'needed';
+    return (await isReplaced(ctx, args)) ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     const { dir, project } = args;
-    if (project) return replaceImage(ctx, conn, args, project);
-    await requireStopped(ctx, conn, args);
-    const marker = await ownMarkerIn(ctx, conn, dir, args);
-    if (marker) await keepRecord(ctx, conn, args, marker);
-    const sha256 = (await readyPackage(ctx, conn, dir)) ?? '';
-    const { exitCode, seen } = await tryLong(ctx, conn, replaceCommand(args), 'replace the programs');
-    if (exitCode !== 0 && /No space left/i.test(seen)) throw upgradeNoSpace(conn.address, seen);
+    if (project) return replaceImage(ctx, args, project);
+    await requireStopped(ctx, args);
+    const marker = await ownMarkerIn(ctx, dir, args);
+    if (marker) await keepRecord(ctx, args, marker);
+    const sha256 = (await readyPackage(ctx, dir)) ?? '';
+    const { exitCode, seen } = await tryLong(ctx, replaceCommand(args), 'replace the programs');
+    if (exitCode !== 0 && /No space left/i.test(seen)) throw upgradeNoSpace(ctx.conn.address, seen);
     if (exitCode !== 0 && seen) ctx.log(seen, 'err');
-    await requireInPlace(ctx, conn, args);
-    await recordPrograms(ctx, conn, args, sha256);
-    await run(ctx, conn, `rm -rf ${quote(newPathsOf(dir).server)}`);
+    await requireInPlace(ctx, args);
+    await recordPrograms(ctx, args, sha256);
+    await run(ctx, `rm -rf ${quote(newPathsOf(dir).server)}`);
   },
-};
+});

@@ -2,7 +2,7 @@ import { quote, shell } from '@/lib/commands/quote';
 import { hashOf } from '@/lib/installations/hash';
 import { misplaced, newPathsOf, readyPackage, unzipLines } from '@/lib/installations/new-programs';
 import { ownPathsOf, pathsOf } from '@/lib/installations/places';
-import { hostOf, LOOK_MS, linesOf } from '@/lib/installations/remote';
+import { hostAction, LOOK_MS, linesOf } from '@/lib/installations/remote';
 import {
   isReplaced,
   keepRecord,
@@ -11,8 +11,7 @@ import {
   requireStopped,
 } from '@/lib/installations/replacing';
 import { ownMarkerIn, run } from '@/lib/operations/on-host';
-import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import { UpgradeScriptArgs } from './args';
 import { converse } from './script-conversation';
 import {
@@ -30,13 +29,8 @@ import { scriptFailure, unproven } from './upgrade-script-errors';
 const LIST_MS = 300_000;
 
 /** Lists the hashes of the package's files, unless they are listed; false when it is no package. */
-async function listed(
-  ctx: ActionContext,
-  conn: HostConnection,
-  { dir, zip }: UpgradeScriptArgs,
-  sha256: string,
-): Promise<boolean> {
-  if ((await readyPackage(ctx, conn, dir)) === sha256) return true;
+async function listed(ctx: HostContext, { dir, zip }: UpgradeScriptArgs, sha256: string): Promise<boolean> {
+  if ((await readyPackage(ctx, dir)) === sha256) return true;
   const { root, server, manifest, ready } = newPathsOf(dir);
   const command = [
     `mkdir -p ${quote(root)} && rm -rf ${quote(server)} ${quote(manifest)} ${quote(ready)}`,
@@ -44,46 +38,38 @@ async function listed(
     `rm -rf ${quote(server)}`,
   ].join('\n');
   const options = { timeoutMs: LIST_MS, signal: ctx.signal, label: `list ${zip}`, check: false };
-  const { exitCode } = await conn.exec(command, options);
+  const { exitCode } = await ctx.conn.exec(command, options);
   ctx.signal.throwIfAborted();
   if (exitCode !== 0) return false;
-  await conn.writeFile(ready, `${sha256}\n`, { timeoutMs: LOOK_MS, mode: 0o644, signal: ctx.signal });
+  await ctx.conn.writeFile(ready, `${sha256}\n`, { timeoutMs: LOOK_MS, mode: 0o644, signal: ctx.signal });
   return true;
 }
 
 /** Gives the hash of the package whose list of files there is to compare with; undefined when there is none or another one. */
-async function provenPackage(
-  ctx: ActionContext,
-  conn: HostConnection,
-  args: UpgradeScriptArgs,
-): Promise<string | undefined> {
-  const sha256 = await hashOf(ctx, conn, args.zip);
+async function provenPackage(ctx: HostContext, args: UpgradeScriptArgs): Promise<string | undefined> {
+  const sha256 = await hashOf(ctx, args.zip);
   if (!sha256 || (args.package.sha256 && sha256 !== args.package.sha256)) return undefined;
-  return (await listed(ctx, conn, args, sha256)) ? sha256 : undefined;
+  return (await listed(ctx, args, sha256)) ? sha256 : undefined;
 }
 
 /** True when the script has done its work, in an attempt whose end nobody saw. */
-async function alreadyReplaced(
-  ctx: ActionContext,
-  conn: HostConnection,
-  args: UpgradeScriptArgs,
-): Promise<boolean> {
+async function alreadyReplaced(ctx: HostContext, args: UpgradeScriptArgs): Promise<boolean> {
   const options = { timeoutMs: 90_000, signal: ctx.signal, label: 'wait for upgrade.sh', check: false };
-  const { exitCode } = await conn.exec(waitCommand(args), options);
+  const { exitCode } = await ctx.conn.exec(waitCommand(args), options);
   ctx.signal.throwIfAborted();
-  if (exitCode === BUSY) throw scriptFailure(conn.address, { exitCode, text: '', lines: [] });
-  if ((await provenPackage(ctx, conn, args)) === undefined) return false;
-  return (await misplaced(ctx, conn, args))?.length === 0;
+  if (exitCode === BUSY) throw scriptFailure(ctx.conn.address, { exitCode, text: '', lines: [] });
+  if ((await provenPackage(ctx, args)) === undefined) return false;
+  return (await misplaced(ctx, args))?.length === 0;
 }
 
-async function runScript(ctx: ActionContext, conn: HostConnection, args: UpgradeScriptArgs): Promise<void> {
+async function runScript(ctx: HostContext, args: UpgradeScriptArgs): Promise<void> {
   const options = { timeoutMs: LIST_MS, signal: ctx.signal, label: 'prepare upgrade.sh' };
-  const { stdout } = await conn.exec(prepareCommand(args), options);
+  const { stdout } = await ctx.conn.exec(prepareCommand(args), options);
   for (const line of linesOf(stdout)) ctx.log({ en: `cleared away: ${line}`, zh: `已清理：${line}` });
   const { hook } = scriptPathsOf(args);
-  await conn.writeFile(hook, hookText(args), { timeoutMs: LOOK_MS, mode: 0o644, signal: ctx.signal });
-  const end = await converse(ctx, conn, scriptCommand(args), questionsFor(args), args.package.sizeBytes);
-  const failure = scriptFailure(conn.address, end);
+  await ctx.conn.writeFile(hook, hookText(args), { timeoutMs: LOOK_MS, mode: 0o644, signal: ctx.signal });
+  const end = await converse(ctx, scriptCommand(args), questionsFor(args), args.package.sizeBytes);
+  const failure = scriptFailure(ctx.conn.address, end);
   if (failure) throw failure;
 }
 
@@ -91,7 +77,7 @@ async function runScript(ctx: ActionContext, conn: HostConnection, args: Upgrade
  * Has the vendor's `upgrade.sh` replace the programs of one installation. It counts as done only when the script says UpgradeSuccess and every file equals the
  * package's; the script keeps no backup, checks no process and no hash, and may lose the execute bit, all of which is seen to here (dolphindb-package.md 3.5).
  */
-export const runUpgradeScript: Action<UpgradeScriptArgs> = {
+export const runUpgradeScript = hostAction<UpgradeScriptArgs>({
   name: 'run-upgrade-script',
   args: UpgradeScriptArgs,
   describe(args) {
@@ -110,23 +96,22 @@ export const runUpgradeScript: Action<UpgradeScriptArgs> = {
     };
   },
   async check(ctx, args) {
-    return (await isReplaced(ctx, await hostOf(ctx), args)) ? 'done' : 'needed';
+    return (await isReplaced(ctx, args)) ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
     const { dir } = args;
-    await requireStopped(ctx, conn, args);
-    const marker = await ownMarkerIn(ctx, conn, dir, args);
-    await run(ctx, conn, `mkdir -p ${quote(newPathsOf(dir).root)}`);
-    if (marker) await keepRecord(ctx, conn, args, marker);
-    if (await alreadyReplaced(ctx, conn, args))
+    await requireStopped(ctx, args);
+    const marker = await ownMarkerIn(ctx, dir, args);
+    await run(ctx, `mkdir -p ${quote(newPathsOf(dir).root)}`);
+    if (marker) await keepRecord(ctx, args, marker);
+    if (await alreadyReplaced(ctx, args))
       ctx.log({ en: 'upgrade.sh has done its work already', zh: 'upgrade.sh 此前已执行完成' });
-    else await runScript(ctx, conn, args);
-    const sha256 = await provenPackage(ctx, conn, args);
+    else await runScript(ctx, args);
+    const sha256 = await provenPackage(ctx, args);
     if (!sha256)
-      throw unproven(conn.address, `${args.zip}: ${(await hashOf(ctx, conn, args.zip)) ?? 'no file'}`);
-    await run(ctx, conn, `chmod +x ${quote(pathsOf(args).binary)}`, 'chmod');
-    await requireInPlace(ctx, conn, args);
-    await recordPrograms(ctx, conn, args, sha256);
+      throw unproven(ctx.conn.address, `${args.zip}: ${(await hashOf(ctx, args.zip)) ?? 'no file'}`);
+    await run(ctx, `chmod +x ${quote(pathsOf(args).binary)}`, 'chmod');
+    await requireInPlace(ctx, args);
+    await recordPrograms(ctx, args, sha256);
   },
-};
+});

@@ -32,7 +32,7 @@ function hostWith(script: Script): HostConnection {
 
 const questions = [{ prompt: 'Sure?(y/n)', answer: 'y' }];
 const talk = (script: Script, ctx: ActionContext = localContext(), quietMs = 200) =>
-  converse(ctx, hostWith(script), 'bash upgrade.sh', questions, 1000, quietMs);
+  converse({ ...ctx, conn: hostWith(script) }, 'bash upgrade.sh', questions, 1000, quietMs);
 
 describe('a conversation with a script', () => {
   test('answers, logs what it reads, and gives the end', async () => {

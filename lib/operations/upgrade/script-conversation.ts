@@ -1,5 +1,4 @@
-import type { ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostContext } from '@/lib/runs/action';
 import { type Question, ScriptDialogue } from './script-dialogue';
 import type { ScriptEnd } from './upgrade-script-errors';
 
@@ -11,8 +10,7 @@ const DULL = /^\s*(inflating|extracting|creating|linking): |^$/;
 
 /** Runs a command on a terminal of the host and answers its questions; one that nobody expected ends it with its whole process group. */
 export async function converse(
-  ctx: ActionContext,
-  conn: HostConnection,
+  ctx: HostContext,
   command: string,
   questions: readonly Question[],
   sizeBytes = 0,
@@ -57,7 +55,7 @@ export async function converse(
     },
   };
   try {
-    const { exitCode, stdout } = await conn.exec(command, options);
+    const { exitCode, stdout } = await ctx.conn.exec(command, options);
     ctx.signal.throwIfAborted();
     return { exitCode, text: stdout, lines, ...(unexpected !== undefined && { unexpected }) };
   } finally {

@@ -5,9 +5,8 @@ import { hashOf } from '@/lib/installations/hash';
 import { isUnpacked } from '@/lib/installations/marker';
 import { KEPT, newPathsOf, readyPackage, unzipLines, upgradeNoSpace } from '@/lib/installations/new-programs';
 import { pathsOf } from '@/lib/installations/places';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
+import { hostAction, LOOK_MS } from '@/lib/installations/remote';
 import { ownMarkerIn, run, tryLong } from '@/lib/operations/on-host';
-import type { Action } from '@/lib/runs/action';
 
 /** Beside the old programs on the same file system, so that each file comes into its place by a rename. */
 function unpackCommand(dir: string, zip: string): string {
@@ -28,7 +27,7 @@ function badPackage(address: string, seen: string): AppError {
 }
 
 /** Unpacks the new package beside the programs that run, with the hash of every file. */
-export const unpackNew: Action<NewProgramsArgs> = {
+export const unpackNew = hostAction<NewProgramsArgs>({
   name: 'unpack-new',
   args: NewProgramsArgs,
   describe: ({ dir, zip }) => ({
@@ -39,32 +38,30 @@ export const unpackNew: Action<NewProgramsArgs> = {
     ],
   }),
   async check(ctx, args) {
-    const conn = await hostOf(ctx);
     const { dir, package: pkg, zip } = args;
-    const marker = await ownMarkerIn(ctx, conn, dir, args);
+    const marker = await ownMarkerIn(ctx, dir, args);
     if (marker && isUnpacked(marker, pkg)) return 'done';
-    const ready = await readyPackage(ctx, conn, dir);
-    return ready && ready === (pkg.sha256 ?? (await hashOf(ctx, conn, zip))) ? 'done' : 'needed';
+    const ready = await readyPackage(ctx, dir);
+    return ready && ready === (pkg.sha256 ?? (await hashOf(ctx, zip))) ? 'done' : 'needed';
   },
   async apply(ctx, args) {
     const { dir, zip, package: pkg } = args;
-    const conn = await hostOf(ctx);
-    const sha256 = (await hashOf(ctx, conn, zip)) ?? '';
+    const sha256 = (await hashOf(ctx, zip)) ?? '';
     if (!sha256 || (pkg.sha256 && sha256 !== pkg.sha256))
-      throw badPackage(conn.address, `${zip}: SHA-256 ${sha256 || 'none'}`);
-    const { exitCode, seen } = await tryLong(ctx, conn, unpackCommand(dir, zip), `unzip ${zip}`);
+      throw badPackage(ctx.conn.address, `${zip}: SHA-256 ${sha256 || 'none'}`);
+    const { exitCode, seen } = await tryLong(ctx, unpackCommand(dir, zip), `unzip ${zip}`);
     if (exitCode !== 0) {
       const { root } = newPathsOf(dir);
-      await run(ctx, conn, `rm -rf ${quote(root)}`);
+      await run(ctx, `rm -rf ${quote(root)}`);
       throw /No space left|disk full|write error/i.test(seen)
-        ? upgradeNoSpace(conn.address, seen)
-        : badPackage(conn.address, seen || `exit ${exitCode}`);
+        ? upgradeNoSpace(ctx.conn.address, seen)
+        : badPackage(ctx.conn.address, seen || `exit ${exitCode}`);
     }
     const { ready, server } = newPathsOf(dir);
-    await conn.writeFile(ready, `${sha256}\n`, { timeoutMs: LOOK_MS, mode: 0o644, signal: ctx.signal });
+    await ctx.conn.writeFile(ready, `${sha256}\n`, { timeoutMs: LOOK_MS, mode: 0o644, signal: ctx.signal });
     ctx.log({
       en: `${pkg.fileName} unpacked to ${server}; ${pathsOf(args).programs} is untouched`,
       zh: `${pkg.fileName} 已解压到 ${server}；${pathsOf(args).programs} 未作改动`,
     });
   },
-};
+});

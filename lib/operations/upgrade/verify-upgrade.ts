@@ -2,6 +2,7 @@ import { shell } from '@/lib/commands/quote';
 import { AppError } from '@/lib/errors';
 import { programsCommand, programsOf } from '@/lib/installations/image';
 import { inspectDirectory } from '@/lib/installations/marker';
+import { hostOf } from '@/lib/installations/remote';
 import { requireVersion } from '@/lib/installations/version';
 import { requireOnline } from '@/lib/operations/deploy/verify-cluster';
 import type { Action, ActionContext } from '@/lib/runs/action';
@@ -13,10 +14,10 @@ async function requirePrograms(
   at: VerifyUpgradeArgs['installations'][number],
 ): Promise<void> {
   const { hostId, address, dir } = at;
-  const conn = await ctx.connect(hostId);
-  const state = await inspectDirectory(ctx, conn, dir);
+  const remote = await hostOf(ctx, hostId);
+  const state = await inspectDirectory(remote, dir);
   const recorded = state.kind === 'marked' ? state.marker.package : undefined;
-  const now = await programsOf(ctx, conn, at);
+  const now = await programsOf(remote, at);
   if (recorded?.version === version && now === recorded.binarySha256) return;
   throw new AppError('UPGRADE-PROGRAMS', {
     en: `The executable on ${address} is not the one of version ${version}.`,

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { quote } from '@/lib/commands/quote';
-import { hostOf, LOOK_MS } from '@/lib/installations/remote';
-import type { Action } from '@/lib/runs/action';
+import { hostAction, LOOK_MS } from '@/lib/installations/remote';
 
 const Args = z.object({ path: z.string().startsWith('/'), text: z.string() });
 
@@ -9,18 +8,16 @@ const writing = ({ path, text }: z.infer<typeof Args>) =>
   `printf '%s\n' ${quote(text)} > ${quote(`${path}.part`)} && mv -f ${quote(`${path}.part`)} ${quote(path)}`;
 
 /** Leaves a note for whoever works on the host. */
-export const writeNote: Action<z.infer<typeof Args>> = {
+export const writeNote = hostAction<z.infer<typeof Args>>({
   name: 'write-note',
   args: Args,
   describe: (args) => ({ commands: [writing(args)] }),
   async check(ctx, { path, text }) {
-    const conn = await hostOf(ctx);
     const options = { timeoutMs: LOOK_MS, signal: ctx.signal, check: false };
-    return (await conn.exec(`cat ${quote(path)}`, options)).stdout.trim() === text ? 'done' : 'needed';
+    return (await ctx.conn.exec(`cat ${quote(path)}`, options)).stdout.trim() === text ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const conn = await hostOf(ctx);
-    await conn.exec(writing(args), { timeoutMs: LOOK_MS, signal: ctx.signal });
+    await ctx.conn.exec(writing(args), { timeoutMs: LOOK_MS, signal: ctx.signal });
     ctx.log(`${args.path} written`);
   },
-};
+});
