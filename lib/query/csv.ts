@@ -1,13 +1,16 @@
-import { csvLine, csvMark } from '@/lib/format/csv';
+import { csvLine, csvMark, noFormula } from '@/lib/format/csv';
 import { asTable, cellText, type DdbValue } from './as-table';
+
+/** A negative number stays a number, also where it travels as text (LONG, DECIMAL). */
+const harmless = (text: string) => (Number.isNaN(Number(text)) ? noFormula(text) : text);
 
 /** Gives a result as CSV, some rows at a time; `page` gives the part that begins at a row. */
 export function* csvOf(page: (offset: number) => DdbValue): Generator<string> {
   let table = asTable(page(0));
   if (!table) return;
-  yield csvMark + csvLine(table.columns.map(({ name }) => name));
+  yield csvMark + csvLine(table.columns.map(({ name }) => harmless(name)));
   while (table && table.rows.length > 0) {
-    yield table.rows.map((row) => csvLine(row.map(cellText))).join('');
+    yield table.rows.map((row) => csvLine(row.map(cellText).map(harmless))).join('');
     table = asTable(page(table.offset + table.rows.length));
   }
 }

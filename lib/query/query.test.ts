@@ -37,6 +37,13 @@ test('an export has every row of the result, whatever its cells hold', () => {
   expect(lines.at(-2)).toBe('4,"a ""4"", b"');
 });
 
+test('an export gives spreadsheets no formula, and leaves negative numbers as they are', () => {
+  const items = ['=1+1', '-1+cmd|x', '-9007199254740993', -1.5];
+  const part = (offset: number) =>
+    ({ form: 'vector', type: 'ANY', items: items.slice(offset), offset, total: 4 }) as const;
+  expect([...csvOf(part)][1]).toBe("'=1+1\r\n'-1+cmd|x\r\n-9007199254740993\r\n-1.5\r\n");
+});
+
 test('every form of result is shown as rows', () => {
   const matrix: DdbValue = {
     form: 'matrix',
