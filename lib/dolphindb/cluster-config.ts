@@ -7,11 +7,6 @@ function lines(value: DdbValue): string[] {
   return texts(value);
 }
 
-/** Gives the lines `name=value` of this controller's controller.cfg (dolphindb-server-api.md 3.2). */
-export async function loadControllerConfigs(session: DdbSession): Promise<string[]> {
-  return lines(await session.call('loadControllerConfigs', []));
-}
-
 /** Gives the lines `host:port:alias,mode[,group[,zone]]` of cluster.nodes, without a header line. */
 export async function getClusterNodesCfg(session: DdbSession, options: CallOptions = {}): Promise<string[]> {
   const all = lines(await session.call('getClusterNodesCfg', [], options));

@@ -6,11 +6,10 @@ import * as config from './cluster-config';
 import type { Site } from './errors';
 import { findLeader } from './leader';
 import { loadedLicence } from './licence';
-import { isDataNodeReady, nodeIdentity, startNodes, stopNodes, version } from './nodes';
+import { isDataNodeReady, startNodes, stopNodes, version } from './nodes';
 import { clusterPerf } from './perf';
-import { runScript } from './script';
 import { type DdbSession, openSession } from './session';
-import { closeShell, openShell, runInShell, shellPage, shellVariablePage, shellVariables } from './shell';
+import { endShellsOf, openShell, runInShell, shellPage, shellVariablePage, shellVariables } from './shell';
 import { withLeader } from './with-leader';
 
 const controllers: Site[] = HOSTS.map((host) => ({ host, port: 8800 }));
@@ -60,13 +59,13 @@ describe('an HA cluster of stand-ins', () => {
       (await onLeader((session) => clusterPerf(session)))
         .filter((node) => node.online)
         .map((node) => node.alias);
-    await expect.poll(online, { timeout: 30_000, interval: 200 }).toEqual(expect.arrayContaining(workers));
+    await expect.poll(online, { interval: 200 }).toEqual(expect.arrayContaining(workers));
     const nodes = await onLeader((session) => clusterPerf(session));
     const node = nodes.find(({ alias }) => alias === 'datanode1');
     expect(node).toMatchObject({ role: 'datanode', agentSite: '127.0.0.80:8801:agent1', isLeader: null });
     expect(node?.memoryUsed).toBeGreaterThan(0);
     await onLeader((session) => stopNodes(session, ['datanode3']));
-    await expect.poll(online, { timeout: 30_000, interval: 200 }).not.toContain('datanode3');
+    await expect.poll(online, { interval: 200 }).not.toContain('datanode3');
   });
 
   it('refuses orders on a follower with the leader’s site, and a guest’s order', async () => {
@@ -83,14 +82,8 @@ describe('an HA cluster of stand-ins', () => {
     expect(guest.code).toBe('DDB-NO-PRIVILEGE');
   });
 
-  it('says who a node is, its version and its licence', async () => {
+  it('says a node’s version and its licence', async () => {
     await on(dataNodeSite(1), async (session) => {
-      expect(await nodeIdentity(session)).toEqual({
-        alias: 'datanode1',
-        role: 'datanode',
-        host: '127.0.0.80',
-        port: 8802,
-      });
       expect((await version(session)).number).toBe('2.00.11.3');
       expect(await loadedLicence(session)).toMatchObject({
         client: 'Example Bank',
@@ -112,7 +105,6 @@ describe('an HA cluster of stand-ins', () => {
       expect(nodes).toHaveLength(12);
       await config.saveClusterNodes(session, nodes);
       expect(await config.getClusterNodesCfg(session)).toEqual(nodes);
-      expect(await config.loadControllerConfigs(session)).toContain('dfsHAMode=Raft');
     });
   });
 
@@ -125,9 +117,11 @@ describe('an HA cluster of stand-ins', () => {
       pt.append!(t)
       print("written")
       select count(*) from pt`;
-    const outcome = await on(dataNodeSite(1), (session) => runScript(session, script, { timeoutMs: 60_000 }));
-    expect(outcome.prints).toEqual(['written']);
-    expect(outcome.result).toMatchObject({ form: 'table', rows: [[3]] });
+    const prints: string[] = [];
+    const options = { timeoutMs: 60_000, onPrint: (text: string) => prints.push(text) };
+    const result = await on(dataNodeSite(1), (session) => session.run(script, options));
+    expect(prints).toEqual(['written']);
+    expect(result).toMatchObject({ form: 'table', rows: [[3]] });
     expect(await on(dataNodeSite(2), (session) => databaseTree(session))).toEqual([
       { path: 'dfs://deck', tables: ['pt'] },
     ]);
@@ -155,7 +149,7 @@ describe('an HA cluster of stand-ins', () => {
       expect(variables.form === 'table' && variables.rows.some((row) => row.includes('t'))).toBe(true);
       await expect(runInShell(id, 'ann', 'foo bar')).rejects.toMatchObject({ code: 'DDB-ERROR' });
     } finally {
-      closeShell(id, 'ann');
+      await endShellsOf('ann', 'ann');
     }
   });
 
@@ -183,8 +177,8 @@ describe('an HA cluster of stand-ins', () => {
     const { leader } = await findLeader(controllers);
     sandbox.kill(new RegExp(`host${leader?.alias?.at(-1)}/server.*-mode controller`), 'SIGKILL');
     const next = await withLeader(controllers, admin, async (_session, site) => site.alias, {
-      timeoutMs: 1000,
-      electionMs: 20_000,
+      timeoutMs: 60_000,
+      electionMs: 120_000,
     });
     expect(next).not.toBe(leader?.alias);
     const view = await findLeader(controllers);

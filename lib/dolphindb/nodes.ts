@@ -1,4 +1,3 @@
-import { type DdbRole, roleOf } from './perf';
 import type { CallOptions, DdbSession } from './session';
 import { scalar } from './values';
 
@@ -12,28 +11,6 @@ export async function startNodes(session: DdbSession, aliases: string[]): Promis
 /** Asks the leader to stop data and compute nodes; returns when the order was sent. */
 export async function stopNodes(session: DdbSession, aliases: string[]): Promise<void> {
   if (aliases.length > 0) await session.call('stopDataNode', [aliases], { timeoutMs: START_TIMEOUT_MS });
-}
-
-export interface NodeIdentity {
-  alias: string;
-  role: DdbRole;
-  host: string;
-  port: number;
-}
-
-/** Gives who answers at this address, as the node itself says (dolphindb-server-api.md 1.2). */
-export async function nodeIdentity(session: DdbSession): Promise<NodeIdentity> {
-  const urgent = { urgent: true };
-  const alias = scalar(await session.call('getNodeAlias', [], urgent));
-  const type = scalar(await session.call('getNodeType', [], urgent));
-  const host = scalar(await session.call('getNodeHost', [], urgent));
-  const port = scalar(await session.call('getNodePort', [], urgent));
-  return {
-    alias: String(alias ?? ''),
-    role: roleOf(type),
-    host: String(host ?? ''),
-    port: Number(port ?? 0),
-  };
 }
 
 export interface ServerVersion {

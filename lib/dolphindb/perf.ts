@@ -32,7 +32,7 @@ export type ClusterNode = Partial<Record<NodeMetric, Figure>> & {
 };
 
 /** Gives the role of a node type number; `getNodeType` and the column `mode` share it (dolphindb-server-api.md 1.2). */
-export function roleOf(mode: Cell | undefined): DdbRole {
+function roleOf(mode: Cell | undefined): DdbRole {
   return roles[Number(mode ?? -1)] ?? 'unknown';
 }
 

@@ -1,7 +1,6 @@
 import type { DdbObj } from './client';
-import type { DdbSession, RunOptions, Session } from './session';
+import type { RunOptions, Session } from './session';
 import type { DdbValue } from './value';
-import { toValue } from './values';
 
 const MAX_PRINTS = 1000;
 const MAX_PRINT_CHARS = 20_000;
@@ -15,8 +14,8 @@ export interface ScriptOutcome<Result = DdbValue> {
   durationMs: number;
 }
 
-/** As `runScript`, with the client's own object as result; only for this folder. */
-export async function runScriptRaw(
+/** Runs a script and gives what it printed, its result as the client's own object, and how long it took in ms. */
+export async function runScript(
   session: Session,
   script: string,
   options: RunOptions,
@@ -31,14 +30,4 @@ export async function runScriptRaw(
   const start = performance.now();
   const result = await session.runRaw(script, { ...options, onPrint });
   return { result, prints, printsDropped, durationMs: Math.round(performance.now() - start) };
-}
-
-/** Runs a script and gives what it printed, its result (`page`: which rows; default the first 10 000) and how long it took in ms. */
-export async function runScript(
-  session: DdbSession,
-  script: string,
-  options: RunOptions = {},
-): Promise<ScriptOutcome> {
-  const outcome = await runScriptRaw(session as Session, script, options);
-  return { ...outcome, result: toValue(outcome.result, options.page) };
 }

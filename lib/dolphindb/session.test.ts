@@ -37,9 +37,9 @@ describe('opening a session', () => {
   });
 
   it('says unreachable for a name that does not resolve and for a nonsense address', async () => {
-    expect(await outcome(openSession({ host: `${'x'.repeat(64)}.invalid`, port: 1, timeoutMs: 4000 }))).toBe(
-      'DDB-UNREACHABLE',
-    );
+    expect(
+      await outcome(openSession({ host: `${'x'.repeat(64)}.invalid`, port: 1, timeoutMs: 60_000 })),
+    ).toBe('DDB-UNREACHABLE');
     expect(await outcome(openSession({ host: 'a b', port: 1 }))).toBe('DDB-UNREACHABLE');
   });
 
@@ -87,7 +87,7 @@ describe('opening a session', () => {
       () => undefined,
       (socket) => socket.send(greeting),
     );
-    const error = await openSession({ ...server, timeoutMs: 2000 }).catch((e) => e);
+    const error = await openSession({ ...server, timeoutMs: 60_000 }).catch((e) => e);
     expect(error.code).toBe('DDB-UNREACHABLE');
     expect(error.message).toContain('not a DolphinDB node');
   });
@@ -98,7 +98,7 @@ describe('opening a session', () => {
       (socket) => socket.on('message', () => socket.send(Buffer.from('220 ready\n'))),
       { greets: false },
     );
-    expect(await outcome(openSession({ ...server, timeoutMs: 2000 }))).toBe('DDB-UNREACHABLE');
+    expect(await outcome(openSession({ ...server, timeoutMs: 60_000 }))).toBe('DDB-UNREACHABLE');
   });
 
   it('is silent on the console and leaves JSON of errors and bigints as the language has it', async () => {
@@ -216,7 +216,7 @@ describe('calls', () => {
     const opened = await testSession(({ number }) =>
       number === 2 ? ok(Uint8Array.from(bytes)) : new DdbString('fine'),
     );
-    expect(await outcome(opened.call('x', [], { timeoutMs: 2000 }))).toBe('DDB-ERROR');
+    expect(await outcome(opened.call('x', [], { timeoutMs: 60_000 }))).toBe('DDB-ERROR');
     expect(await opened.call('x')).toMatchObject({ value: 'fine' });
   });
 

@@ -1,11 +1,9 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { DdbInt, DdbType } from './client';
 import { type FakeHandler, printed } from './fake-peer';
-import { runScript } from './script';
 import { openSession } from './session';
 import {
   cancelShell,
-  closeShell,
   endShellsOf,
   openShell,
   runInShell,
@@ -14,7 +12,7 @@ import {
   shellPage,
   shellVariablePage,
 } from './shell';
-import { tableAnswer, testPeer, testSession } from './testing/peers';
+import { tableAnswer, testPeer } from './testing/peers';
 
 const numbers = (count: number, from = 0) =>
   tableAnswer([['n', DdbType.int, Array.from({ length: count }, (_, i) => from + i)]]);
@@ -23,17 +21,17 @@ async function shellOn(handler: FakeHandler, owner = 'ann') {
   const peer = await testPeer(handler);
   const connect = () => openSession(peer);
   const id = await openShell(owner, connect);
-  onTestFinished(() => closeShell(id, owner));
+  onTestFinished(() => endShellsOf(owner, owner));
   return { id, connect };
 }
 
-describe('runScript', () => {
+describe('a script', () => {
   it('gives prints, result and duration, and bounds the prints', async () => {
-    const session = await testSession((_request, socket) => {
+    const { id } = await shellOn((_request, socket) => {
       for (let i = 0; i < 1005; i++) socket.send(printed(i === 0 ? 'x'.repeat(30_000) : String(i)));
       return new DdbInt(1);
     });
-    const outcome = await runScript(session, 'x');
+    const outcome = await runInShell(id, 'ann', 'x');
     expect(outcome).toMatchObject({ printsDropped: 5, result: { form: 'scalar', value: 1 } });
     expect(outcome.prints).toHaveLength(1000);
     expect(outcome.prints[0]?.length).toBe(20_001);
@@ -103,7 +101,7 @@ describe('shells', () => {
     });
     expect(sent).toEqual(['create', 'append']);
     const { shellId } = await run('count');
-    onTestFinished(() => closeShell(shellId, 'ann'));
+    onTestFinished(() => endShellsOf('ann', 'ann'));
     expect(shellId).not.toBe(id);
     expect(sent).toEqual(['create', 'append', 'count']);
   });

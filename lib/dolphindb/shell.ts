@@ -4,7 +4,7 @@ import { AppError, toAppError } from '@/lib/errors';
 import { singleton } from '@/lib/singleton';
 import type { DdbObj } from './client';
 import { DdbError, isDdbError } from './errors';
-import { runScriptRaw, type ScriptOutcome } from './script';
+import { runScript, type ScriptOutcome } from './script';
 import type { DdbSession, RunOptions, Session } from './session';
 import type { DdbValue } from './value';
 import { type Page, toValue } from './values';
@@ -136,7 +136,7 @@ export async function runInShell(
   const shell = find(id, owner);
   shell.stoppedBy = undefined;
   shell.outcome = busy(shell, async () => {
-    const outcome = await runScriptRaw(shell.session, script, { timeoutMs: 300_000, ...options }).catch(
+    const outcome = await runScript(shell.session, script, { timeoutMs: 300_000, ...options }).catch(
       (error: unknown) => {
         throw shell.stoppedBy ? stopped(shell.stoppedBy, error) : withDoubt(error);
       },
@@ -254,10 +254,4 @@ export async function endShellsOf(owner: string, by: string): Promise<void> {
       end(shell);
     }),
   );
-}
-
-/** Ends a shell; nothing happens when it is gone already. */
-export function closeShell(id: string, owner: string): void {
-  const shell = shells().get(id);
-  if (shell?.owner === owner) end(shell);
 }
