@@ -1,12 +1,12 @@
 // A long file holds more than one thing; it is to be cut between them.
-import { isSource, textOf } from './own-files.mjs';
+import { textOf } from './own-files.mjs';
 
 const MOST_LINES = 300;
 
-/** Gives one line for each source file that is too long; `read` gives the text of a file. */
+/** Gives one line for each file of the product, tests included, that is too long; `read` gives the text of a file. */
 export function longFiles(files, read = textOf) {
   return files
-    .filter(isSource)
+    .filter((file) => /^(app|components|lib)\/.*\.tsx?$/.test(file))
     .map((file) => ({ file, lines: read(file).trimEnd().split('\n').length }))
     .filter(({ lines }) => lines > MOST_LINES)
     .map(({ file, lines }) => `${file} has ${lines} lines, more than ${MOST_LINES}`);

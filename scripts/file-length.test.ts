@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { longFiles } from './file-length.mjs';
 
-test('names source files of more than 300 lines; tests and other files may be longer', () => {
+test('names files of the product and their tests with more than 300 lines; journeys may be longer', () => {
   const lines: Record<string, number> = {
     'lib/short.ts': 300,
     'lib/long.ts': 301,
@@ -9,5 +9,8 @@ test('names source files of more than 300 lines; tests and other files may be lo
     'e2e/long.ts': 301,
   };
   const read = (file: string) => 'line\n'.repeat(lines[file] ?? 0);
-  expect(longFiles(Object.keys(lines), read)).toEqual(['lib/long.ts has 301 lines, more than 300']);
+  expect(longFiles(Object.keys(lines), read)).toEqual([
+    'lib/long.ts has 301 lines, more than 300',
+    'lib/long.test.ts has 301 lines, more than 300',
+  ]);
 });

@@ -1,24 +1,16 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { db } from '@/lib/db/client';
 import { newCluster } from '@/lib/runs/fixtures/database';
-import { planOf } from '@/lib/runs/fixtures/plans';
-import { withDatabase } from '@/lib/runs/fixtures/with-database';
-import { json } from '@/lib/runs/store';
-import type { NodeHealth } from '@/lib/status/types';
-import { outcome } from '@/lib/testing/outcome';
+import { restart, withDatabase } from '@/lib/runs/fixtures/with-database';
 import { acknowledgeAlert } from './acknowledge';
 import type { ChannelInput } from './channel-schemas';
 import { createChannel, deleteChannel, listChannels, updateChannel } from './channels';
 import { deliverDue } from './deliver';
-import { Evaluator } from './evaluator';
-import { expectations, loadExpectations, noteRun } from './expected';
-import { alertHistory, openAlertCounts, openAlerts } from './queries';
-import { currentRules, listRules, resetRule, saveRule } from './rules';
+import { alertHistory, openAlerts } from './queries';
 import { storeEvents } from './store';
 import { testChannel } from './test-channel';
 import { type HttpSink, httpSink } from './testing/http-sink';
-import { statusWith } from './testing/scene';
-import { type AlertEvent, type AlertKind, alertKinds } from './types';
+import type { AlertEvent } from './types';
 
 const anna = { userId: undefined, userName: 'anna' };
 const minute = 60_000;
@@ -59,12 +51,6 @@ const bodies = () =>
   sink.posted.map(({ body }) => JSON.parse(body) as { alerts: { event: string; subject: string }[] });
 const told = () =>
   bodies().map(({ alerts }) => alerts.map(({ event, subject }) => `${event} ${subject}`).sort());
-
-/** Forgets everything that lives in memory, as a restart does. */
-async function restart(): Promise<void> {
-  await db().$disconnect();
-  (globalThis as unknown as { deckSingletons: Map<string, unknown> }).deckSingletons.clear();
-}
 
 describe('delivery', () => {
   test('alerts of one moment arrive as one message, and nothing arrives twice', async () => {
@@ -197,145 +183,6 @@ describe('channels', () => {
     await expect(createChannel(webhook(), anna)).rejects.toMatchObject({ code: 'ALERT-CHANNEL-NAME' });
     const { url: _, ...bare } = webhook({ name: 'other' }) as Extract<ChannelInput, { kind: 'webhook' }>;
     await expect(createChannel(bare, anna)).rejects.toMatchObject({ code: 'ALERT-ADDRESS' });
-  });
-});
-
-describe('rules', () => {
-  test('a change counts at once, is audited, and is taken back to the default', async () => {
-    const rule = {
-      kind: 'disk-low' as const,
-      enabled: false,
-      severity: 'info' as const,
-      threshold: 20,
-      forS: 1,
-      clearS: 2,
-    };
-    await currentRules();
-    await saveRule(rule, anna);
-    expect((await currentRules()).find(({ kind }) => kind === 'disk-low')).toMatchObject(rule);
-    await expect(saveRule({ ...rule, threshold: 0 }, anna)).rejects.toMatchObject({ code: 'ALERT-LIMIT' });
-    expect(await outcome(saveRule({ ...rule, kind: 'no-leader' }, anna))).toBe('ALERT-LIMIT');
-    await resetRule('disk-low', anna);
-    const rows = await listRules();
-    expect(rows.map(({ kind }) => kind)).toEqual([...alertKinds]);
-    expect(rows.every(({ isStandard }) => isStandard)).toBe(true);
-    const audit = await db().auditEntry.findMany({
-      where: { objectType: 'alert-rule' },
-      orderBy: { id: 'asc' },
-    });
-    expect(audit.map(({ action }) => action)).toEqual(['alert-rule.update', 'alert-rule.reset']);
-  });
-});
-
-describe('evaluation', () => {
-  let now = at.getTime();
-  let health: Record<string, NodeHealth> = {};
-  const evaluator = () =>
-    new Evaluator(
-      () => statusWith(clusterId, health, now),
-      () => now,
-    );
-
-  async function watch(judged: Evaluator, seconds: number): Promise<void> {
-    for (let i = 0; i < seconds; i++) {
-      now += 1000;
-      await judged.judge(clusterId);
-    }
-  }
-  const open = async () => (await openAlerts()).alerts.map(({ rule, subject }) => `${rule} ${subject}`);
-
-  test('an alert is stored once, survives a restart, is counted, and is cleared when the node is back', async () => {
-    health = { d1: 'stopped', d2: 'running' };
-    const first = evaluator();
-    await watch(first, 40);
-    expect(await open()).toEqual(['node-down d1']);
-    expect(await openAlertCounts()).toMatchObject({ open: 1, byCluster: { [clusterId]: 1 } });
-    await restart();
-    const second = evaluator();
-    await second.load();
-    await watch(second, 40);
-    expect(await db().alert.count()).toBe(1);
-    health = { d1: 'running', d2: 'running' };
-    await watch(second, 20);
-    expect(await open()).toEqual([]);
-    expect((await alertHistory({ cluster: clusterId })).rows[0]).toMatchObject({
-      clearedAt: expect.any(String),
-    });
-  });
-
-  async function stopRun(status: string, stepStatus: string): Promise<string> {
-    const step = { key: 's1', action: 'stop-nodes', args: { nodes: [{ alias: 'd1' }] }, timeoutMs: 1 };
-    const plan = json({ ...planOf({ steps: [step] }), kind: 'stop' });
-    const run = await db().run.create({
-      data: {
-        ...{ clusterId, kind: 'stop', plan, status, requestedBy: 'anna' },
-        steps: { create: { key: 's1', stageKey: 'stage-1', position: 0, status: stepStatus } },
-      },
-    });
-    await noteRun(run.id, now);
-    return run.id;
-  }
-
-  test('a node stopped through Deck raises nothing, also after a restart, until it has been started again', async () => {
-    health = { d1: 'running' };
-    const judged = evaluator();
-    const runId = await stopRun('running', 'running');
-    await watch(judged, 5);
-    health = { d1: 'stopped' };
-    await watch(judged, 100);
-    await db().run.update({ where: { id: runId }, data: { status: 'succeeded' } });
-    await noteRun(runId, now);
-    await watch(judged, 100);
-    expect(await open()).toEqual([]);
-    await restart();
-    await loadExpectations();
-    const third = evaluator();
-    await watch(third, 100);
-    expect(await open()).toEqual([]);
-    health = { d1: 'running' };
-    await watch(third, 10);
-    expect(expectations(clusterId, now, 1000).stopped.size).toBe(0);
-    health = { d1: 'stopped' };
-    await watch(third, 40);
-    expect(await open()).toEqual(['node-down d1']);
-  });
-
-  test('a node that a failed stop left running is watched again', async () => {
-    health = { d1: 'running' };
-    const judged = evaluator();
-    await stopRun('failed', 'failed');
-    now += 120_000;
-    await db().run.updateMany({ data: { status: 'failed' } });
-    const since = at.getTime() - 1;
-    const status = statusWith(clusterId, health, since);
-    expect(expectations(clusterId, now, 1000).stopped).toEqual(new Set(['d1']));
-    await new Evaluator(
-      () => status,
-      () => now,
-    ).judge(clusterId);
-    expect(expectations(clusterId, now, 1000).stopped.size).toBe(0);
-    health = { d1: 'stopped' };
-    await watch(judged, 40);
-    expect(await open()).toContain('node-down d1');
-  });
-
-  test('a rule with another wait and severity counts at once, and switching it off clears', async () => {
-    health = { d1: 'stopped' };
-    const judged = evaluator();
-    const rule = {
-      kind: 'node-down' as AlertKind,
-      severity: 'warning' as const,
-      threshold: null,
-      forS: 1,
-      clearS: 1,
-    };
-    await saveRule({ ...rule, enabled: true }, anna);
-    await watch(judged, 3);
-    expect((await openAlerts()).alerts).toMatchObject([{ severity: 'warning' }]);
-    await saveRule({ ...rule, enabled: false }, anna);
-    await watch(judged, 1);
-    expect(await open()).toEqual([]);
-    await resetRule('node-down', anna);
   });
 });
 

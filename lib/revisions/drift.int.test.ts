@@ -1,0 +1,194 @@
+import { beforeAll, describe, expect, test } from 'vitest';
+import { readFacts } from '@/lib/alerts/facts';
+import { db } from '@/lib/db/client';
+import { restartInterval } from '@/lib/dolphindb/chunks';
+import {
+  getClusterNodesCfg,
+  saveClusterNodes,
+  saveClusterNodesConfigs,
+} from '@/lib/dolphindb/cluster-config';
+import type { DdbSession } from '@/lib/dolphindb/session';
+import { adoptDrift, reviewAdoption } from '@/lib/operations/configure/adopt-drift';
+import { readBack } from '@/lib/operations/configure/read-back';
+import { restoreDrift } from '@/lib/operations/configure/restore-drift';
+import { operate } from '@/lib/operations/operate/operation';
+import { comeBackAfter, letComeBack } from '@/lib/operations/services/come-back';
+import { anna, ended } from '@/lib/runs/fixtures/plans';
+import { registerAction } from '@/lib/runs/registry';
+import { resumeRun } from '@/lib/runs/resume';
+import { onHost, until } from '@/lib/ssh/test-sandbox';
+import {
+  apply,
+  applyChange,
+  CONFIG,
+  changeOf,
+  file,
+  groupLines,
+  id,
+  leader,
+  newest,
+  reviewChange,
+  sites,
+  view,
+  withDeployed,
+} from '@/lib/testing/configured';
+import { withNode } from '@/lib/testing/data';
+import { outcome } from '@/lib/testing/outcome';
+import { beginAccepting, bert, cancelAt } from '@/lib/testing/world';
+import { checkDrift, ignoreDrift } from './drift';
+import { listRevisions } from './history';
+import { restartMarks } from './restart-marks';
+
+const byHand = async <T>(work: (session: DdbSession) => Promise<T>) =>
+  withNode(8800, work, (await leader()).host);
+
+const saveByHand = (lines: string[]) => byHand((session) => saveClusterNodesConfigs(session, lines));
+
+/** Changes the list of nodes as the vendor's console does; gives the one before. */
+const listByHand = (edit: (rows: string[]) => string[]) =>
+  byHand(async (session) => {
+    const rows = await getClusterNodesCfg(session);
+    await saveClusterNodes(session, edit(rows));
+    return rows;
+  });
+
+/** Since when a node waits for a restart, as alerts count it. */
+const waitingSince = async (alias: string) =>
+  (await readFacts(id, Date.now()))?.restartMarks?.find((mark) => mark.alias === alias)?.since;
+
+withDeployed();
+beforeAll(async () => {
+  await apply(changeOf(await view(), 'cluster.cfg', 'maxConnections', '602'));
+});
+
+describe('a configuration', () => {
+  test('is not written at all when it changed between review and run, and the run says by whom', async () => {
+    const change = changeOf(await view(), 'cluster.cfg', 'maxConnections', '700');
+    const runId = await applyChange(change, anna);
+    const revision = (await newest()) ?? 0;
+    const run = await ended(runId);
+    expect(run.status).toBe('succeeded');
+    await saveByHand((await groupLines()).map((line) => line.replace('=700', '=701')));
+    await db().run.update({ where: { id: runId }, data: { status: 'failed' } });
+    await db().runStep.updateMany({ where: { runId }, data: { status: 'failed' } });
+    await db().configRevision.updateMany({
+      where: { clusterId: id, number: revision },
+      data: { status: 'pending' },
+    });
+    await resumeRun({ runId, actor: anna });
+    const again = await ended(runId);
+    expect(again).toMatchObject({
+      status: 'failed',
+      error: { code: 'CONFIG-CHANGED', text: { en: expect.stringContaining('outside Deck') } },
+    });
+    expect(await groupLines()).toContain('maxConnections=701');
+    expect((await listRevisions(id))[0]).toMatchObject({ number: revision, status: 'failed' });
+  });
+
+  test('that was changed outside Deck is found as drift, can be ignored, and comes back when it changes again', async () => {
+    const { items } = await checkDrift(id);
+    expect(items).toMatchObject([
+      { key: 'cluster.cfg', name: 'maxConnections', stored: '602', group: '701' },
+    ]);
+    const noticed = await ignoreDrift(id, (await ignoreDrift(id, items, true, anna)).items, false, bert);
+    expect(noticed.items[0]?.ignored).toBeUndefined();
+    const ignored = await ignoreDrift(id, items, true, anna);
+    expect(ignored.items[0]?.ignored).toMatchObject({ by: 'anna' });
+    expect((await checkDrift(id)).items[0]?.ignored).toMatchObject({ by: 'anna' });
+    await saveByHand((await groupLines()).map((line) => line.replace('=701', '=702')));
+    expect((await checkDrift(id)).items).toMatchObject([{ group: '702' }]);
+    expect((await checkDrift(id)).items[0]?.ignored).toBeUndefined();
+  });
+
+  test('is brought back to what is stored as a run, in the group and in a file edited by hand', async () => {
+    await onHost(2, `sed -i 's/^workerNum=.*/workerNum=11/' ${CONFIG}/agent.cfg`);
+    const found = await checkDrift(id);
+    expect(found.items.map(({ key, name }) => [key, name])).toEqual([
+      ['cluster.cfg', 'maxConnections'],
+      ['agent.cfg:agent3', 'workerNum'],
+    ]);
+    const back = await restoreDrift({ clusterId: id }, 'zh');
+    expect(back.note).toBe(`还原为修订 ${back.revertOf} 的内容`);
+    expect(await groupLines()).toContain('maxConnections=702');
+    expect((await reviewChange(back)).diffs.map(({ key }) => key)).toEqual([
+      'cluster.cfg',
+      'agent.cfg:agent3',
+    ]);
+    expect((await apply(back)).run.status).toBe('succeeded');
+    expect(await groupLines()).toContain('maxConnections=602');
+    expect(await file(2, 'agent.cfg')).not.toContain('workerNum=11');
+    expect((await checkDrift(id)).items).toEqual([]);
+  });
+
+  test('that was cut off right after it was saved is the revision in force, and the run goes on after a start', async () => {
+    cancelAt(readBack);
+    const runId = await applyChange(changeOf(await view(), 'cluster.cfg', 'maxConnections', '604'), anna);
+    const revision = await newest();
+    expect((await ended(runId)).status).toBe('cancelled');
+    registerAction(readBack);
+    expect(await groupLines()).toContain('maxConnections=604');
+    expect((await checkDrift(id)).items).toEqual([]);
+    expect((await listRevisions(id))[0]).toMatchObject({ number: revision, status: 'applied' });
+    expect((await restartMarks(id)).map(({ alias }) => alias)).toContain('datanode1');
+    expect((await ended(await beginAccepting(operate('start'), { clusterId: id }, anna))).status).toBe(
+      'succeeded',
+    );
+    await resumeRun({ runId, actor: anna });
+    expect((await ended(runId)).error).toBeUndefined();
+    expect((await apply(changeOf(await view(), 'cluster.cfg', 'maxConnections', '602'))).run.status).toBe(
+      'succeeded',
+    );
+  });
+
+  test('has every controller start the other nodes by itself from now on, without a restart', async () => {
+    expect(await comeBackAfter(id)).toBe(0);
+    const marked = async () => {
+      await checkDrift(id);
+      return (await restartMarks(id)).map(({ alias }) => alias);
+    };
+    const before = await marked();
+    const run = await ended(await letComeBack({ clusterId: id, on: true }, anna));
+    expect(run.error).toBeUndefined();
+    expect(await comeBackAfter(id)).toBe(100);
+    expect(await marked()).toEqual(before);
+    for (const { host, port } of sites) expect(await withNode(port, restartInterval, host)).toBe(100);
+    expect((await ended(await letComeBack({ clusterId: id, on: false }, anna))).error).toBeUndefined();
+  });
+
+  test('is taken over as a revision of its own when adopted', async () => {
+    await saveByHand((await groupLines()).map((line) => line.replace('=602', '=703')));
+    const { diffs, shown, restart } = await reviewAdoption({ clusterId: id });
+    expect(diffs[0]?.lines).toContainEqual(expect.objectContaining({ text: 'maxConnections=703' }));
+    expect(restart.map(({ alias }) => alias)).toContain('datanode1');
+    const adoption = { clusterId: id, note: 'set by hand', shown };
+    await saveByHand((await groupLines()).map((line) => line.replace('=703', '=704')));
+    await expect(adoptDrift(adoption, bert)).rejects.toMatchObject({ code: 'CONFIG-DRIFT-MOVED' });
+    await saveByHand((await groupLines()).map((line) => line.replace('=704', '=703')));
+    const before = await waitingSince('datanode1');
+    const { revision } = await adoptDrift(adoption, bert);
+    expect((await listRevisions(id))[0]).toMatchObject({
+      number: revision,
+      kind: 'adopt',
+      author: 'bert',
+      note: 'set by hand',
+      status: 'applied',
+    });
+    const mark = (await restartMarks(id)).find(({ alias }) => alias === 'datanode1');
+    expect(mark?.revision).toBe(revision);
+    expect(Date.parse(mark?.since ?? '')).toBeGreaterThan(before ?? Date.now());
+    expect(await waitingSince('datanode1'), 'it goes on waiting since its first mark').toBe(before);
+    expect((await checkDrift(id)).items).toEqual([]);
+    expect((await view()).revision).toBe(revision);
+  });
+
+  test('with another list of nodes is neither written back nor, for an unknown host, taken over', async () => {
+    const before = await listByHand((rows) => [...rows, '10.99.0.99:8804:datanode9,datanode']);
+    expect((await checkDrift(id)).items).toMatchObject([{ key: 'cluster.nodes' }]);
+    expect(await outcome(restoreDrift({ clusterId: id }, 'en'))).toBe('CONFIG-DRIFT-NODES');
+    await expect(reviewAdoption({ clusterId: id })).rejects.toMatchObject({ code: 'CONFIG-DRIFT-HOST' });
+    expect(await outcome(adoptDrift({ clusterId: id, note: '' }, anna))).toBe('CONFIG-DRIFT-HOST');
+    await listByHand(() => before);
+    const settled = async () => (await checkDrift(id)).items.length === 0;
+    await until(settled, 'the copies of the followers to say what the group says');
+  });
+});

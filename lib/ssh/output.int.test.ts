@@ -1,0 +1,122 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterTest } from '@/lib/testing/faults';
+import { connectHost } from './connect';
+import { connectAs, onHost, sandboxTarget, short } from './test-sandbox';
+import type { HostConnection, SshTarget } from './types';
+
+let target: SshTarget;
+let ddb: HostConnection;
+
+beforeAll(async () => {
+  target = await sandboxTarget(0, 'ddb');
+  ddb = await connectHost(target, { timeoutMs: 60_000 });
+});
+afterAll(() => ddb?.close());
+
+describe('output', () => {
+  test('exit code, both streams and the time are given back', async () => {
+    const result = await ddb.exec('echo out; echo err >&2; exit 3', { ...short, check: false });
+    expect(result).toMatchObject({
+      exitCode: 3,
+      signal: null,
+      stdout: 'out\n',
+      stderr: 'err\n',
+      timedOut: false,
+      cancelled: false,
+    });
+  });
+
+  test('a failing command throws with host, label, exit code and its last words', async () => {
+    const error = await ddb.exec('echo broken >&2; exit 7', { ...short, label: 'try it' }).catch((e) => e);
+    expect(error).toMatchObject({
+      code: 'SSH-COMMAND',
+      host: target.address,
+      command: 'try it',
+      exitCode: 7,
+      stderrTail: 'broken',
+    });
+  });
+
+  test('more than 5 MB on both streams is drained, kept in bounds, and every line is seen', async () => {
+    let lines = 0;
+    const result = await ddb.exec('seq 1 900000; seq 1 900000 >&2', {
+      timeoutMs: 60_000,
+      onLine: () => lines++,
+    });
+    expect(lines).toBe(1_800_000);
+    expect(result.stdout.length).toBeLessThan(1_100_000);
+    expect(result.stdout.startsWith('1\n2\n')).toBe(true);
+    expect(result.stdout.endsWith('900000\n')).toBe(true);
+    expect(result.stdout).toContain('bytes left out');
+  });
+
+  test('characters split between packets stay whole', async () => {
+    const lines: string[] = [];
+    const command = `for b in '\\346' '\\216' '\\247\\345' '\\210\\266\\n'; do printf "$b"; sleep 0.05; done`;
+    const result = await ddb.exec(command, { ...short, onLine: (_s, line) => lines.push(line) });
+    expect(lines).toEqual(['控制']);
+    expect(result.stdout).toBe('控制\n');
+  });
+
+  test('what a login shell prints before is not part of the output', async () => {
+    await onHost(
+      0,
+      "echo 'echo noise; printf more' > /home/ddb/.bashrc.deck; cat /home/ddb/.bashrc >> /home/ddb/.bashrc.deck; cp /home/ddb/.bashrc /home/ddb/.bashrc.old; mv /home/ddb/.bashrc.deck /home/ddb/.bashrc",
+    );
+    afterTest(0, 'mv /home/ddb/.bashrc.old /home/ddb/.bashrc');
+    expect((await ddb.exec('echo mine', short)).stdout).toBe('mine\n');
+  });
+
+  test('a login shell that is csh runs everything as any other does, also as root', async () => {
+    await onHost(0, 'usermod -s /bin/tcsh dba');
+    afterTest(0, 'usermod -s /bin/bash dba');
+    const dba = await connectAs(0, 'dba');
+    const command = `echo "it's a!b"\ncat`;
+    for (const root of [false, true])
+      for (const timeoutMs of [10_000, 60_000])
+        expect((await dba.exec(command, { timeoutMs, root, stdin: 'x\n' })).stdout).toBe("it's a!b\nx\n");
+    dba.close();
+  });
+
+  test('a login shell that runs nothing is named, with its own words and what to do', async () => {
+    await onHost(0, 'usermod -s /usr/sbin/nologin ops');
+    afterTest(0, 'usermod -s /bin/bash ops');
+    const ops = await connectAs(0, 'ops');
+    await expect(ops.exec('true', short)).rejects.toMatchObject({
+      code: 'SSH-COMMAND',
+      detail: { seen: 'This account is currently not available.', remedy: expect.anything() },
+    });
+    ops.close();
+  });
+
+  test('standard input arrives whole', async () => {
+    const stdin = Buffer.alloc(3_000_000, 'x');
+    expect((await ddb.exec('wc -c', { ...short, stdin })).stdout.trim()).toBe('3000000');
+  });
+
+  test('a child in the background that keeps the output open does not hold us', async () => {
+    const result = await ddb.exec('sleep 9031.5 & echo started', { timeoutMs: 60_000 });
+    expect(result).toMatchObject({ exitCode: 0, stdout: 'started\n' });
+    await onHost(0, "pkill -f '^sleep 9031.5$'");
+  });
+
+  test('the end of a very short command is never missed', async () => {
+    const connections = await Promise.all([0, 1, 2].map((index) => connectAs(index)));
+    for (let round = 0; round < 100; round++) {
+      const results = await Promise.all(
+        connections.map((connection) => connection.exec('echo x', { ...short, check: false })),
+      );
+      expect(results.map((result) => [result.exitCode, result.stdout])).toEqual(
+        results.map(() => [0, 'x\n']),
+      );
+    }
+    for (const connection of connections) connection.close();
+  });
+
+  test('15 commands at once all run on one connection (MaxSessions 10)', async () => {
+    const results = await Promise.all(
+      Array.from({ length: 15 }, (_, i) => ddb.exec(`sleep 0.3; echo ${i}`, { timeoutMs: 60_000 })),
+    );
+    expect(results.map((result) => Number(result.stdout))).toEqual(Array.from({ length: 15 }, (_, i) => i));
+  });
+});

@@ -1,0 +1,73 @@
+import { beforeAll, expect } from 'vitest';
+import { Client } from '@/e2e/sandbox/standin/testing/client';
+import type { ConfigChange } from '@/lib/config/document';
+import { setEntry } from '@/lib/config/edit';
+import { findLeader } from '@/lib/dolphindb/leader';
+import { configure } from '@/lib/operations/configure/operation';
+import { begin, review } from '@/lib/operations/operation';
+import { listRevisions } from '@/lib/revisions/history';
+import type { ConfigView } from '@/lib/revisions/types';
+import { configView } from '@/lib/revisions/view';
+import { anna, ended } from '@/lib/runs/fixtures/plans';
+import { onHost, until } from '@/lib/ssh/test-sandbox';
+import { addresses, deployInput } from './sandbox';
+import { beginAccepting, deployCluster, withWorld } from './world';
+
+/** The cluster of `withDeployed`. */
+export let id: string;
+
+export const CONFIG = '/opt/dolphindb/server/clusterDemo/config';
+export const sites = addresses.map((host) => ({ host, port: 8800 }));
+export const view = () => configView(id, { fresh: true });
+export const documentIn = (from: ConfigView, key: string) =>
+  from.documents.find((each) => each.key === key) ?? expect.unreachable(key);
+
+export function changeOf(
+  from: ConfigView,
+  key: string,
+  name: string,
+  value: string,
+  more: Partial<ConfigChange> = {},
+): ConfigChange {
+  const { kind, text, hash } = documentIn(from, key);
+  const documents = [{ key, text: setEntry(kind, text, name, value), baseHash: hash }];
+  return { clusterId: id, documents, note: `set ${name}`, restart: 'later', ...more };
+}
+
+export async function leader(): Promise<{ host: string; at: number }> {
+  const found = await until(async () => (await findLeader(sites)).leader?.host, 'a leader');
+  return { host: found, at: addresses.indexOf(found) };
+}
+
+/** What the leader says through the official client. */
+export async function groupLines(): Promise<string[]> {
+  const client = await Client.connect(`${(await leader()).host}:8800`);
+  try {
+    return await client.ask<string[]>('loadClusterNodesConfigs');
+  } finally {
+    client.close();
+  }
+}
+
+export const file = (host: number, name: string) => onHost(host, `cat ${CONFIG}/${name}`);
+/** What a change would come to, and what stands against it. */
+export const reviewChange = async (change: ConfigChange) => {
+  const { findings: against, shown } = await review(configure, change);
+  return { against, ...(shown ?? expect.unreachable('nothing is shown')) };
+};
+/** Begins a change that asks for no consent. */
+export const applyChange = (change: ConfigChange, actor: typeof anna) =>
+  begin(configure, change, { accepted: [] }, actor);
+export const newest = async () => (await listRevisions(id))[0]?.number;
+export const apply = async (change: ConfigChange) => {
+  const run = await ended(await beginAccepting(configure, change, anna));
+  return { run, revision: await newest() };
+};
+
+/** Deploys a high-availability cluster for the tests of a file. */
+export function withDeployed(): void {
+  withWorld();
+  beforeAll(async () => {
+    id = await deployCluster('demo', '/opt/dolphindb', deployInput().cluster.spec);
+  });
+}
