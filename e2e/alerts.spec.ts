@@ -1,3 +1,4 @@
+import { createClient } from '@libsql/client';
 import type { Page } from '@playwright/test';
 import { type HttpSink, httpSink } from '@/lib/alerts/testing/http-sink';
 import { type SmtpFake, smtpFake } from '@/lib/alerts/testing/smtp-fake';
@@ -134,10 +135,14 @@ test.describe('on a running cluster', () => {
     await stopNode(page, clusterId, alias);
     const stopped = async () => (await healthOf(page, clusterId, alias)) === 'stopped';
     await until('Deck sees that the node is stopped', stopped);
-    const seenAt = Date.now();
-    // The wait of the rule and what a run is given afterwards, and more: nothing may come of it.
-    await until('an alert would have come', () => Date.now() - seenAt > 30_000);
-    expect(await stopped()).toBe(true);
+    // That nothing comes of it however long it lasts is proven with a clock of its own: lib/alerts/evaluator.int.test.ts.
+    const database = createClient({ url: `file:${deck.dataDir}/deck.db` });
+    await until('Deck has noted that it is meant to be stopped', async () => {
+      const { rows } = await database.execute(
+        "SELECT value FROM Setting WHERE key = 'alerts-stopped-on-purpose'",
+      );
+      return alias in JSON.parse(String(rows[0]?.value))[clusterId];
+    }).finally(() => database.close());
     expect(told()).toHaveLength(2);
     await page.goto('/alerts');
     await expect(page.getByText('No open alerts')).toBeVisible();

@@ -138,7 +138,8 @@ test('secrets that were entered are found in no file, log, answer, page or proce
     const needles = needlesOf({ ...secrets, 'private key': privateKey });
     const control = needlesOf({ control: 'Watched-command-line-4711' });
     await beginWatch([...needles, ...control]);
-    await onHost(last, 'sleep 1; : Watched-command-line-4711');
+    // It lasts until the watch has seen it.
+    await onHost(last, 'until grep -q Watched-command-line-4711 /run/watch/hits; do sleep 0.2; done');
     const answers = record(page);
     const shown: { url: string; body: Buffer }[] = [];
     const keepPage = async () => {

@@ -71,7 +71,7 @@ export async function open(page: Page, address: string): Promise<void> {
       .waitFor();
     if (await stay.isVisible()) await stay.click();
   }
-  await page.locator('main span.animate-spin').first().waitFor({ state: 'hidden', timeout: 40_000 });
+  await page.locator('main span.animate-spin').first().waitFor({ state: 'hidden' });
 }
 
 /** Sets language and theme as the switches would. */
