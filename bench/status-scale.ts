@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { db } from '@/lib/db/client';
+import { storeCluster } from '@/lib/testing/rows';
 import { administrator, arrange } from '../e2e/support/arrange';
 import { benchScroll } from './scroll';
 import { benchData, benchDeck } from './status-deck';
@@ -12,14 +13,6 @@ import { Tab } from './status-tab';
 const SECONDS = Number(process.env.BENCH_SECONDS ?? 60);
 const ROWS_ON_SCREEN = 40;
 const TICKS_PER_S = 100;
-
-async function simulatedCluster(): Promise<{ id: string; spec: ReturnType<typeof simulatedSpec> }> {
-  const spec = simulatedSpec();
-  const { id } = await db().cluster.create({
-    data: { name: 'thousand', spec, createdBy: 'bench', deployedAt: new Date() },
-  });
-  return { id, spec };
-}
 
 /** Processor time of a process so far, in s. */
 function cpuSeconds(pid: number): number {
@@ -69,7 +62,8 @@ async function stay(url: string, clusterId: string): Promise<void> {
 export async function benchScale(): Promise<void> {
   const dataDir = benchData();
   await arrange(dataDir);
-  const { id, spec } = await simulatedCluster();
+  const spec = simulatedSpec();
+  const { clusterId: id } = await storeCluster(spec, { name: 'thousand', deployedAt: new Date() });
   const end = await startSimulation(spec);
   const deck = await benchDeck(dataDir);
   try {

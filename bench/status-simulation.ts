@@ -117,6 +117,7 @@ export async function startSimulation({ nodes }: ClusterSpec): Promise<() => voi
   const answers: Record<string, (node: NodeSpec) => Value> = {
     getClusterPerf: () => perf(nodes),
     getNodeAlias: ({ alias }) => string(alias),
+    getHomeDir: () => string('/opt/dolphindb/server/clusterDemo/data'),
     getActiveMaster: () => string('controller1'),
     version: () => string('2.00.11.3 simulated'),
   };
