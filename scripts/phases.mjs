@@ -1,6 +1,7 @@
 // The phases of `npm test`. Some run side by side: each worker takes the first of the list whose needs are met.
 import { readFileSync } from 'node:fs';
 
+/** A file that mocks a module needs a process of its own. */
 const mocks = (file) => /^vi\.mock\(/m.test(readFileSync(file, 'utf8'));
 const node = process.execPath;
 const hosts = (count) => ['bash', 'e2e/sandbox/sandbox.sh', 'with', String(count), '--'];
@@ -59,34 +60,9 @@ const SUITES = [
   },
 ];
 
-/** Seconds that files take on two quiet cores, where it is more than a few; the end of every check prints them. */
-const SECONDS = {
-  'e2e/access.spec.ts': 15,
-  'e2e/alerts.spec.ts': 70,
-  'e2e/config.spec.ts': 100,
-  'e2e/deploy.spec.ts': 80,
-  'e2e/failures.spec.ts': 60,
-  'e2e/hosts.spec.ts': 60,
-  'e2e/licence.spec.ts': 60,
-  'e2e/operate.spec.ts': 120,
-  'e2e/other-cluster.spec.ts': 100,
-  'e2e/resilience.spec.ts': 100,
-  'e2e/secrets.spec.ts': 60,
-  'e2e/upgrade-rolling.spec.ts': 70,
-  'e2e/tour.spec.ts': 90,
-  'e2e/upgrade.spec.ts': 100,
-  'e2e/upgrade-faults/cells.int.test.ts': 60,
-  'lib/revisions/revisions.int.test.ts': 60,
-  'lib/operations/backup/backup.int.test.ts': 80,
-  'lib/operations/deploy/layouts.int.test.ts': 40,
-  'lib/operations/deploy/refusals.int.test.ts': 70,
-  'lib/rollout/starts.int.test.ts': 60,
-  'lib/operations/services/units.int.test.ts': 40,
-  'lib/operations/upgrade/upgrade.int.test.ts': 80,
-  'lib/ssh/exec.int.test.ts': 40,
-  'lib/ssh/transfer.int.test.ts': 60,
-};
-const USUAL = { unit: 0.3, integration: 8, containers: 60, e2e: 40, 'e2e containers': 120 };
+/** Seconds that files take beside the other workers, where it is twenty or more; the reports of every check have them. */
+const SECONDS = JSON.parse(readFileSync(new URL('test-seconds.json', import.meta.url), 'utf8'));
+const USUAL = { unit: 0.6, integration: 5, containers: 20, e2e: 20, 'e2e containers': 20 };
 /** Every part with hosts boots its own. */
 const PART_SECONDS = 420;
 

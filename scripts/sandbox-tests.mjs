@@ -5,7 +5,7 @@ import path from 'node:path';
 import { root } from './prepare.mjs';
 
 const SOURCES =
-  /^(e2e\/sandbox\/|e2e\/support\/hosts\.ts$|lib\/ssh\/test-sandbox\.ts$|lib\/runs\/actions\/testing\/sandbox\.ts$|package-lock\.json$)/;
+  /^(e2e\/sandbox\/|e2e\/support\/hosts\.ts$|lib\/ssh\/test-sandbox\.ts$|lib\/testing\/sandbox\.ts$|package-lock\.json$)/;
 
 const uid = process.getuid?.() ?? 0;
 const cache = process.env.SANDBOX_CACHE ?? `/var/tmp/deck-sandbox-cache${uid === 0 ? '' : `-${uid}`}`;

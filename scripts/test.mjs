@@ -55,7 +55,8 @@ async function run(phase, files, name) {
   const start = Date.now();
   const report = `${place}.jsonl`;
   const { problem } = await runChild(phase.command(files, place), {
-    env: { DECK_REPORT: report, NODE_OPTIONS },
+    // Tests talk to no foreign server, and every start of Node would read these certificates.
+    env: { DECK_REPORT: report, NODE_OPTIONS, ...(files.length > 0 && { NODE_EXTRA_CA_CERTS: undefined }) },
     label: name,
   });
   const results = readReport(report);
