@@ -32,7 +32,7 @@ interface Blob {
 /** Gives the image of a version as a file that `docker save` has written, for Deck to send; its path is that of the package with its id. */
 export function savedImageOf(version: string): PlannedPackage & { path: string } {
   const pulled = imageOf(version);
-  const images = join(sandboxEnv('SANDBOX_CACHE'), 'images');
+  const images = join(sandboxEnv('SANDBOX_DIR'), 'images');
   const stored: { config: Blob; layers: Blob[] } = JSON.parse(
     readFileSync(join(images, 'tags', `v${version}`), 'utf8'),
   );

@@ -87,11 +87,12 @@ engine_storage() { # an overlay's own files cannot lie on an overlay; without th
   mount --bind "$2/containers" "$1/var/lib/docker"
 }
 
-images_dir() { echo "$SANDBOX_CACHE/images"; }
+images_dir() { echo "$SANDBOX_DIR/images"; }
 
 make_image() { # VERSION: dolphindb/dolphindb:v<VERSION>, like the vendor's (busybox, glibc, /data/ddb/server) around the stand-in
   local images zip root lib base layer config
   [ -n "$SANDBOX_ENGINE" ] || die "images need SANDBOX_ENGINE=docker"
+  [ -f "$SANDBOX_DIR/$MARKER" ] || die "no sandbox is up to offer the image"
   images=$(images_dir) base=$(base_dir) zip=$(make_package "$@" | tail -n 1) root=$images/v$1.tmp
   [ ! "$images/tags/v$1" -nt "$zip" ] || return 0
   rm -rf "$root"

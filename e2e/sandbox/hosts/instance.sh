@@ -24,6 +24,7 @@ bring_up() { # N hosts, booted side by side
   write_known_hosts
   for ((id = FIRST_HOST; id <= last; id++)); do start_host "$id"; done
   make_licences "$SANDBOX_DIR/licences"
+  default_package
   start_serving
   for ((id = FIRST_HOST; id <= last; id++)); do wait_ssh "$id"; done
 }
@@ -42,7 +43,6 @@ up() {
   use_rung
   make_base
   make_engine
-  default_package
   sweep
   bring_up "$n"
   say "$(rung_text "$RUNG")"

@@ -1,13 +1,15 @@
 # Packages, licence files and the small server that offers the packages.
 
-packages_dir() { echo "$SANDBOX_CACHE/zips"; }
+# A sandbox has its own: another one beside it may build other bytes under the same name.
+packages_dir() { [ -f "$SANDBOX_DIR/$MARKER" ] && echo "$SANDBOX_DIR/zips" || echo "$SANDBOX_CACHE/zips"; }
 downloads_url() { echo "http://$SANDBOX_NET.1:$SANDBOX_PORT/downloads/"; }
 
 make_package() { # prints the path of the zip
   need cc
   mkdir -p "$SANDBOX_CACHE"
   # two calls at once would build the same thing twice
-  SANDBOX_CACHE=$SANDBOX_CACHE SANDBOX_DOWNLOADS=$(downloads_url) SANDBOX_NODE=$HOST_NODE flock "$SANDBOX_CACHE/packages.lock" node "$SANDBOX_HOME/package/build-package.mjs" "$@"
+  SANDBOX_CACHE=$SANDBOX_CACHE SANDBOX_ZIPS=$(packages_dir) SANDBOX_DOWNLOADS=$(downloads_url) SANDBOX_NODE=$HOST_NODE \
+    flock "$SANDBOX_CACHE/packages.lock" node "$SANDBOX_HOME/package/build-package.mjs" "$@"
 }
 
 default_package() { # a sandbox without a package is still of use, so this only warns; SANDBOX_VERSION=none asks for none

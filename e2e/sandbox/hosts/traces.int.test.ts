@@ -52,12 +52,6 @@ async function startWith(command: string): Promise<Started> {
   return { child, name: path.basename(line), ended };
 }
 
-async function until(what: () => boolean, withinMs = 15_000): Promise<boolean> {
-  const deadline = Date.now() + withinMs;
-  while (!what() && Date.now() < deadline) await new Promise((resolve) => setTimeout(resolve, 50));
-  return what();
-}
-
 function processesOf(name: string): string[] {
   return readdirSync('/proc').filter((pid) => {
     if (!/^\d+$/.test(pid)) return false;
@@ -77,9 +71,15 @@ test('with passes on the exit code, and nothing is left behind', () => {
   expect(links()).toBe(before);
 });
 
-test('two sandboxes with the same addresses run at once and do not see each other', async () => {
-  const here = 'bash "$SANDBOX_SH" exec 80 "echo $$ > /root/mine; sleep 1; cat /root/mine" | grep -qx $$';
-  const both = [await startWith(here), await startWith(here)];
+test('two sandboxes with the same addresses run at once, and see neither each other’s hosts nor packages', async () => {
+  const here = (name: string, how = '') => `set -e
+    bash "$SANDBOX_SH" exec 80 "echo ${name} > /root/mine"
+    built=$(sha256sum "$(bash "$SANDBOX_SH" package 2.00.13.1 ${how})")
+    cd ${folder}; touch ${name}
+    until [ -e one ] && [ -e other ]; do sleep 0.1; done
+    bash "$SANDBOX_SH" exec 80 "grep -qx ${name} /root/mine"
+    echo "$built" | sha256sum --check --status`;
+  const both = [await startWith(here('one')), await startWith(here('other', '--broken'))];
   expect(await Promise.all(both.map(({ ended }) => ended))).toEqual([0, 0]);
 });
 
@@ -95,7 +95,7 @@ test('a killed with takes its hosts along', async () => {
   const { child, name } = await startWith('exec sleep 600');
   expect(processesOf(name)).not.toEqual([]);
   child.kill('SIGKILL');
-  expect(await until(() => processesOf(name).length === 0 && readdirSync(folder).length === 0)).toBe(true);
+  await expect.poll(() => processesOf(name).length === 0 && readdirSync(folder).length === 0).toBe(true);
 });
 
 test('what is left when everything is killed at once is swept by the next one', async () => {
@@ -106,7 +106,7 @@ test('what is left when everything is killed at once is swept by the next one', 
     .map(Number);
   child.kill('SIGKILL');
   process.kill(unshare!, 'SIGKILL');
-  expect(await until(() => processesOf(name).length === 0)).toBe(true);
+  await expect.poll(() => processesOf(name).length === 0).toBe(true);
   expect(readdirSync(folder)).toContain(name);
   expect(spawnSync('bash', [script, 'with', '1', '--', 'true'], { env: env() }).status).toBe(0);
   expect(readdirSync(folder)).toEqual([]);

@@ -15,7 +15,7 @@ with_hosts() {
   fi
   make_base # needs the network, so before leaving it
   make_engine
-  default_package
+  [ "$SANDBOX_VERSION" = none ] || (need cc) || true # for the package, which warns when it cannot be built
   take_lock
   dir=${LOCK%.lock}
   # letting go of the lock is what tells the inside that this process has ended, however it ended

@@ -2,6 +2,7 @@
 // node build-package.mjs VERSION [--variant ABI|JIT] [--pad MB] [--broken] [--out DIR]; prints the path of the zip.
 // SANDBOX_DOWNLOADS is the address that upgrade.sh in the package downloads from; without it the vendor's.
 // SANDBOX_NODE is where the hosts have the Node that the executable runs on.
+// SANDBOX_ZIPS is the folder for the zip when no --out names one.
 // The same inputs give the same bytes; a zip that is there already is not built again.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -24,6 +25,7 @@ import { addPad, addServer, filesIn } from './layout.mjs';
 const here = path.dirname(fileURLToPath(import.meta.url));
 const standinFolder = path.join(here, '../standin');
 const cache = process.env.SANDBOX_CACHE ?? '/var/tmp/deck-sandbox-cache';
+const zips = process.env.SANDBOX_ZIPS ?? path.join(cache, 'zips');
 const versionForm = /^[123]\.\d{2}\.\d{1,2}(\.\d{1,2})?$/;
 
 function fail(message) {
@@ -47,7 +49,7 @@ function readCommand() {
   if (values.variant && !['ABI', 'JIT'].includes(values.variant)) fail('the variant is ABI or JIT');
   if (!Number.isInteger(padMb) || padMb < 0 || padMb > 4000) fail('--pad takes whole megabytes up to 4000');
   // a padded package has the plain one's name, so it never lies in the folder that is served
-  const out = path.resolve(values.out ?? path.join(cache, padMb ? `zips-pad${padMb}` : 'zips'));
+  const out = path.resolve(values.out ?? (padMb ? `${zips}-pad${padMb}` : zips));
   const downloads = process.env.SANDBOX_DOWNLOADS || 'https://www.dolphindb.cn/downloads/';
   // absent for an ordinary package, whose key and bytes stay what they were
   return { version, variant: values.variant, padMb, downloads, ...(values.broken && { broken: true }), out };
