@@ -76,4 +76,14 @@ test('running clusters are found and taken over without a restart, and with noth
     expect(files).toHaveLength(3 + 3 + 3);
     expect(await running()).toEqual(before);
   });
+
+  await test.step('the published password is warned of although somebody has typed it, until it is replaced', async () => {
+    const name = Object.keys(made)[0] as Name;
+    await found(page, name).getByRole('link', { name, exact: true }).click();
+    const warning = page.getByText('admin still has the default password.');
+    await expect(warning).toBeVisible();
+    await page.getByRole('button', { name: 'Set a new password…' }).click();
+    await page.getByRole('button', { name: 'Change password' }).click();
+    await expect(warning).toBeHidden();
+  });
 });

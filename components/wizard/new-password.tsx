@@ -55,6 +55,12 @@ export function NewPassword({ clusterId, user, renew }: Props) {
       <Dialog open={password !== undefined} onClose={close} title={title}>
         <Form className="flex flex-col gap-3" onSubmit={() => run({ clusterId, password: password ?? '' })}>
           <PasswordField user={user} value={password ?? ''} onChange={setPassword} />
+          <p>
+            {t({
+              en: `Programs that sign in as ${user} will need the new password.`,
+              zh: `以 ${user} 登录的程序需改用新密码。`,
+            })}
+          </p>
           <DialogFooter onClose={close} {...(error && { error })}>
             <Button type="submit" kind="primary" busy={busy}>
               {t({ en: 'Change password', zh: '修改密码' })}

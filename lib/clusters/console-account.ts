@@ -7,6 +7,7 @@ import { outside, withPlaces } from '@/lib/hosts/address-range';
 import { seal, unseal } from '@/lib/secrets/seal';
 import type { Text } from '@/lib/text';
 import { ClusterSpec } from '@/lib/topology/spec';
+import { FIRST_ACCOUNT } from './password';
 
 type Account = Pick<Cluster, 'consoleUser' | 'consoleAddresses'>;
 
@@ -63,6 +64,20 @@ export async function consoleAccount(
   );
   if (addresses.length > 0) throw notConfirmed(cluster, addresses);
   return { user: cluster.consoleUser, password: unseal(cluster.consolePasswordSealed, context(clusterId)) };
+}
+
+/** Says whether the stored password is the one that the vendor documents, also where somebody has typed it; one that cannot be unsealed is not. */
+export async function hasPublishedPassword(clusterId: string): Promise<boolean> {
+  const { consolePasswordSealed: sealed } = await db().cluster.findUniqueOrThrow({
+    where: { id: clusterId },
+    select: { consolePasswordSealed: true },
+  });
+  try {
+    return sealed !== null && unseal(sealed, context(clusterId)) === FIRST_ACCOUNT.password;
+  } catch {
+    // Whoever signs in with it says what is wrong; the cluster's pages must still open.
+    return false;
+  }
 }
 
 /** Gives the columns for a password that somebody typed for these places. */

@@ -1,3 +1,6 @@
+/** Account every new DolphinDB cluster has at first (seed 000, step four). */
+export const FIRST_ACCOUNT = { user: 'admin', password: '123456' };
+
 /** As the DolphinDB web console takes passwords (dolphindb-server-api.md 9), but for the published one. */
 export const PASSWORD = /^(?!123456$)[!-~]{6,20}$/;
 

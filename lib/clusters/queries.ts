@@ -1,7 +1,6 @@
 import 'server-only';
 import { db } from '@/lib/db/client';
 import type { Prisma } from '@/lib/db/generated/client';
-import { EVERYWHERE } from '@/lib/hosts/address-range';
 import { forNodes } from '@/lib/hosts/node-address';
 import { versionName } from '@/lib/packages/name';
 import { activeStatuses } from '@/lib/runs/transitions';
@@ -69,7 +68,6 @@ export async function getCluster(id: string): Promise<ClusterView> {
     installDir: cluster.installDir,
     consoleUser: cluster.consoleUser,
     hasConsolePassword: cluster.consolePasswordSealed !== null,
-    hasPublishedPassword: cluster.consoleAddresses === EVERYWHERE,
     unconfirmed: unconfirmed(cluster, spec.nodes),
     hostList: cluster.hosts.map((h) => forNodes(h.host)),
     progress: ClusterProgress.parse(cluster.progress ?? {}),

@@ -53,8 +53,6 @@ export interface ClusterView extends ClusterSummary {
   licenceId?: string;
   consoleUser: string;
   hasConsolePassword: boolean;
-  /** It is the one that the vendor documents for new clusters. */
-  hasPublishedPassword: boolean;
   /** Addresses of nodes to which that password may not be sent yet. */
   unconfirmed: string[];
   hostList: { id: string; name: string; address: string }[];

@@ -60,8 +60,8 @@ export async function renewAccount(input: RenewAccountInput, actor: Actor): Prom
   }
 }
 
-/** Says whether Deck still signs in to a cluster with the published password. */
-export async function isPublished(id: string): Promise<boolean> {
+/** Says whether a cluster still has the account that its draft began with: no password was typed or set. */
+export async function hasFirstAccount(id: string): Promise<boolean> {
   return (await db().cluster.count({ where: { id, consoleAddresses: EVERYWHERE } })) > 0;
 }
 

@@ -1,6 +1,7 @@
 import 'server-only';
 import { type Actor, about, writeAudit } from '@/lib/audit/write';
 import { typedPassword } from '@/lib/clusters/console-account';
+import { FIRST_ACCOUNT } from '@/lib/clusters/password';
 import { storePlaces } from '@/lib/clusters/placed';
 import { CreateDraftInput } from '@/lib/clusters/schemas';
 import { db } from '@/lib/db/client';
@@ -12,9 +13,6 @@ import { advice, following } from '@/lib/lint/advice';
 import { readClaims } from '@/lib/runs/read-claims';
 import { freeDirectory, onFreePorts } from '@/lib/topology/claims';
 import { defaultHaSpec } from '@/lib/topology/defaults';
-
-/** Account every new DolphinDB cluster has at first (seed 000, step four). */
-const firstAccount = { user: 'admin', password: '123456' };
 
 /** Gives the error for a name that another cluster has. */
 export function nameTaken(name: string): AppError {
@@ -65,13 +63,13 @@ export async function createDraft(raw: CreateDraftInput, actor: Actor): Promise<
         installDir: freeDirectory(installDir, spec, claims),
         packageId: newest?.id ?? null,
         createdBy: actor.userName,
-        consoleUser: firstAccount.user,
+        consoleUser: FIRST_ACCOUNT.user,
         hosts: { create: hosts.map((h, position) => ({ hostId: h.id, position })) },
       },
     });
     await storePlaces(tx, cluster.id);
     // Published by the vendor, so it is no secret before somebody types another one.
-    const account = typedPassword(cluster.id, firstAccount.password, EVERYWHERE);
+    const account = typedPassword(cluster.id, FIRST_ACCOUNT.password, EVERYWHERE);
     await tx.cluster.update({ where: { id: cluster.id }, data: account });
     await writeAudit(tx, actor, {
       action: 'cluster.create-draft',

@@ -11,6 +11,6 @@ export const setPassword: Action<object> = {
   describe: () => ({
     commands: ['# on the leader: changePwd, from the published password to the chosen one'],
   }),
-  check: async ({ clusterId }) => ((await (await account()).isPublished(clusterId)) ? 'needed' : 'done'),
+  check: async ({ clusterId }) => ((await (await account()).hasFirstAccount(clusterId)) ? 'needed' : 'done'),
   apply: async ({ runId }) => (await account()).renewForRun(runId),
 };

@@ -1,4 +1,5 @@
 import type { NodeArgs } from '@/lib/clusters/node';
+import { FIRST_ACCOUNT } from '@/lib/clusters/password';
 import { sources } from '@/lib/clusters/sources';
 import { quote, shell } from '@/lib/commands/quote';
 import { isDdbError, type Site } from '@/lib/dolphindb/errors';
@@ -14,9 +15,6 @@ import type { Action, ActionContext } from '@/lib/runs/action';
 import { RebuildMetadataArgs, RestoreAccountsArgs } from './args';
 import { readNote } from './compare-contents';
 import { accountsIn } from './kept';
-
-/** What every new group of controllers begins with (dolphindb-operations.md 1). */
-const FACTORY = { user: 'admin', password: '123456' };
 
 function accountsGone(address: string, file: string): AppError {
   return new AppError('SETUP-HA-ACCOUNTS', {
@@ -69,7 +67,7 @@ export const restoreAccounts: Action<RestoreAccountsArgs> = {
       await onProvenLeader(controllers, account, work, options);
     } catch (error) {
       if (!isDdbError(error, 'DDB-AUTH')) throw error;
-      await onProvenLeader(controllers, FACTORY, work, options);
+      await onProvenLeader(controllers, FIRST_ACCOUNT, work, options);
     }
     await onLeader(ctx, clusterId, controllers, async (_, { alias = '' }) =>
       ctx.log({

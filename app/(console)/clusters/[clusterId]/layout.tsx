@@ -7,6 +7,7 @@ import { ClusterActions } from '@/components/operate/cluster-actions';
 import { PageHeader } from '@/components/ui/panel';
 import { NewPassword } from '@/components/wizard/new-password';
 import { pageUser } from '@/lib/auth/session';
+import { hasPublishedPassword } from '@/lib/clusters/console-account';
 import { firstPicture, servesHttps } from '@/lib/overview/first-picture';
 import { hasRole } from '@/lib/roles';
 import { clusterAttention } from '@/lib/status/attention';
@@ -45,7 +46,7 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
           }
         />
         <LiveNotices clusterId={clusterId} />
-        {mayOperate && cluster.hasPublishedPassword ? (
+        {mayOperate && (await hasPublishedPassword(clusterId)) ? (
           <NewPassword clusterId={clusterId} user={cluster.consoleUser} renew={renewAccountAction} />
         ) : null}
         <ClusterTabs clusterId={clusterId} mayOperate={mayOperate} />
