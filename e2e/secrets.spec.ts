@@ -26,7 +26,6 @@ const secrets = {
 };
 const owner = { username: 'owner', password: secrets['Deck password'] };
 const [first, ...others] = hosts as [string, ...string[]];
-const last = others.at(-1) as string;
 
 test.use({
   wish: { users: [{ ...owner, role: 'administrator' as const }], package: 'upload', licence: 'enterprise' },
@@ -136,10 +135,12 @@ test('secrets that were entered are found in no file, log, answer, page or proce
   const privateKey = await plant();
   try {
     const needles = needlesOf({ ...secrets, 'private key': privateKey });
-    const control = needlesOf({ control: 'Watched-command-line-4711' });
-    await beginWatch([...needles, ...control]);
-    // It lasts until the watch has seen it.
-    await onHost(last, 'until grep -q Watched-command-line-4711 /run/watch/hits; do sleep 0.2; done');
+    const control = { begin: 'Watched-command-line-begin', end: 'Watched-command-line-end' };
+    await beginWatch([...needles, ...needlesOf(control)]);
+    // Such a command lasts until the watch of its host has seen it.
+    const watched = (word: string) =>
+      onEveryHost(`until grep -q ${word} /run/watch/hits; do sleep 0.2; done`);
+    await watched(control.begin);
     const answers = record(page);
     const shown: { url: string; body: Buffer }[] = [];
     const keepPage = async () => {
@@ -234,10 +235,10 @@ test('secrets that were entered are found in no file, log, answer, page or proce
       }),
     );
 
-    const { hits, rounds } = await endWatch();
+    await watched(control.end);
+    const hits = await endWatch();
     expect(hits.filter((hit) => !hit.includes('Watched-command-line'))).toEqual([]);
     expect(hits, 'the watch sees command lines').not.toEqual([]);
-    expect(Math.min(...rounds)).toBeGreaterThan(50);
     expect(await filesWithSecrets(), 'files on the hosts').toEqual([]);
     const running = filesBelow(deck.dataDir).map((file) => ({ url: file, body: readFileSync(file) }));
     await page.goto('about:blank');

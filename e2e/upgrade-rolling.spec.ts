@@ -58,6 +58,7 @@ test('a rolling upgrade under a steady writer and reader, paused after the first
   await expect(page.getByRole('row').filter({ hasText: newer })).toBeVisible();
   const leader = (await leaderSite()).split(':')[0];
   const clients = await SteadyClients.begin(dataSites);
+  await clients.getThrough();
 
   await page.goto(`/clusters/${clusterId}/upgrade`);
   await page.getByLabel('New package').selectOption({ label: `${newer} (uploaded)` });
@@ -85,6 +86,7 @@ test('a rolling upgrade under a steady writer and reader, paused after the first
   await page.getByRole('button', { name: 'Pause before the next host' }).click();
   await expect(page.getByText('Pausing before the next host')).toBeVisible();
   await runEnds(page, 'paused');
+  await clients.getThrough();
   expect(await findings(page)).toEqual([]);
   const first = hosts.indexOf(stops[0]?.host as string);
   expect(await versions()).toEqual(hosts.map((_, at) => [at === first ? newer : old]));
@@ -125,14 +127,13 @@ test('a rolling upgrade under a steady writer and reader, paused after the first
   await page.waitForURL('**/runs/*');
   await expect(page.getByRole('heading', { level: 1 })).not.toContainText('paused');
   await runEnds(page, 'succeeded');
-  const { written, read, mended } = await clients.end();
+  await clients.getThrough();
+  const { written, mended } = await clients.end();
 
   expect(await versions()).toEqual(hosts.map(() => [newer]));
   const begun = await stepsOf(page, runId, 'stop-nodes');
   const order = begun.toSorted((a, b) => (a.startedAt ?? '').localeCompare(b.startedAt ?? ''));
   expect(order.map(({ host }) => host).at(-1)).toBe(leader);
-  expect(written).toBeGreaterThan(50);
-  expect(read).toBeGreaterThan(50);
   expect(mended).toBeGreaterThan(0);
   expect(await SteadyClients.ids(dataSites[0] as string)).toEqual(
     Array.from({ length: written }, (_, id) => id),

@@ -1,6 +1,8 @@
 import { Client } from './client.ts';
+import { until } from './poll.ts';
 
 const databaseUrl = 'dfs://steady';
+const PARTITIONS = 6;
 const againMs = 200;
 /** Between two writes and two reads: without it the clients cost more than the cluster that they prove. */
 const restMs = 100;
@@ -27,7 +29,7 @@ class Application {
 
   /** Carries out `work`, on another connection when it fails; rejects when that has not helped for long. */
   async call<A>(work: (client: Client) => Promise<A>): Promise<A> {
-    const until = Date.now() + patienceMs;
+    const end = Date.now() + patienceMs;
     for (;;) {
       try {
         this.client ??= await Client.connect(this.sites[this.at % this.sites.length] as string);
@@ -37,7 +39,7 @@ class Application {
         this.client = undefined;
         this.at += 1;
         this.mended += 1;
-        if (Date.now() > until) throw error;
+        if (Date.now() > end) throw error;
         await pause(againMs);
       }
     }
@@ -49,9 +51,8 @@ class Application {
 }
 
 export interface SteadyEnd {
-  /** Rows that were acknowledged, and reads that were answered. */
+  /** Rows that were acknowledged. */
   written: number;
-  read: number;
   mended: number;
 }
 
@@ -68,14 +69,16 @@ export class SteadyClients {
     this.writer = new Application(sites, 0);
     this.reader = new Application(sites, 1);
     this.work = Promise.all([this.write(), this.readAll()]);
-    this.work.catch(() => undefined);
+    this.work.catch(() => {
+      this.running = false;
+    });
   }
 
   /** Creates the table anew and begins. */
   static async begin(sites: string[]): Promise<SteadyClients> {
     const client = await Client.connect(sites[0] as string);
     await client.script(`if (existsDatabase("${databaseUrl}")) { dropDatabase("${databaseUrl}") }
-      db = database("${databaseUrl}", HASH, [INT, 6])
+      db = database("${databaseUrl}", HASH, [INT, ${PARTITIONS}])
       db.createPartitionedTable(table(1..1 as id), "rows", "id")`);
     client.close();
     return new SteadyClients(sites);
@@ -110,12 +113,20 @@ export class SteadyClients {
     }
   }
 
+  /** Waits until every partition has been written, and the table read, after this call; rejects as `end`. */
+  async getThrough(): Promise<void> {
+    const { written, read } = this;
+    const further = () => !this.running || (this.written > written + PARTITIONS && this.read > read + 1);
+    await until('the clients write and read', further);
+    if (!this.running) await this.work;
+  }
+
   /** Ends both; rejects when one of them lost data or the cluster. */
   async end(): Promise<SteadyEnd> {
     this.running = false;
     try {
       await this.work;
-      return { written: this.written, read: this.read, mended: this.writer.mended + this.reader.mended };
+      return { written: this.written, mended: this.writer.mended + this.reader.mended };
     } finally {
       this.writer.close();
       this.reader.close();

@@ -161,12 +161,18 @@ describe('what is already starting', () => {
     const input = deployInput();
     expect((await deploy(input, {}, 'leader')).errors).toEqual([]);
     const pid = await onHost(1, CONTROLLER);
-    const freeze = () =>
-      onHost(1, `kill -STOP ${pid}; setsid sh -c 'sleep 8; kill -CONT ${pid}' </dev/null >/dev/null 2>&1 &`);
-    const outcome = await deploy(input, { controllers: freeze }, 'leader');
+    const met = `controller2 already runs as process ${pid}`;
+    const outcome = await runPlan(planDeploy(input), {
+      connect,
+      beforeStage: async (key) => {
+        if (key === 'controllers') await onHost(1, `kill -STOP ${pid}`);
+        return key !== 'leader';
+      },
+      onLog: (line) => line.includes(met) && onHost(1, `kill -CONT ${pid}`),
+    });
     expect(outcome.errors).toEqual([]);
     expect(outcome.steps.get(`start-controller@${second}`)).toBe('applied');
-    expect(outcome.log.join('\n')).toContain(`controller2 already runs as process ${pid}`);
+    expect(outcome.log.join('\n')).toContain(met);
     expect(await onHost(1, CONTROLLER)).toBe(pid);
     // a second process would have found the port taken
     const refused = 'grep -c "error code 98" /opt/dolphindb/server/clusterDemo/log/controller.log || true';

@@ -16,6 +16,11 @@ export interface RunOptions {
   connect(hostId: string): Promise<HostConnection>;
   /** Called before a stage begins; false ends the run there. */
   beforeStage?(key: string): boolean | Promise<boolean>;
+  /** Called before a step begins. */
+  beforeStep?(key: string): Promise<void>;
+  /** Hear what steps say while they work. */
+  onLog?(line: string): void;
+  onProgress?: ActionContext['progress'];
 }
 
 const byName = new Map<string, Action<unknown>>(allActions.map((action) => [action.name, action]));
@@ -24,13 +29,18 @@ async function runStep(step: PlanStep, options: RunOptions, outcome: Outcome): P
   const action = byName.get(step.action);
   if (!action) throw new Error(`no action ${step.action}`);
   const args = action.args.parse(step.args);
+  await options.beforeStep?.(step.key);
   const ctx: ActionContext = {
     runId: 'r1',
     clusterId: 'c1',
     step,
     signal: AbortSignal.timeout(step.timeoutMs),
-    log: (text) => outcome.log.push(`${step.key}: ${typeof text === 'string' ? text : text.en}`),
-    progress: () => {},
+    log: (text) => {
+      const line = `${step.key}: ${typeof text === 'string' ? text : text.en}`;
+      outcome.log.push(line);
+      options.onLog?.(line);
+    },
+    progress: options.onProgress ?? (() => {}),
     connect: options.connect,
   };
   try {

@@ -58,7 +58,7 @@ describe('metadata that does not fit', () => {
     mkdirSync(folder, { recursive: true });
     const site = `${SMALL_HOST}:8902:dnode1`;
     const words = `-console 0 -mode datanode -home ${home} -chunkMetaDir meta -localSite ${site} -logFile log/dnode1.log`;
-    const options = { cwd: installation.clusterDemo, timeout: 20_000, encoding: 'utf8' as const };
+    const options = { cwd: installation.clusterDemo, timeout: 300_000, encoding: 'utf8' as const };
     const outcome = () => spawnSync(join(installation.server, 'dolphindb'), words.split(' '), options).stdout;
     const says = 'The ChunkNode failed to initialize with exception: ';
     appendFileSync(join(folder, 'editlog.0'), `${JSON.stringify({ path: 'CHUNKS/gone/1/t', rows: 3 })}\n`);

@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Client, once } from './testing/client.ts';
 import { Sandbox, until } from './testing/cluster.ts';
@@ -24,6 +25,10 @@ describe('a data node that was away while others wrote', () => {
     client.script(`t = table(take(1..6, 60) as k, ${from}..${from + 59} as v)
       loadTable("dfs://r", "t").append!(t)`);
 
+  const recoverAfter = (ms: number) => {
+    for (const { server } of cluster.hosts) writeFileSync(`${server}/standin-recovery-ms`, String(ms));
+  };
+
   beforeAll(async () => {
     sandbox = new Sandbox();
     cluster = await startHa(sandbox);
@@ -48,11 +53,13 @@ describe('a data node that was away while others wrote', () => {
       expect(replicas).toContain('datanode2:1:');
     }
 
+    recoverAfter(Number.POSITIVE_INFINITY);
     await leader.call('startDataNode', ['datanode2']);
     await until('a recovering chunk', async () => (await states()).has('RECOVERING'));
     await until('a task for it', async () =>
       (await tasks()).some(({ Dest, Status }) => Dest === 'datanode2' && Status !== 'Finished'),
     );
+    recoverAfter(0);
     await until('all chunks complete', async () => !(await states()).has('RECOVERING'));
     await until('the end of the tasks', async () =>
       (await tasks()).every(({ Status }) => Status !== 'In-Progress'),
@@ -76,12 +83,22 @@ describe('a data node that was away while others wrote', () => {
   it('is left out by a writer that finds it dying, and the write succeeds', async () => {
     const client = await Client.connect(dataNodeSite(1));
     const before = await client.script<bigint>('exec count(*) from loadTable("dfs://r", "t")');
-    let written = 0;
-    const kill = setTimeout(() => sandbox.kill(/:datanode3 /, 'SIGKILL'), 300);
-    const end = Date.now() + 2500;
-    for (; Date.now() < end; written++) await write(client, 1000 + written);
-    clearTimeout(kill);
-    expect(sandbox.pids(/:datanode3 /)).toEqual([]);
+    const written = 10;
+    for (let at = 0; at < written; at++) {
+      const dies = at === 3;
+      // Halted, it keeps the write under way until it is killed.
+      if (dies) expect(sandbox.kill(/:datanode3 /, 'SIGSTOP')).toBe(1);
+      const writing = write(client, 1000 + at);
+      if (dies) {
+        await until('the write is under way', async () =>
+          (await once<{ desc: string }[]>(dataNodeSite(1), 'getConsoleJobs')).some(({ desc }) =>
+            desc.includes('take('),
+          ),
+        );
+        sandbox.kill(/:datanode3 /, 'SIGKILL');
+      }
+      await writing;
+    }
     expect(Number(await client.script('exec count(*) from loadTable("dfs://r", "t")'))).toBe(
       Number(before) + 60 * written,
     );

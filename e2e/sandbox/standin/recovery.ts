@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Controller } from './controller.ts';
 import { ServerError } from './errors.ts';
 import type { Node } from './node.ts';
@@ -109,7 +110,8 @@ export class Recovery {
     };
     this.node.log.info(`Recovery of ${tasks.length} chunks on ${alias} begins.`);
     try {
-      await new Promise((resolve) => setTimeout(resolve, delayMs(this.node.serverDir)));
+      // Read again and again: a test holds it by `Infinity` until it has seen it.
+      for (const began = Date.now(); Date.now() - began < delayMs(this.node.serverDir); ) await sleep(100);
       set('In-Progress');
       const site = this.controller.rows().find((row) => row.alias === alias);
       if (!site) throw new Error(`The node ${alias} doesn't exist.`);

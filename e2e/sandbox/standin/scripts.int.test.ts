@@ -132,7 +132,7 @@ describe("the tutorial's fifth and sixth step on a running cluster", () => {
 
   it('cancels a running job of the session', async () => {
     const client = await Client.connect(dataNodeSite(3));
-    const sleeping = client.script('sleep(30000)').then(
+    const sleeping = client.script('sleep(600000)', 900_000).then(
       () => 'finished',
       (error: Error) => error.message,
     );

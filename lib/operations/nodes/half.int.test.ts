@@ -58,7 +58,7 @@ const specNow = async () =>
 const sitesOf = (spec: ClusterSpec) =>
   nodesOf(spec, 'controller').map(({ host, port, alias }) => ({ host, port, alias }));
 async function online(spec: ClusterSpec): Promise<string[]> {
-  const { nodes } = await findLeader(sitesOf(spec), { timeoutMs: 5000 });
+  const { nodes } = await findLeader(sitesOf(spec), { timeoutMs: 60_000 });
   return nodes
     .filter((node) => node.online)
     .map(({ alias }) => alias)
@@ -82,7 +82,7 @@ test('nothing is begun while old and new hosts do not reach each other, or while
   expect(await errorsOf(growth())).toEqual([`V-NET-09 ${second}`]);
   await onHost(1, `iptables -D ${rule}`);
   // The one that leads: until the others have elected another, nobody could be asked.
-  const { leader } = await findLeader(sitesOf(before), { timeoutMs: 10_000 });
+  const { leader } = await findLeader(sitesOf(before), { timeoutMs: 60_000 });
   const leading = `for p in $(pgrep -f 'mode [c]ontroller'); do grep -q '^localSite=.*:${leader?.port}:' /proc/$p/cwd/config/controller.cfg && echo $p; done`;
   await onHost(0, crash(leading));
   expect(await errorsOf(growth())).toEqual([`SETUP-CONTROLLER-DOWN ${first}`]);

@@ -50,7 +50,7 @@ const spec = async () =>
   ClusterSpec.parse((await db().cluster.findUniqueOrThrow({ where: { id }, select: { spec: true } })).spec);
 const leaders = async () => {
   const sites = wish.add.map(({ host, port, alias }) => ({ host, port, alias }));
-  return (await findLeader(sites, { timeoutMs: 3000 })).leader;
+  return (await findLeader(sites, { timeoutMs: 60_000 })).leader;
 };
 
 withNodesWorld();

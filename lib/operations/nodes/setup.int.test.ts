@@ -44,7 +44,7 @@ async function deploy(next: ClusterSpec): Promise<void> {
   expect((await runPlan(planDeploy(deployInput({ spec })), { connect })).errors).toEqual([]);
 }
 
-const listed = async () => (await findLeader(sites(), { timeoutMs: 3000 })).nodes;
+const listed = async () => (await findLeader(sites(), { timeoutMs: 60_000 })).nodes;
 const online = async () => (await listed()).filter((node) => node.online).map(({ alias }) => alias);
 const rows = async () =>
   withLeader(sites(), await consoleAccount(), async (session) =>
@@ -115,7 +115,7 @@ test('nodes join a high-availability cluster whose leader dies in the middle as 
   };
   const restartLeader = async (key: string) => {
     if (key !== 'arrive') return true;
-    const { leader } = await findLeader(sites(), { timeoutMs: 3000 });
+    const { leader } = await findLeader(sites(), { timeoutMs: 60_000 });
     await onHost(
       addresses.indexOf(leader?.host ?? ''),
       `${crash('pgrep -f "[d]olphindb.*-mode controller"')}; cd /opt/dolphindb/server/clusterDemo && setsid sh startController.sh </dev/null >/dev/null 2>&1 &`,
@@ -158,7 +158,7 @@ test('another controller takes a place in the Raft group with everything stopped
     stages: change.plan.stages.filter(({ steps }) => !steps.every(({ key }) => done.has(key))),
   };
   expect((await runPlan(rest, { connect })).errors).toEqual([]);
-  const view = await findLeader(sites(), { timeoutMs: 3000 });
+  const view = await findLeader(sites(), { timeoutMs: 60_000 });
   expect(
     view.nodes
       .filter((node) => node.role === 'controller' && node.online)

@@ -26,6 +26,10 @@ async function identity(host: number, pattern: string): Promise<string> {
 const nodePattern = (alias: string) => `localSite [^ ]*:${alias} `;
 const rolePattern = (role: string) => `mode [${role[0]}]${role.slice(1)}`;
 
+const recoverAfter = (ms: string) => everywhere(`echo ${ms} > /opt/dolphindb/server/standin-recovery-ms`);
+/** More looks than open a gate: one that did not care for the chunks would never come so far. */
+const LOOKS_WAITED = 4;
+
 beforeAll(async () => {
   await mustRun(planDeploy(deployInput()), { connect });
   await untilAnswering();
@@ -37,13 +41,30 @@ describe('a restart', () => {
       (await Promise.all(addresses.map((host) => processesOf(host)))).flat().map(({ instance }) => instance);
     const before = await instances();
     expect(before).toHaveLength(12);
-    // Long enough for the gates to meet it, however fast the machine restarts a node.
-    await everywhere('echo 8000 > /opt/dolphindb/server/standin-recovery-ms');
     const clients = await SteadyClients.begin(addresses.map((host) => `${host}:8802`));
-    const { errors, log } = await run({ operation: 'rolling-restart' });
-    const { written, read, mended } = await clients.end();
+    const recoveries = { held: 0, awaited: 0 };
+    let looks = 0;
+    const { errors, log } = await runPlan(await allowedOperation({ operation: 'rolling-restart' }), {
+      connect,
+      beforeStep: async (key) => {
+        looks = 0;
+        if (key.startsWith('stop-'))
+          expect(recoveries.awaited, `awaited before ${key}`).toBe(recoveries.held);
+        // While each node is away; a data node so falls behind, and stays there until a gate has waited for it.
+        if (key.startsWith('start-')) await clients.getThrough();
+        if (!key.startsWith('start-nodes@datanode')) return;
+        recoveries.held += 1;
+        await recoverAfter('Infinity');
+      },
+      onProgress: (done, total, unit) => {
+        if (unit !== 'chunks' || done === total || ++looks !== LOOKS_WAITED) return;
+        recoveries.awaited = recoveries.held;
+        void recoverAfter('0');
+      },
+    });
+    const { written, mended } = await clients.end();
     expect(errors).toEqual([]);
-    expect(Math.min(written, read)).toBeGreaterThan(100);
+    expect(recoveries).toEqual({ held: 3, awaited: 3 });
     expect(mended).toBeGreaterThan(0);
     expect(await SteadyClients.ids(`${addresses[0]}:8802`)).toEqual([...Array(written).keys()]);
     expect((await instances()).filter((each) => !before.includes(each))).toHaveLength(12);
@@ -56,7 +77,7 @@ describe('a restart', () => {
     expect(log.join('\n'), 'a gate has waited for replicas that fell behind').toMatch(
       /[1-9]\d* of 8 chunks not COMPLETE/,
     );
-    await everywhere('rm /opt/dolphindb/server/standin-recovery-ms');
+    await recoverAfter('');
     await dropTable('dfs://steady');
   });
 
