@@ -1,6 +1,7 @@
 import { show } from '@/lib/config/show';
 import type { Finding } from '@/lib/finding';
 import { licenceDaysLeft, SOON_DAYS } from '@/lib/licence-days';
+import { counted } from '@/lib/text';
 import { collect } from './collect';
 import type { LicenceFacts } from './facts';
 import { make } from './make';
@@ -35,7 +36,7 @@ function* expiry({ expiration: date }: LicenceFacts, now: Date): Iterable<Findin
   }
   if (days > SOON_DAYS) return;
   yield make('V-LIC-02', 'warning', undefined, {
-    en: `The licence expires on ${date}, in ${days} days`,
+    en: `The licence expires on ${date}, in ${counted(days, 'day')}`,
     zh: `授权许可将于 ${date} 到期，还剩 ${days} 天`,
   });
 }

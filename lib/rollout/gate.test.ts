@@ -78,7 +78,7 @@ describe('the gate before a data node stops', () => {
     await expect(wait()).rejects.toMatchObject({
       code: 'ROLLING-LAST-REPLICA',
       text: { en: expect.stringContaining('dn1 only') },
-      detail: { seen: expect.stringContaining('1 chunks only on dn1') },
+      detail: { seen: expect.stringContaining('1 chunk only on dn1') },
     });
     expect(seconds()).toBeLessThan(180);
   });

@@ -7,7 +7,7 @@ import { askControllers, onLeader } from '@/lib/installations/controllers';
 import { poll } from '@/lib/installations/wait';
 import type { ActionContext } from '@/lib/runs/action';
 import { errorLine, inOneLine } from '@/lib/runs/log-words';
-import type { Text } from '@/lib/text';
+import { counted, type Text } from '@/lib/text';
 import { namesOf } from '@/lib/topology/nodes';
 import type { RoundArgs } from './args';
 
@@ -97,7 +97,7 @@ function loneSeen(
     return { ok: true, seen: [{ en, zh: `${data} 的所有分区均有其他在线副本` }] };
   }
   const seen = {
-    en: `${lone.count} chunks only on ${data}${confirmed ? ' (accepted)' : ''}`,
+    en: `${counted(lone.count, 'chunk')} only on ${data}${confirmed ? ' (accepted)' : ''}`,
     zh: `${lone.count} 个分区仅存于 ${data}${confirmed ? '（已接受）' : ''}`,
   };
   return { ok: confirmed, seen: [seen] };

@@ -3,6 +3,7 @@ import { ownPathsOf } from '@/lib/installations/places';
 import { hostOf, linesOf } from '@/lib/installations/remote';
 import { run } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
+import { counted } from '@/lib/text';
 import { RecallBackupsArgs } from './args';
 import { backupStore } from './backup-store';
 import { readManifest } from './files';
@@ -53,6 +54,9 @@ export const recallBackups: Action<RecallBackupsArgs> = {
         places: found.map(({ place }) => place),
       });
     }
-    ctx.log({ en: `${ids.length} backups found on the hosts`, zh: `在主机上找到 ${ids.length} 个备份` });
+    ctx.log({
+      en: `${counted(ids.length, 'backup')} found on the hosts`,
+      zh: `在主机上找到 ${ids.length} 个备份`,
+    });
   },
 };

@@ -5,6 +5,7 @@ import { askControllers, onLeader } from '@/lib/installations/controllers';
 import { LOOK_MS } from '@/lib/installations/remote';
 import { patienceOf, poll } from '@/lib/installations/wait';
 import type { Action, ActionContext } from '@/lib/runs/action';
+import { counted } from '@/lib/text';
 import { CompareContentsArgs, NoteContentsArgs } from './args';
 import { type Contents, contentsNow, missingOf } from './contents';
 import { accountsIn, copiesOf } from './kept';
@@ -56,7 +57,7 @@ export const noteContents: Action<NoteContentsArgs> = {
     await conn.writeFile(noteOf(folder), JSON.stringify(contents), { ...options, mode: 0o600 });
     const { databases, tables, users } = contents;
     ctx.log({
-      en: `${databases.length} databases, ${tables.length} tables, ${users.length} users beside admin`,
+      en: `${counted(databases.length, 'database')}, ${counted(tables.length, 'table')}, ${counted(users.length, 'user')} beside admin`,
       zh: `${databases.length} 个数据库、${tables.length} 张表、${users.length} 个用户（不含 admin）`,
     });
   },
@@ -108,7 +109,7 @@ export const compareContents: Action<CompareContentsArgs> = {
     const options = { timeoutMs: LOOK_MS, signal: ctx.signal, mode: 0o600 };
     await conn.writeFile(proofOf(copiesOf(args.at, args.of ?? ctx.runId)), JSON.stringify(now), options);
     ctx.log({
-      en: `${now.databases.length} databases, ${now.tables.length} tables, all rows and users are there`,
+      en: `${counted(now.databases.length, 'database')}, ${counted(now.tables.length, 'table')}, all rows and users are there`,
       zh: `${now.databases.length} 个数据库、${now.tables.length} 张表，数据和用户均完整`,
     });
   },

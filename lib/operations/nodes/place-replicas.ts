@@ -9,6 +9,7 @@ import { knownOf } from '@/lib/rollout/steps';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStep, MINUTE, stage } from '@/lib/runs/steps';
+import { counted } from '@/lib/text';
 import { nodesOf } from '@/lib/topology/nodes';
 import { destinationOf, placementsOf } from '@/lib/topology/replicas';
 import { PlaceReplicasArgs } from './args';
@@ -61,7 +62,7 @@ async function send(
   }
   for (const [key, { from, to, ids }] of routes) {
     await session.call(args.verb, [from, to, ids]);
-    ctx.log({ en: `${key}: ${ids.length} chunks`, zh: `${key}：${ids.length} 个 chunk` });
+    ctx.log({ en: `${key}: ${counted(ids.length, 'chunk')}`, zh: `${key}：${ids.length} 个 chunk` });
   }
 }
 

@@ -1,5 +1,6 @@
 import type { Finding } from '@/lib/finding';
 import { say } from '@/lib/say';
+import { counted } from '@/lib/text';
 import type { UpgradeFacts } from './facts';
 import { ask } from './finding';
 
@@ -113,7 +114,7 @@ function backups({ lastBackup, now }: UpgradeFacts): Finding[] {
     hours === null
       ? { en: 'Deck has taken no backup of this cluster yet', zh: 'Deck 尚未备份过该集群' }
       : {
-          en: `The last backup is ${hours < 48 ? `${hours} hours` : `${Math.floor(hours / 24)} days`} old`,
+          en: `The last backup is ${hours < 48 ? counted(hours, 'hour') : `${Math.floor(hours / 24)} days`} old`,
           zh: `最近一次备份在 ${hours < 48 ? `${hours} 小时` : `${Math.floor(hours / 24)} 天`}前`,
         };
   return [

@@ -2,6 +2,7 @@ import type { Finding } from '@/lib/finding';
 import { licenceDaysLeft, SOON_DAYS } from '@/lib/licence-days';
 import { above } from '@/lib/lint/version';
 import { say } from '@/lib/say';
+import { counted } from '@/lib/text';
 import type { InstallationFacts, UpgradeFacts } from './facts';
 import { ask } from './finding';
 
@@ -28,7 +29,7 @@ function expiry({ now }: UpgradeFacts, { host, licenceExpires }: InstallationFac
   if (days >= 0)
     return [
       say.warning('V-LIC-02', {
-        en: `The licence on ${host} expires on ${licenceExpires}, in ${days} days`,
+        en: `The licence on ${host} expires on ${licenceExpires}, in ${counted(days, 'day')}`,
         zh: `${host} 上的授权许可将于 ${licenceExpires} 到期，还剩 ${days} 天`,
         host,
       }),

@@ -1,6 +1,7 @@
 import { onLeader } from '@/lib/installations/controllers';
 import { newDataSince, readDataState } from '@/lib/operations/backup/data-state';
 import type { Action } from '@/lib/runs/action';
+import { counted } from '@/lib/text';
 import { CheckWrittenArgs } from './args';
 import { losesWritten } from './rollback-refusals';
 
@@ -19,7 +20,7 @@ export const checkWritten: Action<CheckWrittenArgs> = {
     const written = newDataSince(before, now);
     if (written.length === 0)
       return ctx.log({
-        en: `${now.databases.length} databases: nothing was written`,
+        en: `${counted(now.databases.length, 'database')}: nothing was written`,
         zh: `${now.databases.length} 个数据库：没有写入数据`,
       });
     throw losesWritten(written);

@@ -4,7 +4,7 @@ import { onLeader } from '@/lib/installations/controllers';
 import { onNode, readableNow, TABLES } from '@/lib/installations/old-tables';
 import { readDataState } from '@/lib/operations/backup/data-state';
 import type { Action, ActionContext } from '@/lib/runs/action';
-import type { Text } from '@/lib/text';
+import { counted, type Text } from '@/lib/text';
 import { NoteDataArgs, RecordUpgradeArgs } from './args';
 
 /** Data nodes that are tried, each for as long as a connection takes. */
@@ -45,7 +45,7 @@ export const noteData: Action<NoteDataArgs> = {
       const readable = await readableTables(ctx, args);
       await noteDataState(upgradeId, when, { ...state, ...(readable && { readable }) });
       ctx.log({
-        en: `${state.databases.length} databases noted`,
+        en: `${counted(state.databases.length, 'database')} noted`,
         zh: `已记录 ${state.databases.length} 个数据库`,
       });
     } catch (error) {

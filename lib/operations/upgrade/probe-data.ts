@@ -5,6 +5,7 @@ import { scalar } from '@/lib/dolphindb/values';
 import { AppError, toAppError } from '@/lib/errors';
 import { fullName, onNode, readRow, TABLES, tablesNow } from '@/lib/installations/old-tables';
 import type { Action, ActionContext } from '@/lib/runs/action';
+import { counted } from '@/lib/text';
 import { ProbeDataArgs } from './args';
 
 const ASK_MS = 20_000;
@@ -56,7 +57,7 @@ async function probe(ctx: ActionContext, node: NodeArgs, args: ProbeDataArgs): P
     }
     const read = await readOld(ctx, session, args);
     ctx.log({
-      en: `${node.alias}: ${ROWS} rows written and read, ${read} tables of before read`,
+      en: `${node.alias}: ${ROWS} rows written and read, ${counted(read, 'table')} of before read`,
       zh: `${node.alias}：写入并读回 ${ROWS} 行，读取原有表 ${read} 张`,
     });
   });
