@@ -36,12 +36,15 @@ describe("the tutorial's scripts", () => {
   test('store 1,210,000 rows that a compute node counts by day and turns into OHLC', async () => {
     const data = cluster.session('datanode1');
     await data.run(CREATE);
+    const before = process.cpuUsage();
     await data.run(WRITE);
     await compute.run(LOAD);
     const days = await compute.run(COUNT);
     expect(column(days, 'Date')).toEqual(['2023.01.08']);
     expect(column(days, 'count')).toEqual(['1210000']);
     expect((await compute.run(OHLC)).form).toBe('void');
+    const used = process.cpuUsage(before);
+    expect((used.user + used.system) / 1e6).toBeLessThan(10);
     const result = (await compute.run('result')) as Table;
     expect(rowsOf(result)).toBe(5000);
     expect(result.columns.map((c) => c.name)).toEqual(['Date', 'SecurityID', 'Open', 'High', 'Low', 'Close']);
