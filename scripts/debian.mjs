@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { fail } from './prepare.mjs';
 
-/** What `npm test` needs beyond Node: a browser, fonts that can draw Chinese, and what the sandbox's hosts are made of. */
+/** What `npm test` needs beyond Node: a browser, Chinese fonts, tools for the sandbox, and the servers that Deck connects to. */
 export const TEST_PACKAGES = [
   { command: 'chromium-headless-shell', package: 'chromium-headless-shell' },
   { file: '/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc', package: 'fonts-noto-cjk' },
@@ -15,6 +15,11 @@ export const TEST_PACKAGES = [
   { command: 'unzip', package: 'unzip' },
   { command: 'zip', package: 'zip' },
   { command: 'cc', package: 'gcc' },
+  { command: 'slapd', package: 'slapd' },
+  { command: 'rsyslogd', package: 'rsyslog' },
+  { file: '/usr/share/doc/rsyslog-gnutls', package: 'rsyslog-gnutls' },
+  { command: 'promtool', package: 'prometheus' },
+  { command: 'pg_ctlcluster', package: 'postgresql' },
 ];
 
 const folders = [
