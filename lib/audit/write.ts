@@ -4,8 +4,11 @@ import type { RoleName } from '@/lib/roles';
 import type { AuditAction } from './sentences';
 
 export interface Actor {
+  /** Identifies the person. For an API token, this is its owner. */
   userId?: string;
+  /** For display only. It also names the API token, if one was used. */
   userName: string;
+  token?: { id: string; name: string };
   /** Absent where Deck acts by itself, which entitles to nothing. */
   role?: RoleName;
   address?: string;
