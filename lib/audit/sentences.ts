@@ -15,6 +15,8 @@ const sentences = {
   'alert-rule.reset': { en: 'Reset alert rule {name}', zh: '恢复告警规则 {name} 的默认设置' },
   'alert-rule.update': { en: 'Change alert rule {name}', zh: '修改告警规则 {name}' },
   'alert.acknowledge': { en: 'Acknowledge alert {name}', zh: '确认告警 {name}' },
+  'api-token.create': { en: 'Create API token {name}', zh: '创建 API 令牌 {name}' },
+  'api-token.revoke': { en: 'Revoke API token {name}', zh: '吊销 API 令牌 {name}' },
   'audit.export': { en: 'Export the audit trail', zh: '导出审计记录' },
   'backup.copy': { en: 'Copy backup {backup} to {address}', zh: '将备份 {backup} 复制到 {address}' },
   'backup.delete': { en: 'Delete backup {backup}', zh: '删除备份 {backup}' },
