@@ -4,7 +4,8 @@ import type { Actor } from '@/lib/audit/write';
 import { readJson } from '@/lib/body';
 import { toResponse } from '@/lib/http';
 import type { RoleName } from '@/lib/roles';
-import { actorOf, requireRole, type SessionUser } from './session';
+import { authorize, type Scope } from './scope';
+import { actorOf, requireUser, type SessionUser } from './session';
 import { whileSignedIn } from './streams';
 
 interface RouteContext {
@@ -38,22 +39,26 @@ function unkept(response: Response): Response {
 }
 
 /**
- * Makes a route handler: checks the user's role, then parses query, JSON body and the path's parameters as one input (the path wins), and turns anything thrown into
- * a public error. Returns what `answer` gives as JSON, unless that is a Response. With `raw` the body is left to `answer`. The only edge of `app/api`; what comes from
- * pages of other sites has been refused before (scripts/front.mjs).
+ * Makes a route handler. It parses query, JSON body and path parameters as one input (the path wins), checks the user's
+ * role where `on` says, and turns anything thrown into a public error. The result of `answer` is sent as JSON unless it
+ * is a Response. With `raw`, `answer` reads the body itself. scripts/front.mjs has already rejected foreign origins.
  */
 export function defineRoute<S extends z.ZodType>(
   needed: RoleName,
   schema: S,
   answer: (input: z.output<S>, context: RouteContext) => unknown,
-  { raw = false } = {},
+  { raw = false, on }: { raw?: boolean; on?: Scope<z.output<S>> } = {},
 ): Handler {
   return async (request, context) => {
     try {
-      const user = await requireRole(needed);
-      const signedIn = whileSignedIn(user);
+      const caller = await requireUser(needed);
+      const signedIn = whileSignedIn(caller);
+      const params = await context?.params;
       const body = raw ? {} : await readJson(request);
-      const input = schema.parse({ ...queryOf(request), ...body, ...(await context?.params) });
+      const input = schema.parse({ ...queryOf(request), ...body, ...params });
+      // The cluster in the path counts even if the schema drops it.
+      const named = on ? input : { ...(input as object), ...params };
+      const user = { ...caller, role: await authorize(caller.access, needed, named as z.output<S>, on) };
       const given = await answer(input, {
         request,
         user,

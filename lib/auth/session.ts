@@ -1,19 +1,24 @@
 import 'server-only';
 import { headers } from 'next/headers';
-import { redirect } from 'next/navigation';
+import { notFound, redirect } from 'next/navigation';
 import { cache } from 'react';
+import { type Access, highestRole, roleOn } from '@/lib/access';
 import type { Actor } from '@/lib/audit/write';
 import { hasDiskSpace } from '@/lib/db/disk-space';
 import { AppError } from '@/lib/errors';
 import { hasRole, type RoleName } from '@/lib/roles';
 import { auth } from './auth';
+import { accessOf } from './grants';
+import { requireAnywhere } from './scope';
 
 export interface SessionUser {
   id: string;
   /** Others may be signed in with the same account. */
   sessionId: string;
   name: string;
+  /** The role on the cluster that the request is about. Otherwise the Deck-wide role, or viewer if there is none. */
   role: RoleName;
+  access: Access;
 }
 
 /** Returns the signed-in user, or undefined for a guest, an expired session or a disabled account. */
@@ -26,23 +31,19 @@ export const currentUser = cache(async (): Promise<SessionUser | undefined> => {
       if (full) return null;
       throw error;
     });
-  if (!session || session.user.disabledAt) return undefined;
-  const { id, username, name, role } = session.user;
-  return { id, sessionId: session.session.id, name: username ?? name, role: role as RoleName };
+  const access = session && (await accessOf(session.user.id));
+  if (!session || !access) return undefined;
+  const { id, username, name } = session.user;
+  return { id, sessionId: session.session.id, name: username ?? name, role: access.deck ?? 'viewer', access };
 });
 
-/** Returns the signed-in user; throws AUTH-REQUIRED for guests and AUTH-FORBIDDEN for a lower role. */
-export async function requireRole(needed: RoleName): Promise<SessionUser> {
+/** Returns the signed-in user. Throws AUTH-REQUIRED for guests, and AUTH-FORBIDDEN if they have the role on no cluster. */
+export async function requireUser(needed: RoleName): Promise<SessionUser> {
   const user = await currentUser();
   if (!user) {
     throw new AppError('AUTH-REQUIRED', { en: 'Sign in to continue.', zh: '请先登录。' });
   }
-  if (!hasRole(user.role, needed)) {
-    throw new AppError('AUTH-FORBIDDEN', {
-      en: `This action requires the ${needed} role. Your role is ${user.role}.`,
-      zh: `此操作需要 ${needed} 角色，您的角色是 ${user.role}。`,
-    });
-  }
+  requireAnywhere(user.access, needed);
   return user;
 }
 
@@ -55,13 +56,26 @@ export async function requestAddress(): Promise<string | undefined> {
 /** Returns the actor for audit rows of the present request. */
 export async function actorOf(user: SessionUser): Promise<Actor> {
   const address = await requestAddress();
-  return { userId: user.id, userName: user.name, role: user.role, ...(address ? { address } : {}) };
+  const { id, name, role, access } = user;
+  return { userId: id, userName: name, role, access, ...(address ? { address } : {}) };
 }
 
-/** For pages: gives the signed-in user, sends guests to the sign-in page and lower roles to a page that says so. */
-export async function pageUser(needed: RoleName): Promise<SessionUser> {
+type PageScope = 'any' | { clusterId: string | null } | Promise<{ clusterId: string }>;
+
+/**
+ * Returns the signed-in user of a page, with their role on the cluster in `scope` (pass the page's `params`).
+ * Without a scope the role must be Deck-wide. With `any`, the page must filter what it shows by `user.access`.
+ * Sends guests to the sign-in page and lower roles to a page that says so. A hidden cluster is "not found".
+ */
+export async function pageUser(needed: RoleName, scope?: PageScope): Promise<SessionUser> {
   const user = await currentUser();
   if (!user) redirect('/sign-in');
-  if (!hasRole(user.role, needed)) redirect(`/forbidden?needs=${needed}`);
-  return user;
+  if (scope === 'any') {
+    if (!hasRole(highestRole(user.access), needed)) redirect(`/forbidden?needs=${needed}`);
+    return user;
+  }
+  const role = roleOn(user.access, (await scope)?.clusterId);
+  if (!role && scope) notFound();
+  if (!role || !hasRole(role, needed)) redirect(`/forbidden?needs=${needed}`);
+  return { ...user, role };
 }

@@ -1,21 +1,12 @@
 import 'server-only';
 import { type Actor, about, writeAudit } from '@/lib/audit/write';
-import { db, type Tx } from '@/lib/db/client';
+import { db } from '@/lib/db/client';
 import { AppError } from '@/lib/errors';
 import { auth } from './auth';
+import { refuseLastAdministrator } from './grants';
 import { UpdateUserInput } from './schemas';
 import { endStreamsOf } from './streams';
 import { forgetTries, triesOf } from './throttle';
-
-async function refuseLastAdministrator(tx: Tx, id: string): Promise<void> {
-  const others = await tx.user.count({ where: { role: 'administrator', disabledAt: null, id: { not: id } } });
-  if (others === 0) {
-    throw new AppError('USER-LAST-ADMIN', {
-      en: 'This is the last active administrator. Make another user an administrator first.',
-      zh: '这是最后一个有效的管理员，请先将其他用户设为管理员。',
-    });
-  }
-}
 
 /** Changes a user's role, password or disabled state; ends that user's sessions, and with a new password the wait after wrong ones; throws USER-LAST-ADMIN. */
 export async function updateUser(raw: UpdateUserInput, actor: Actor): Promise<void> {
@@ -45,7 +36,7 @@ export async function updateUser(raw: UpdateUserInput, actor: Actor): Promise<vo
     const details = { role: input.role, disabled: input.disabled, passwordChanged: Boolean(hash) };
     await writeAudit(tx, actor, { action: 'user.update', ...about('user', user.id, user.name), details });
   });
-  if (hash || input.disabled) endStreamsOf(input.id);
+  if (hash || input.disabled || input.role) endStreamsOf(input.id);
 }
 
 /** Deletes a user and their sessions. Their name remains on past records. Throws USER-SELF and USER-LAST-ADMIN. */

@@ -30,7 +30,9 @@ export const resetRuleAction = defineAction(
   },
 );
 
-export const savePatternAction = defineAction('administrator', PatternInput, asChange(savePattern, rules));
+export const savePatternAction = defineAction('administrator', PatternInput, asChange(savePattern, rules), {
+  on: 'deck',
+});
 
 export const deletePatternAction = defineAction('administrator', Id, async ({ id }, { actor }) => {
   await deletePattern(id, actor);

@@ -11,7 +11,7 @@ import { GET as run } from './[runId]/route';
 import { GET as script } from './[runId]/script/route';
 import { GET as list } from './route';
 
-const session = vi.hoisted(() => ({ requireRole: vi.fn(), actorOf: vi.fn() }));
+const session = vi.hoisted(() => ({ requireUser: vi.fn(), actorOf: vi.fn() }));
 vi.mock('@/lib/auth/session', () => session);
 vi.mock('@/lib/i18n/locale', () => ({ getLocale: async () => 'en' }));
 
@@ -31,7 +31,12 @@ beforeAll(async () => {
 });
 afterAll(() => stopEngine());
 beforeEach(() => {
-  session.requireRole.mockResolvedValue({ id: 'u1', name: 'anna', role: 'viewer' });
+  session.requireUser.mockResolvedValue({
+    id: 'u1',
+    name: 'anna',
+    role: 'viewer',
+    access: { deck: 'viewer', clusters: {} },
+  });
 });
 
 const of = (id: string) => ({ params: Promise.resolve({ runId: id }) });
@@ -39,7 +44,7 @@ const get = (query = '', headers: Record<string, string> = {}) =>
   new Request(`http://deck/api/runs/x${query}`, { headers });
 
 test('every route refuses a guest, and asks for the role before it looks at anything', async () => {
-  session.requireRole.mockRejectedValue(new AppError('AUTH-REQUIRED', { en: 'Sign in.', zh: '请登录。' }));
+  session.requireUser.mockRejectedValue(new AppError('AUTH-REQUIRED', { en: 'Sign in.', zh: '请登录。' }));
   const answers = await Promise.all([
     list(get()),
     ...[events, log, run, script].map((route) => route(get(), of('nothing'))),

@@ -9,7 +9,7 @@ import { clusterOr404 } from './cluster';
 export const metadata: Metadata = { title: 'Cluster · 集群' };
 
 export default async function ClusterPage({ params }: { params: Promise<{ clusterId: string }> }) {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', params);
   const cluster = await clusterOr404((await params).clusterId);
   // Operators are redirected to the wizard. Other users see a summary of the draft.
   if (!cluster.deployed) return <DraftSummary cluster={cluster} />;

@@ -19,7 +19,7 @@ import {
 export const metadata: Metadata = { title: 'Accounts · 账户' };
 
 export default async function AccountsPage({ params }: { params: Promise<{ clusterId: string }> }) {
-  const user = await pageUser('operator');
+  const user = await pageUser('operator', params);
   const { id } = await clusterOr404((await params).clusterId);
   const mayChange = hasRole(user.role, 'administrator') && (await isEnabled(id, 'changeAccounts'));
   return (

@@ -17,7 +17,7 @@ import { saveBackupSettingsAction } from './actions';
 export const metadata: Metadata = { title: 'Backups · 备份' };
 
 export default async function BackupsPage({ params }: { params: Promise<{ clusterId: string }> }) {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', params);
   const { id } = await clusterOr404((await params).clusterId);
   const [t, backups, settings, next] = await Promise.all([
     getT(),

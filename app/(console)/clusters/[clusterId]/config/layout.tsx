@@ -19,7 +19,7 @@ import {
 } from './actions';
 
 export default async function ConfigLayout({ children, params }: ClusterLayoutProps) {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', params);
   const { clusterId } = await params;
   const [cluster, t] = await Promise.all([clusterOr404(clusterId), getT()]);
   if (!cluster.deployed)

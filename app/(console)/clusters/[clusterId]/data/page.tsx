@@ -10,7 +10,7 @@ import { FeatureGate } from '../feature-gate';
 export const metadata: Metadata = { title: 'Data · 数据' };
 
 export default async function DataPage({ params, searchParams }: ClusterPageProps & SearchProps) {
-  await pageUser('viewer');
+  await pageUser('viewer', params);
   const { id, spec } = await clusterOr404((await params).clusterId);
   const { without } = await searchParams;
   return (

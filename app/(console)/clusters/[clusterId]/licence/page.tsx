@@ -10,7 +10,7 @@ import { storeKeptAction } from './actions';
 export const metadata: Metadata = { title: 'Licence · 授权许可' };
 
 export default async function ClusterLicencePage({ params }: { params: Promise<{ clusterId: string }> }) {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', params);
   const { clusterId } = await params;
   const mayOperate = hasRole(user.role, 'operator');
   return (

@@ -10,7 +10,7 @@ import { FeatureGate } from '../feature-gate';
 export const metadata: Metadata = { title: 'Query · 查询' };
 
 export default async function QueryPage({ params, searchParams }: ClusterPageProps & SearchProps) {
-  const user = await pageUser('operator');
+  const user = await pageUser('operator', params);
   const { id, spec } = await clusterOr404((await params).clusterId);
   const table = TableRef.omit({ mark: true }).safeParse(await searchParams);
   const nodes = spec.nodes.filter(({ role }) => role === 'datanode' || role === 'computenode');

@@ -12,7 +12,7 @@ export const metadata: Metadata = { title: 'Runs · 任务' };
 const shown = 100;
 
 export default async function ClusterRunsPage({ params }: { params: Promise<{ clusterId: string }> }) {
-  await pageUser('viewer');
+  await pageUser('viewer', params);
   const { id } = await clusterOr404((await params).clusterId);
   const [t, runs] = await Promise.all([getT(), listRuns({ clusterId: id, limit: shown })]);
   return (

@@ -12,7 +12,7 @@ import { letComeBackAction } from './actions';
 export const metadata: Metadata = { title: 'Services · 系统服务' };
 
 export default async function ServicesPage({ params }: { params: Promise<{ clusterId: string }> }) {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', params);
   const { clusterId } = await params;
   const props = { clusterId, mayOperate: hasRole(user.role, 'operator'), letComeBack: letComeBackAction };
   if ((await or404(resolveCluster(clusterId))).contained) {

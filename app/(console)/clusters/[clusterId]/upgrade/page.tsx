@@ -12,7 +12,7 @@ import { clusterOr404 } from '../cluster';
 export const metadata: Metadata = { title: 'Upgrade · 升级' };
 
 export default async function UpgradePage({ params }: { params: Promise<{ clusterId: string }> }) {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', params);
   const { clusterId } = await params;
   const cluster = await clusterOr404(clusterId);
   if (!cluster.deployed) return null;

@@ -10,7 +10,7 @@ import { endWorkAction } from './actions';
 export const metadata: Metadata = { title: 'Jobs & sessions · 作业与会话' };
 
 export default async function WorkPage({ params }: { params: Promise<{ clusterId: string }> }) {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', params);
   const { id } = await clusterOr404((await params).clusterId);
   const mayEnd = hasRole(user.role, 'operator') && (await isEnabled(id, 'endWork'));
   return (

@@ -1,12 +1,12 @@
 import type { Metadata } from 'next';
 import { ControllerConfig } from '@/components/config/controller-config';
 import { pageUser } from '@/lib/auth/session';
-import type { SearchProps } from '../../../../page-props';
+import type { ClusterPageProps, SearchProps } from '../../../../page-props';
 
 export const metadata: Metadata = { title: 'Controller Config · 控制节点配置' };
 
-export default async function ControllerConfigPage({ searchParams }: SearchProps) {
-  await pageUser('viewer');
+export default async function ControllerConfigPage({ params, searchParams }: ClusterPageProps & SearchProps) {
+  await pageUser('viewer', params);
   const { node } = await searchParams;
   return <ControllerConfig node={[node].flat()[0]} />;
 }

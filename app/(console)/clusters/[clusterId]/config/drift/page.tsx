@@ -1,10 +1,11 @@
 import type { Metadata } from 'next';
 import { DriftView } from '@/components/config/drift-view';
 import { pageUser } from '@/lib/auth/session';
+import type { ClusterPageProps } from '../../../../page-props';
 
 export const metadata: Metadata = { title: 'Drift · 配置漂移' };
 
-export default async function DriftPage() {
-  await pageUser('viewer');
+export default async function DriftPage({ params }: ClusterPageProps) {
+  await pageUser('viewer', params);
   return <DriftView />;
 }

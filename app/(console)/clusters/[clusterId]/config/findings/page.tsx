@@ -7,7 +7,7 @@ import { clusterOr404 } from '../../cluster';
 export const metadata: Metadata = { title: 'Findings · 检查结果' };
 
 export default async function FindingsPage({ params }: { params: Promise<{ clusterId: string }> }) {
-  await pageUser('viewer');
+  await pageUser('viewer', params);
   const { clusterId } = await params;
   if (!(await clusterOr404(clusterId)).deployed) return null;
   return <ClusterFindings clusterId={clusterId} findings={await clusterFindings(clusterId)} />;

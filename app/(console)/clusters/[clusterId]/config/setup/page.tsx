@@ -17,7 +17,7 @@ interface Props {
 }
 
 export default async function SetupPage({ params, searchParams }: Props) {
-  const { role } = await pageUser('viewer');
+  const { role } = await pageUser('viewer', params);
   const [{ clusterId }, { back, undo }] = await Promise.all([params, searchParams]);
   const cluster = await clusterOr404(clusterId);
   if (!cluster.deployed) return null;

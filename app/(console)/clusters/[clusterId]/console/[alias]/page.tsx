@@ -16,7 +16,7 @@ interface Props {
 
 /** Precedes DolphinDB's web console. Warns if the node is a follower controller or browsers cannot reach it. */
 export default async function ConsolePage({ params }: Props) {
-  await pageUser('viewer');
+  await pageUser('viewer', params);
   const { clusterId, alias: encoded } = await params;
   const alias = decodeURIComponent(encoded);
   const cluster = await clusterOr404(clusterId);

@@ -12,7 +12,7 @@ import { FeatureGate } from '../../feature-gate';
 export const metadata: Metadata = { title: 'Table · 数据表' };
 
 export default async function TablePage({ params, searchParams }: ClusterPageProps & SearchProps) {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', params);
   const { id } = await clusterOr404((await params).clusterId);
   const table = TableRef.omit({ mark: true }).safeParse(await searchParams);
   if (!table.success) notFound();

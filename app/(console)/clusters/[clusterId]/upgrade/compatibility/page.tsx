@@ -14,7 +14,7 @@ import { checkCompatibilityAction } from './actions';
 export const metadata: Metadata = { title: 'Compatibility · 兼容性' };
 
 export default async function CompatibilityPage({ params }: ClusterPageProps) {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', params);
   const { id, deployed } = await clusterOr404((await params).clusterId);
   if (!deployed) return null;
   const [report, t] = await Promise.all([storedReport(id), getT()]);

@@ -5,8 +5,12 @@ import { pageUser } from '@/lib/auth/session';
 
 export const metadata: Metadata = { title: 'Revision · 修订' };
 
-export default async function OneRevisionPage({ params }: { params: Promise<{ number: string }> }) {
-  await pageUser('viewer');
+export default async function OneRevisionPage({
+  params,
+}: {
+  params: Promise<{ clusterId: string; number: string }>;
+}) {
+  await pageUser('viewer', params);
   const { number } = await params;
   if (!/^\d{1,9}$/.test(number)) notFound();
   return <RevisionPage number={Number(number)} />;

@@ -1,0 +1,57 @@
+import 'server-only';
+import { isDeepStrictEqual } from 'node:util';
+import { type Access, accessFrom, NO_ROLE } from '@/lib/access';
+import { type Actor, about, writeAudit } from '@/lib/audit/write';
+import { db, type Tx } from '@/lib/db/client';
+import { AppError } from '@/lib/errors';
+import { endStreamsOf } from './streams';
+
+/** Returns a user's access, or undefined if the user is deleted or disabled. */
+export async function accessOf(userId: string, tx: Pick<Tx, 'user'> = db()): Promise<Access | undefined> {
+  const user = await tx.user.findFirst({
+    where: { id: userId, disabledAt: null },
+    select: { role: true, grants: { select: { clusterId: true, role: true } } },
+  });
+  return user ? accessFrom([{ role: user.role }, ...user.grants]) : undefined;
+}
+
+/** Throws USER-LAST-ADMIN unless another active user is a Deck-wide administrator. */
+export async function refuseLastAdministrator(tx: Tx, id: string): Promise<void> {
+  const others = await tx.user.count({ where: { role: 'administrator', disabledAt: null, id: { not: id } } });
+  if (others === 0) {
+    throw new AppError('USER-LAST-ADMIN', {
+      en: 'This is the last active administrator. Make another user an administrator first.',
+      zh: '这是最后一个有效的管理员，请先将其他用户设为管理员。',
+    });
+  }
+}
+
+/**
+ * Replaces a user's roles inside the caller's transaction, and audits the change. Clusters that no longer exist are
+ * skipped. Returns whether anything changed. Throws USER-LAST-ADMIN.
+ */
+export async function storeAccess(tx: Tx, userId: string, access: Access, actor: Actor): Promise<boolean> {
+  const user = await tx.user.findUniqueOrThrow({ where: { id: userId }, include: { grants: true } });
+  const clusters = await tx.cluster.findMany({
+    where: { id: { in: Object.keys(access.clusters) } },
+    select: { id: true, name: true },
+    orderBy: { name: 'asc' },
+  });
+  const role = access.deck ?? NO_ROLE;
+  const grants = clusters.map(({ id }) => ({ userId, clusterId: id, role: access.clusters[id] ?? NO_ROLE }));
+  if (role === user.role && isDeepStrictEqual(accessFrom(grants), accessFrom(user.grants))) return false;
+  if (user.role === 'administrator' && role !== 'administrator') await refuseLastAdministrator(tx, userId);
+  await tx.user.update({ where: { id: userId }, data: { role } });
+  await tx.clusterGrant.deleteMany({ where: { userId } });
+  await tx.clusterGrant.createMany({ data: grants });
+  const details = { role, clusters: clusters.map(({ id, name }) => `${name}: ${access.clusters[id]}`) };
+  await writeAudit(tx, actor, { action: 'user.update', ...about('user', userId, user.name), details });
+  return true;
+}
+
+/** Like `storeAccess` in a transaction of its own. After a change, it ends the user's streams and Query sessions. */
+export async function setAccess(userId: string, access: Access, actor: Actor): Promise<boolean> {
+  const changed = await db().$transaction((tx) => storeAccess(tx, userId, access, actor));
+  if (changed) endStreamsOf(userId);
+  return changed;
+}
