@@ -1,4 +1,5 @@
 import 'server-only';
+import type { Access } from '@/lib/access';
 import type { Tx } from '@/lib/db/client';
 import type { RoleName } from '@/lib/roles';
 import type { AuditAction } from './sentences';
@@ -11,6 +12,8 @@ export interface Actor {
   token?: { id: string; name: string };
   /** Absent where Deck acts by itself, which entitles to nothing. */
   role?: RoleName;
+  /** Roles on all clusters. `role` is the one on the cluster that the request is about. */
+  access?: Access;
   address?: string;
 }
 

@@ -20,7 +20,7 @@ import { clusterOr404 } from './cluster';
 import { ServerWarnings } from './feature-gate';
 
 export default async function ClusterLayout({ children, params }: ClusterLayoutProps) {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', params);
   const { clusterId } = await params;
   const cluster = await clusterOr404(clusterId);
   const mayOperate = hasRole(user.role, 'operator');
