@@ -13,6 +13,7 @@ export interface BatchJob {
   started?: number;
   ended?: number;
   error?: string;
+  result?: unknown;
 }
 
 /** A job that runs by the clock; minutes of the day, days since 1970. */
@@ -68,6 +69,9 @@ export class BatchJobs {
     const stop = new AbortController();
     this.cancels.set(job.id, () => stop.abort());
     cancellable(work, stop)
+      .then((result) => {
+        job.result = result;
+      })
       .catch((error: Error) => {
         job.error = error.message;
       })

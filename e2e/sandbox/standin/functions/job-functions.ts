@@ -43,6 +43,34 @@ function visible({ node, caller }: Call): Job[] {
   return node.jobs.list().filter((job) => caller.isAdmin || job.user === caller.user);
 }
 
+function jobTable(jobs: BatchJob[], call: Call): Value {
+  const time = (ms: number | undefined) => (ms === undefined ? null : local(ms));
+  return table(
+    columns(jobs, {
+      node: [T.STRING, () => call.node.self.alias],
+      userID: [T.STRING, (job) => job.user],
+      jobId: [T.STRING, (job) => job.id],
+      rootJobId: [T.STRING, (job) => job.rootId],
+      jobDesc: [T.STRING, (job) => job.description],
+      priority: [T.INT, () => 4],
+      parallelism: [T.INT, () => 2],
+      clientIp: [T.STRING, (job) => job.ip],
+      clientPort: [T.INT, (job) => job.port],
+      receivedTime: [T.TIMESTAMP, (job) => local(job.received)],
+      startTime: [T.TIMESTAMP, (job) => time(job.started)],
+      endTime: [T.TIMESTAMP, (job) => time(job.ended)],
+      errorMsg: [T.STRING, (job) => job.error ?? ''],
+    }),
+  );
+}
+
+function namedJob(args: Value[], { node }: Call): BatchJob {
+  const id = needText(args, 0, 'jobId');
+  const job = node.batch.recent.find((known) => known.id === id);
+  if (!job) throw new ServerError(`The job [${id}] doesn't exist.`);
+  return job;
+}
+
 export const jobFunctions: Record<string, ServerFunction> = {
   getConsoleJobs(_, call) {
     return table(
@@ -112,24 +140,14 @@ export const jobFunctions: Record<string, ServerFunction> = {
   getRecentJobs(args, call) {
     const own = (job: BatchJob) => call.caller.isAdmin || job.user === call.caller.user;
     const jobs = call.node.batch.recent.filter(own).slice(-number(args[0], Number.POSITIVE_INFINITY));
-    const time = (ms: number | undefined) => (ms === undefined ? null : local(ms));
-    return table(
-      columns(jobs, {
-        node: [T.STRING, () => call.node.self.alias],
-        userID: [T.STRING, (job) => job.user],
-        jobId: [T.STRING, (job) => job.id],
-        rootJobId: [T.STRING, (job) => job.rootId],
-        jobDesc: [T.STRING, (job) => job.description],
-        priority: [T.INT, () => 4],
-        parallelism: [T.INT, () => 2],
-        clientIp: [T.STRING, (job) => job.ip],
-        clientPort: [T.INT, (job) => job.port],
-        receivedTime: [T.TIMESTAMP, (job) => local(job.received)],
-        startTime: [T.TIMESTAMP, (job) => time(job.started)],
-        endTime: [T.TIMESTAMP, (job) => time(job.ended)],
-        errorMsg: [T.STRING, (job) => job.error ?? ''],
-      }),
-    );
+    return jobTable(jobs, call);
+  },
+  getJobStatus: (args, call) => jobTable([namedJob(args, call)], call),
+  getJobReturn(args, call) {
+    const job = namedJob(args, call);
+    if (job.ended === undefined) throw new ServerError(`The job [${job.id}] is not completed yet.`);
+    if (job.error) throw new ServerError(job.error);
+    return job.result as Value;
   },
   scheduleJob(args, call) {
     const about = aboutJob(args, call);

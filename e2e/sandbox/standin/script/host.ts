@@ -17,6 +17,10 @@ export interface ChunkMeta {
   replicas: string[];
   /** Counts the writes. */
   version: number;
+  /** Time of the last write, in ms since 1970. Backups and restores skip chunks whose times are equal. */
+  updatedAt?: number;
+  /** The physical index of its table, where that does not follow from the table's name. */
+  index?: string;
   /** Replicas that missed writes: the version and the rows that they have. */
   behind?: Record<string, { version: number; rows: number }>;
 }

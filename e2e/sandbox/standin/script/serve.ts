@@ -1,4 +1,4 @@
-import { appendFile, mkdir, rm } from 'node:fs/promises';
+import { appendFile, cp, mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Engine } from './engine.ts';
 import './functions/index.ts';
@@ -96,6 +96,14 @@ export function registerStorage(host: NodeHost): void {
       // The log first: metadata may know less than there is, never more.
       await log(host, { dropped: folder });
       await rm(join(host.storageDir, folder), { recursive: true, force: true });
+    }
+    return pack({});
+  });
+  host.onRpc('chunk.clone', async (body) => {
+    const { request } = unpack<{ from: string; to: string; chunk: string; rows: number }[]>(body);
+    for (const { from, to, chunk, rows } of request) {
+      await cp(join(host.storageDir, from), join(host.storageDir, to), { recursive: true });
+      await log(host, { chunk, path: to, rows });
     }
     return pack({});
   });

@@ -3,6 +3,7 @@ import { badArgument, ScriptError } from '../errors.ts';
 import { formatVector } from '../format.ts';
 import type { NodeHost } from '../host.ts';
 import { builtin, type CallSite, isGiven, numberArg, textArg } from '../registry.ts';
+import { requireUnlocked } from '../store/backup-lock.ts';
 import {
   checkUrl,
   chunkFolder,
@@ -113,6 +114,7 @@ builtin('dropDatabase dbUrl', async (args, site) => {
   needDataHost(host, 'dropDatabase');
   return exclusively(host, url, async () => {
     await needDatabase(host, url);
+    await requireUnlocked(host, { url });
     await host.dropDatabase(url);
     await dropFolders(host, [chunkFolder(url)]);
     return VOID;

@@ -20,7 +20,7 @@ import { asSchemeValues } from './databases.ts';
 
 const TYPE_CODES: Record<string, number> = { VALUE: 1, RANGE: 2, LIST: 3, COMPO: 4, HASH: 5 };
 
-function columnDefinitions(columns: { name: string; type: number }[]): Table {
+export function columnDefinitions(columns: { name: string; type: number }[]): Table {
   const n = columns.length;
   return {
     form: 'table',

@@ -1,6 +1,8 @@
 import { badArgument, ScriptError } from '../errors.ts';
 import { builtin, type CallSite, isGiven, tableArg, textArg } from '../registry.ts';
+import { requireUnlocked } from '../store/backup-lock.ts';
 import {
+  addTable,
   chunkFolder,
   type Database,
   emptyTable,
@@ -26,7 +28,7 @@ import {
 import { texts } from '../vectors.ts';
 import { dropFolders } from './databases.ts';
 
-function urlOf(value: Value | undefined, site: CallSite): string {
+export function urlOf(value: Value | undefined, site: CallSite): string {
   return value?.form === 'database' ? value.url : textArg([value ?? VOID], 0, site);
 }
 
@@ -78,7 +80,7 @@ async function create(
       throw badArgument(site.name, 'A table of the TSDB engine needs sortColumns');
     const columns = schema.columns.map((c) => ({ name: c.name, type: c.vector.type }));
     const definition: TableDefinition = { columns, partitionColumns: keys, sortColumns: sort, comment: '' };
-    database.definition.tables[name] = definition;
+    addTable(database, name, definition);
     await host.putDatabase(database);
     return handle(url, name, definition);
   });
@@ -128,6 +130,7 @@ builtin('dropTable dbHandle tableName', async (args, site) => {
   needDataHost(host, 'dropTable');
   return exclusively(host, url, async () => {
     const { database } = await needTable(host, url, name);
+    await requireUnlocked(host, { url, tables: [name] });
     const folders = database.chunks
       .filter((c) => c.table === name)
       .map((c) => chunkFolder(url, c.partition, name));

@@ -15,6 +15,7 @@ import {
   type Vector,
 } from '../values.ts';
 import { gather, mapColumns, sliceTable } from '../vectors.ts';
+import { requireUnlocked } from './backup-lock.ts';
 import { type Database, needDataHost, needTable, type TableDefinition } from './definition.ts';
 import { exclusively, reportOpen } from './lock.ts';
 import { type Policy, splitRows } from './partition.ts';
@@ -100,7 +101,7 @@ async function sendRows(
   }
 }
 
-const ALL: Select = {
+export const ALL: Select = {
   k: 'select',
   exec: false,
   distinct: false,
@@ -154,7 +155,8 @@ interface Task {
 
 function plan(writer: Writer, table: string, partition: string, rows: Table): Task {
   const found = writer.database.chunks.find((c) => c.table === table && c.partition === partition);
-  const chunk = found ?? { id: randomUUID(), partition, table, rows: 0, replicas: [], version: 0 };
+  const { index } = writer.database.definition.tables[table]!;
+  const chunk = found ?? { id: randomUUID(), partition, table, index, rows: 0, replicas: [], version: 0 };
   const alive = found ? current(chunk).filter((alias) => writer.live.includes(alias)) : choose(writer);
   if (alive.length === 0) {
     throw new ScriptError(
@@ -181,6 +183,7 @@ async function execute(writer: Writer, { chunk, alive, rows }: Task): Promise<vo
   chunk.behind = Object.fromEntries(missed.map((alias) => [alias, chunk.behind?.[alias] ?? before]));
   chunk.rows += rowsOf(rows);
   chunk.version += 1;
+  chunk.updatedAt = Math.max(Date.now(), (chunk.updatedAt ?? 0) + 1);
 }
 
 /** A node that failed to answer counts as lost once the controllers have noticed, which takes a moment. */
@@ -215,8 +218,7 @@ function partitioned(
   return parts;
 }
 
-async function write(host: NodeHost, target: PartitionedTable, rows: Table): Promise<number> {
-  const { database, table } = await needTable(host, target.url, target.name);
+async function writerOf(host: NodeHost, database: Database): Promise<Writer> {
   const live = (await host.liveDataNodes()).map((site) => site.alias);
   const factor = await host.replicationFactor();
   if (live.length < factor) {
@@ -224,8 +226,29 @@ async function write(host: NodeHost, target: PartitionedTable, rows: Table): Pro
       `<DataNodeNotAvail>${live.length} data nodes are online, fewer than the replication factor ${factor}; the write is refused.`,
     );
   }
+  return { host, database, live, factor };
+}
+
+/** Writes whole partitions that the table does not have. The caller keeps other writers away and stores the database. */
+export async function writePartitions(
+  host: NodeHost,
+  database: Database,
+  table: string,
+  parts: { partition: string; rows: Table; updatedAt: number }[],
+): Promise<void> {
+  const writer = await writerOf(host, database);
+  for (const { partition, rows, updatedAt } of parts) {
+    const task = plan(writer, table, partition, rows);
+    await execute(writer, task);
+    task.chunk.updatedAt = updatedAt;
+  }
+}
+
+async function write(host: NodeHost, target: PartitionedTable, rows: Table): Promise<number> {
+  const { database, table } = await needTable(host, target.url, target.name);
+  const writer = await writerOf(host, database);
   const parts = partitioned(host, database, table, conform(rows, table));
-  const writer: Writer = { host, database, live, factor };
+  await requireUnlocked(host, { url: target.url, tables: [target.name], partitions: [...parts.keys()] });
   const tasks: Task[] = [];
   for (const [path, part] of parts) if (rowsOf(part) > 0) tasks.push(plan(writer, target.name, path, part));
   await reportOpen(

@@ -15,7 +15,9 @@ interface ReplicaMeta {
 async function appendBytes(path: string, at: number, bytes: Buffer): Promise<void> {
   const file = await open(path, at === 0 ? 'w' : 'r+');
   try {
-    await file.write(bytes, 0, bytes.length, at);
+    // A full disk first cuts a write short, and fails only the next one.
+    for (let done = 0; done < bytes.length; )
+      done += (await file.write(bytes, done, bytes.length - done, at + done)).bytesWritten;
   } finally {
     await file.close();
   }

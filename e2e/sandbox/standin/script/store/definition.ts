@@ -17,6 +17,8 @@ export interface TableDefinition {
   partitionColumns: string[];
   sortColumns: string[];
   comment: string;
+  /** The physical index, where it does not follow from the name. */
+  index?: string;
 }
 export interface Definition {
   levels: SchemeLevel[];
@@ -78,9 +80,24 @@ function tableMark(name: string): string {
   return hash.toString(36);
 }
 
+/** Returns the last part of the paths of a table's chunks. A renamed table keeps it. */
+export const physicalIndex = (database: Database, name: string): string =>
+  database.definition.tables[name]?.index ?? tableMark(name);
+
+/** Adds a table to the definition, with a physical index that no other table has. */
+export function addTable(database: Database, name: string, definition: TableDefinition): void {
+  const taken = new Set(Object.keys(database.definition.tables).map((t) => physicalIndex(database, t)));
+  let index = tableMark(name);
+  while (taken.has(index)) index = tableMark(index);
+  database.definition.tables[name] = { ...definition, index: index === tableMark(name) ? undefined : index };
+}
+
 /** The path of one chunk in the cluster's file system: `/testDB/20240105/8`. */
-export function dfsPath(url: string, { partition, table }: Pick<ChunkMeta, 'partition' | 'table'>): string {
-  return `${url.replace(/^dfs:\//, '')}/${partition || table}/${tableMark(table)}`;
+export function dfsPath(
+  url: string,
+  { partition, table, index }: Pick<ChunkMeta, 'partition' | 'table' | 'index'>,
+): string {
+  return `${url.replace(/^dfs:\//, '')}/${partition || table}/${index ?? tableMark(table)}`;
 }
 
 /** The folder of one chunk under a data node's storage; every part is made safe for a file name. */

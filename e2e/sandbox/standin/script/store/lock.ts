@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { chunkConditions } from '../../chunk-conditions.ts';
 import type { NodeHost } from '../host.ts';
+import { registerBackupLocks } from './backup-lock.ts';
 
 /** A writer that died without a word holds up the others no longer than this. */
 const LEASE_MS = 60_000;
@@ -53,6 +54,7 @@ export async function reportOpen(host: NodeHost, key: string, open: string[]): P
 export function registerLocks(host: NodeHost, since: () => number = () => 0): (alias: string) => void {
   const queues = new Map<string, Queue>();
   keepers.set(host, queues);
+  const releaseBackups = registerBackupLocks(host, () => openChunks(host));
   host.onRpc('script.open', async (body) => {
     const { key, open } = JSON.parse(body.toString()) as { key: string; open: string[] };
     const queue = queues.get(key);
@@ -95,6 +97,7 @@ export function registerLocks(host: NodeHost, since: () => number = () => 0): (a
     return text({});
   });
   return (alias) => {
+    releaseBackups(alias);
     for (const [key, queue] of [...queues]) {
       queue.waiting = queue.waiting.filter((w) => w.alias !== alias);
       if (queue.alias === alias) release(key, queue.holder);

@@ -1,0 +1,84 @@
+import { readdir } from 'node:fs/promises';
+import { directoryArg, flagArg, listArg, matches } from '../backup/arguments.ts';
+import { databaseFolder, savedTables, tableFolder } from '../backup/files.ts';
+import { restoreFrom } from '../backup/load.ts';
+import { ScriptError } from '../errors.ts';
+import { builtin, type CallSite, textArg } from '../registry.ts';
+import { checkUrl, findDatabase } from '../store/definition.ts';
+import { boolVector, string, stringVector, table, type Value } from '../values.ts';
+
+const optional = (value: Value | undefined): string | undefined => listArg(value)?.[0];
+
+/** Makes a table equal to its backup. */
+function mirror(site: CallSite, folder: string, url: string, name: string): Promise<unknown> {
+  checkUrl(url);
+  return restoreFrom(site.engine, { folder, url, table: name, create: true, force: false, snapshot: true });
+}
+
+const restored = (url: string, names: string[]): Value =>
+  table({ dbName: stringVector(names.map(() => url)), tableName: stringVector(names) });
+
+builtin(
+  'restore backupDir dbPath tableName partition force outputTable parallel snapshot keyPath',
+  async (args, site) => {
+    const [url, name, pattern] = [textArg(args, 1, site), textArg(args, 2, site), textArg(args, 3, site)];
+    const target = args[5]?.form === 'ptable' ? args[5] : { url, name };
+    const chunks = await restoreFrom(site.engine, {
+      folder: tableFolder(directoryArg(args, site), url, name),
+      url: target.url,
+      table: target.name,
+      create: false,
+      force: flagArg(args, 4, site, false),
+      // The default of the older servers, so that a caller who relies on the default is found out.
+      snapshot: pattern === '%' && flagArg(args, 7, site, true),
+      wanted: (chunk) => matches(chunk.path, pattern),
+    });
+    return stringVector(chunks.map((chunk) => `dfs:/${chunk.path}`));
+  },
+);
+
+builtin('restoreTable backupDir dbPath tableName newDBPath newTableName keyPath', async (args, site) => {
+  const [url, name] = [textArg(args, 1, site), textArg(args, 2, site)];
+  const [newUrl, newName] = [optional(args[3]) ?? url, optional(args[4]) ?? name];
+  await mirror(site, tableFolder(directoryArg(args, site), url, name), newUrl, newName);
+  return restored(newUrl, [newName]);
+});
+
+builtin('restoreDB backupDir dbPath newDBPath keyPath', async (args, site) => {
+  const [dir, url] = [directoryArg(args, site), textArg(args, 1, site)];
+  const newUrl = optional(args[2]) ?? url;
+  const names = await savedTables(databaseFolder(dir, url));
+  if (names.length === 0) throw new ScriptError(`The directory [${dir}] holds no backup of [${url}].`);
+  for (const name of names) await mirror(site, tableFolder(dir, url, name), newUrl, name);
+  const present = Object.keys((await findDatabase(site.engine.host, newUrl))?.definition.tables ?? {});
+  for (const name of present.filter((each) => !names.includes(each)))
+    await site.engine.apply({ form: 'functiondef', name: 'dropTable' }, [string(newUrl), string(name)]);
+  return restored(newUrl, names);
+});
+
+/** Reports a failure as a row, not as an error. */
+builtin(
+  'migrate backupDir backupDBPath backupTableName newDBPath newTableName keyPath',
+  async (args, site) => {
+    const dir = directoryArg(args, site);
+    const rows: { url: string; name: string; error: string }[] = [];
+    for (const source of listArg(args[1]) ?? (await readdir(dir)).map((name) => `dfs://${name}`)) {
+      for (const saved of listArg(args[2]) ?? (await savedTables(databaseFolder(dir, source)))) {
+        const [url, name] = [optional(args[3]) ?? source, optional(args[4]) ?? saved];
+        const error = (await findDatabase(site.engine.host, url))?.definition.tables[name]
+          ? `The table [${name}] already exists.`
+          : await mirror(site, tableFolder(dir, source, saved), url, name).then(
+              () => '',
+              (failure: Error) => failure.message,
+            );
+        rows.push({ url, name, error });
+      }
+    }
+    return table({
+      dbName: stringVector(rows.map((row) => row.url)),
+      tableName: stringVector(rows.map((row) => row.name)),
+      success: boolVector(rows.map((row) => !row.error)),
+      errorMsg: stringVector(rows.map((row) => row.error)),
+    });
+  },
+);

@@ -1,0 +1,89 @@
+import { removePartitions } from '../backup/load.ts';
+import { ScriptError } from '../errors.ts';
+import type { ChunkMeta, NodeHost } from '../host.ts';
+import { builtin, textArg } from '../registry.ts';
+import { current } from '../store/append.ts';
+import { requireUnlocked } from '../store/backup-lock.ts';
+import {
+  chunkFolder,
+  chunksOf,
+  needDatabase,
+  needDataHost,
+  needTable,
+  physicalIndex,
+} from '../store/definition.ts';
+import { exclusively } from '../store/lock.ts';
+import { pack } from '../store/wire.ts';
+import { stringVector, table, VOID } from '../values.ts';
+import { texts } from '../vectors.ts';
+import { dropFolders } from './databases.ts';
+import { urlOf } from './stored-tables.ts';
+
+/** Folders carry the table's name here, so a rename copies them. Replicas on a stopped node recover later. */
+async function cloneChunks(host: NodeHost, url: string, chunks: ChunkMeta[], name: string): Promise<void> {
+  const live = (await host.liveDataNodes()).map((site) => site.alias);
+  if (chunks.some((chunk) => !current(chunk).some((alias) => live.includes(alias))))
+    throw new ScriptError(`<DataNodeNotAvail>A partition of ${url} has no replica on a live data node.`);
+  for (const alias of live) {
+    const moves = chunks
+      .filter((chunk) => current(chunk).includes(alias))
+      .map(({ id, partition, table: old, rows }) => ({
+        from: chunkFolder(url, partition, old),
+        to: chunkFolder(url, partition, name),
+        chunk: id,
+        rows,
+      }));
+    await host.rpc(alias, 'chunk.clone', pack(moves));
+  }
+  for (const chunk of chunks) {
+    const missed = chunk.replicas.filter((alias) => !live.includes(alias) || chunk.behind?.[alias]);
+    chunk.behind = Object.fromEntries(missed.map((alias) => [alias, { version: 0, rows: 0 }]));
+  }
+}
+
+builtin('renameTable dbHandle tableName newTableName', (args, site) => {
+  const [url, name, newName] = [urlOf(args[0], site), textArg(args, 1, site), textArg(args, 2, site)];
+  const { host } = site.engine;
+  needDataHost(host, 'renameTable');
+  return exclusively(host, url, async () => {
+    const { database, table: definition } = await needTable(host, url, name);
+    if (Object.hasOwn(database.definition.tables, newName))
+      throw new ScriptError(`The table [${newName}] already exists in database [${url}].`);
+    await requireUnlocked(host, { url, tables: [name] });
+    const index = physicalIndex(database, name);
+    const chunks = chunksOf(database, name);
+    const folders = chunks.map((chunk) => chunkFolder(url, chunk.partition, name));
+    await cloneChunks(host, url, chunks, newName);
+    for (const chunk of chunks) Object.assign(chunk, { table: newName, index });
+    delete database.definition.tables[name];
+    database.definition.tables[newName] = { ...definition, index };
+    await host.putDatabase(database);
+    await dropFolders(host, folders);
+    return VOID;
+  });
+});
+
+builtin('listTables dbUrl', async (args, site) => {
+  const database = await needDatabase(site.engine.host, textArg(args, 0, site));
+  const names = Object.keys(database.definition.tables);
+  return table({
+    tableName: stringVector(names),
+    physicalIndex: stringVector(names.map((name) => physicalIndex(database, name))),
+  });
+});
+
+/** Takes paths such as `/20240105`, which may name the first levels only; conditions are not simulated. */
+builtin('dropPartition dbHandle partitionPaths tableName forceDelete deleteSchema', (args, site) => {
+  const [url, name] = [urlOf(args[0], site), textArg(args, 2, site)];
+  const paths = texts(args[1] ?? VOID);
+  const { host } = site.engine;
+  needDataHost(host, 'dropPartition');
+  return exclusively(host, url, async () => {
+    const partitions = chunksOf((await needTable(host, url, name)).database, name)
+      .map((chunk) => chunk.partition)
+      .filter((partition) => paths.some((path) => `/${partition}/`.startsWith(`${path}/`)));
+    await requireUnlocked(host, { url, tables: [name], partitions });
+    await removePartitions(host, url, name, partitions);
+    return VOID;
+  });
+});
