@@ -12,7 +12,11 @@ export function isUniqueViolation(error: unknown): boolean {
 
 /** Returns RUN-ACTIVE with what runs on the cluster, who asked for it and since when. */
 export async function activeError(clusterId: string, cause: unknown): Promise<AppError> {
-  const run = await db().run.findFirst({ where: { clusterId, status: { in: activeStatuses } } });
+  const run = await db().run.findFirst({
+    where: { clusterId, status: { in: activeStatuses } },
+    // Of two that overlap, the urgent one is in the way of every run but another background run.
+    orderBy: { lane: 'desc' },
+  });
   const title = run ? (run.plan as unknown as Plan).title : { en: 'another run', zh: '其他任务' };
   const by = run?.requestedBy ?? '?';
   const since = run?.createdAt.toISOString() ?? '?';

@@ -4,12 +4,20 @@ import { singleton } from '@/lib/singleton';
 /** What a run does to its cluster: nothing, only start and stop nodes, or change it. */
 export type RunEffect = 'none' | 'start-stop' | 'change';
 
+/**
+ * Which runs of a cluster may be active together. An `exclusive` run is alone. One `background` run, such as a long backup, may overlap with one `urgent` run,
+ * which only starts nodes. The database enforces it.
+ */
+export type RunLane = 'exclusive' | 'background' | 'urgent';
+
 /** How the runs of one operation relate to other runs of their cluster. */
 export interface RunPolicy {
   effect: RunEffect;
   /** An interrupted run can be resumed while all newer runs have one of these effects. */
   resumeAfter: readonly Exclude<RunEffect, 'change'>[];
   allowedDuring: readonly Hold[];
+  /** Defaults to `exclusive`. A `background` run must never stop or start a node. */
+  lane?: RunLane;
 }
 
 /** For a stored run whose kind this version does not know. */
@@ -24,6 +32,8 @@ export function registerPolicy(kind: RunKind, policy: RunPolicy): void {
 export function policyOf(kind: string): RunPolicy {
   return policies().get(kind) ?? STRICTEST;
 }
+
+export const laneOf = (kind: string): RunLane => policyOf(kind).lane ?? 'exclusive';
 
 /** Returns the kinds whose runs have one of these effects. */
 export function kindsWith(effects: readonly RunEffect[]): string[] {

@@ -169,7 +169,7 @@ const verbs: Record<Verb, Text> = {
 };
 
 const policies: Record<Verb, RunPolicy> = {
-  start: { effect: 'start-stop', resumeAfter: ['none'], allowedDuring: ['open-upgrade'] },
+  start: { effect: 'start-stop', resumeAfter: ['none'], allowedDuring: ['open-upgrade'], lane: 'urgent' },
   stop: {
     effect: 'start-stop',
     resumeAfter: ['none'],
