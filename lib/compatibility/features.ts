@@ -93,6 +93,10 @@ const table = {
     ],
     actions: ['restore-accounts', 'rebuild-metadata'],
   },
+  tableBackup: {
+    title: { en: 'Backing up tables', zh: '备份库表' },
+    functions: ['submitJob', 'getRecentJobs', 'getJobReturn', 'cancelJob'],
+  },
   licence: {
     title: { en: 'Replacing the licence without a restart', zh: '在线更新授权许可' },
     functions: ['license', 'updateLicense'],

@@ -189,6 +189,8 @@ const table = {
     fallback: { en: 'Upgrades cannot count subscriptions.', zh: '升级前无法统计流订阅。' },
     columns: { subWorkers: 'any' },
   },
+  submitJob: dataNode(4),
+  getJobReturn: dataNode(1),
   cancelConsoleJob: anyNode(1),
   cancelJob: anyNode(1),
   closeSessions: anyNode(1),

@@ -9,6 +9,7 @@ import { emitRunEvent } from './events';
 import { guardCreate, guardQueue } from './guards';
 import type { Plan } from './plan';
 import { parsePlan, planSteps } from './plan-schema';
+import { laneOf } from './policy';
 import { bindStep } from './registry';
 import { json } from './store';
 
@@ -54,7 +55,7 @@ function insert(
     await guardQueue(tx, clusterId, plan);
     const requester = { requestedBy: actor.userName, requestedById: actor.userId ?? null };
     const { id: runId } = await tx.run.create({
-      data: { clusterId, kind, plan: json(plan), ...requester },
+      data: { clusterId, kind, lane: laneOf(kind), plan: json(plan), ...requester },
       select: { id: true },
     });
     await tx.runStep.createMany({ data: steps.map((step, position) => ({ ...step, runId, position })) });

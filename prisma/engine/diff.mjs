@@ -10,7 +10,10 @@ import { createClient } from '@libsql/client';
 import { sqlFromSchema } from './schema-engine.mjs';
 
 /** What Prisma cannot express and the migrations add by hand. */
-const onlyInMigrations = new Set(['index Run_one_active_per_cluster']);
+const onlyInMigrations = new Set([
+  'index Run_one_active_per_cluster',
+  'index Run_one_background_per_cluster',
+]);
 
 async function shapeOf(url) {
   const client = createClient({ url });
