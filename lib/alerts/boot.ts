@@ -12,7 +12,7 @@ import { sampleFailedJobs } from './failed-jobs';
 import { sampleLogLines } from './log-lines';
 import { loadExpectations, noteRun } from './planned-stops';
 import { openAlertCounts } from './queries';
-import { pruneAlerts } from './store';
+import { pruneAlerts, releaseWithheld } from './store';
 
 /** Where the evaluator learns what clusters are like. */
 export interface AlertSources {
@@ -69,6 +69,7 @@ export async function startAlerts({ clusterIds, statusOf, onStatusChange }: Aler
     clusterIds().forEach(evaluate);
     // Another process may have changed them.
     count('all');
+    void quietly(releaseWithheld(new Date()));
     deliver();
   };
   const compareClocks = () => void quietly(sampleClocks(clusterIds()));

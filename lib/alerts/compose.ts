@@ -1,3 +1,4 @@
+import type { AnnouncedEvent } from '@/lib/announcements/announce';
 import { formatTime } from '@/lib/format/units';
 import { counted, type Locale, pick, type Text } from '@/lib/text';
 import { kinds } from './kinds';
@@ -112,6 +113,29 @@ export function composeNotice(items: NoticeItem[], locale: Locale, link: string,
     remedy: pick(kinds[item.rule].remedy, locale),
   }));
   return { subject, text, outline, body: { ...envelope(sentAt), subject, text, link, alerts } };
+}
+
+/** Makes one message of events that are not alerts. Their paths are resolved against `base`. */
+export function composeAnnouncement(
+  items: AnnouncedEvent[],
+  locale: Locale,
+  base: string,
+  sentAt: Date,
+): Notice {
+  const events = items.map(({ path, title, message, ...rest }) => ({
+    ...rest,
+    title: pick(title, locale),
+    message: pick(message, locale),
+    link: new URL(path, base).href,
+  }));
+  const heads = events.map(({ title, cluster }) => [`[${title}]`, cluster?.name].filter(Boolean).join(' '));
+  const paragraphs = events.map(({ message }, at) => `${heads[at]}\n${message}`);
+  const links = new Set(events.map(({ link }) => link));
+  const link = (links.size === 1 && events[0]?.link) || new URL('/', base).href;
+  const subject = [KEYWORD, heads[0], ...moreAlerts(events.length - 1, locale)].join(' ');
+  const text = [...paragraphs, link].join('\n\n');
+  const outline = { title: KEYWORD, paragraphs, total: events.length, link, locale };
+  return { subject, text, outline, body: { ...envelope(sentAt), subject, text, link, alerts: [], events } };
 }
 
 /** The message of the test button. */

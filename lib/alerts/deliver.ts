@@ -1,11 +1,12 @@
 import 'server-only';
+import type { AnnouncedEvent } from '@/lib/announcements/announce';
 import { db } from '@/lib/db/client';
 import { singleton } from '@/lib/singleton';
 import type { Text } from '@/lib/text';
 import { retryAfterMs } from './backoff';
 import { WebhookConfig } from './channel-schemas';
 import type { NoticeItem } from './compose';
-import { forgetRecipients, sendAlerts } from './send-alerts';
+import { forgetRecipients, sendAlerts, sendAnnouncements } from './send-alerts';
 import type { AlertKind, Severity } from './types';
 
 const include = {
@@ -90,13 +91,40 @@ async function noteSuccess(channelId: string, due: Due[], now: Date): Promise<vo
   });
 }
 
+/** Returns the columns that schedule the retry of a failed message, or give it up. */
+function afterFailure({ id, attempts }: { id: string; attempts: number }, lastError: string, now: Date) {
+  const wait = retryAfterMs(attempts + 1);
+  // Recipients who did get an alert must also hear that it is resolved.
+  const end = () => (forgetRecipients(id) ? { deliveredAt: now } : { givenUpAt: now });
+  const next = wait === undefined ? end() : { nextAt: new Date(now.getTime() + wait) };
+  return { attempts: attempts + 1, lastError, ...next };
+}
+
 async function noteFailure(due: Due[], lastError: string, now: Date): Promise<void> {
-  for (const { id, attempts } of due) {
-    const wait = retryAfterMs(attempts + 1);
-    // Recipients who did get an alert must also hear that it is resolved.
-    const end = () => (forgetRecipients(id) ? { deliveredAt: now } : { givenUpAt: now });
-    const data = wait === undefined ? end() : { nextAt: new Date(now.getTime() + wait) };
-    await db().alertDelivery.update({ where: { id }, data: { attempts: attempts + 1, lastError, ...data } });
+  for (const row of due)
+    await db().alertDelivery.update({ where: { id: row.id }, data: afterFailure(row, lastError, now) });
+}
+
+/** As many as the text of one message lists. */
+const announcementsAtOnce = 20;
+
+async function announceTo(channelId: string, now: Date): Promise<void> {
+  const due = await db().announcement.findMany({
+    where: { ...pending, channelId, nextAt: { lte: now } },
+    include: { channel: true },
+    orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
+    take: announcementsAtOnce,
+  });
+  const channel = due[0]?.channel;
+  if (!channel || (channel.enabled && !takeTurn(channel, now))) return;
+  const deliveries = due.map(({ id, content }) => ({ id, item: content as unknown as AnnouncedEvent }));
+  const outcome = channel.enabled ? await sendAnnouncements(channel, deliveries, now) : undefined;
+  for (const row of due) {
+    const ended = outcome ? { deliveredAt: now, lastError: null } : { givenUpAt: now };
+    const failed = outcome && !outcome.ok;
+    if (!failed) forgetRecipients(row.id);
+    const data = failed ? afterFailure(row, outcome.answer, now) : ended;
+    await db().announcement.updateMany({ where: { id: row.id }, data });
   }
 }
 
@@ -124,16 +152,17 @@ async function sendTo(channelId: string, now: Date): Promise<void> {
  * minutes, then given up. All of it stands in the database, so a restart loses nothing; a crash right after sending may send twice.
  */
 export async function deliverDue(now: Date): Promise<void> {
-  const due = await db().alertDelivery.groupBy({
-    by: ['channelId'],
-    where: { ...pending, nextAt: { lte: now } },
-  });
-  const free = due.filter(({ channelId }) => !sending().has(channelId));
+  const where = { ...pending, nextAt: { lte: now } };
+  const alerts = await db().alertDelivery.groupBy({ by: ['channelId'], where });
+  const announcements = await db().announcement.groupBy({ by: ['channelId'], where });
+  const due = new Set([...alerts, ...announcements].map(({ channelId }) => channelId));
+  const free = [...due].filter((channelId) => !sending().has(channelId));
   await Promise.all(
-    free.map(async ({ channelId }) => {
+    free.map(async (channelId) => {
       sending().add(channelId);
       try {
         await sendTo(channelId, now);
+        await announceTo(channelId, now);
       } finally {
         sending().delete(channelId);
       }

@@ -1,14 +1,16 @@
 import 'server-only';
+import type { AnnouncedEvent } from '@/lib/announcements/announce';
 import { groupBy } from '@/lib/group-by';
 import { singleton } from '@/lib/singleton';
+import type { Locale } from '@/lib/text';
 import { EmailConfig, type Outcome } from './channel-schemas';
-import { composeNotice, type NoticeItem } from './compose';
+import { composeAnnouncement, composeNotice, type Notice, type NoticeItem } from './compose';
 import { alertsLink, type Channel, send } from './send';
 
 /** An event on its way to one channel. */
-export interface Delivery {
+interface Delivery<T> {
   id: string;
-  item: NoticeItem;
+  item: T;
 }
 
 /** By delivery, the mail recipients that a retry skips. A restart forgets them, and they may then get a message twice. */
@@ -18,10 +20,15 @@ const served = () => singleton('alert-mail-served', () => new Map<string, Set<st
 export const forgetRecipients = (id: string): boolean => served().delete(id);
 
 /** Sends events as one message. Mail goes only to recipients who lack them, and counts as failed while the server defers any. */
-export async function sendAlerts(channel: Channel, deliveries: Delivery[], now: Date): Promise<Outcome> {
-  const post = (to: Channel, some: Delivery[]): Promise<Outcome> =>
+async function sendTogether<T>(
+  compose: (items: T[], locale: Locale, link: string, sentAt: Date) => Notice,
+  channel: Channel,
+  deliveries: Delivery<T>[],
+  now: Date,
+): Promise<Outcome> {
+  const post = (to: Channel, some: Delivery<T>[]): Promise<Outcome> =>
     send(to, (locale) =>
-      composeNotice(
+      compose(
         some.map(({ item }) => item),
         locale,
         alertsLink(),
@@ -30,7 +37,7 @@ export async function sendAlerts(channel: Channel, deliveries: Delivery[], now: 
     );
   const config = channel.kind === 'email' ? EmailConfig.safeParse(channel.config).data : undefined;
   if (!config) return post(channel, deliveries);
-  const lacking = (address: string): Delivery[] =>
+  const lacking = (address: string): Delivery<T>[] =>
     deliveries.filter(({ id }) => !served().get(id)?.has(address));
   const groups = groupBy(config.to, (address) => JSON.stringify(lacking(address).map(({ id }) => id)));
   let result: Outcome = { ok: true, answer: '', ms: 0 };
@@ -46,3 +53,15 @@ export async function sendAlerts(channel: Channel, deliveries: Delivery[], now: 
   }
   return result;
 }
+
+export const sendAlerts = (
+  channel: Channel,
+  deliveries: Delivery<NoticeItem>[],
+  now: Date,
+): Promise<Outcome> => sendTogether(composeNotice, channel, deliveries, now);
+
+export const sendAnnouncements = (
+  channel: Channel,
+  deliveries: Delivery<AnnouncedEvent>[],
+  now: Date,
+): Promise<Outcome> => sendTogether(composeAnnouncement, channel, deliveries, now);

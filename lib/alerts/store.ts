@@ -1,7 +1,9 @@
 import 'server-only';
+import { channelsFor } from '@/lib/announcements/announce';
 import { db, type Tx } from '@/lib/db/client';
 import { emitAlertsChange, nudgeDeliveries } from './events';
-import { type AlertEvent, type AlertKind, severities } from './types';
+import { activeSilences, covers } from './silences';
+import type { AlertEvent, AlertKind } from './types';
 
 /** Alerts that come within this time of each other go into one message. */
 const gatherMs = 1500;
@@ -17,9 +19,6 @@ export async function openAlertKeys(): Promise<{ clusterId: string; kind: AlertK
   );
 }
 
-const ranks: readonly string[] = severities;
-const isAtLeast = (severity: string, least: string) => ranks.indexOf(severity) <= ranks.indexOf(least);
-
 type Raise = Extract<AlertEvent, { type: 'raise' }>;
 
 async function raise(tx: Tx, clusterId: string, event: Raise, at: Date): Promise<void> {
@@ -27,14 +26,37 @@ async function raise(tx: Tx, clusterId: string, event: Raise, at: Date): Promise
   const location = { clusterId, rule: kind, subject };
   if (await tx.alert.findFirst({ where: { ...location, clearedAt: null }, select: { id: true } })) return;
   const message = { ...event.message };
-  const alert = await tx.alert.create({ data: { ...location, severity, message, seen, raisedAt: at } });
-  const channels = await tx.alertChannel.findMany({ where: { enabled: true } });
+  const withheld = (await activeSilences(tx, at)).some((silence) => covers(silence, location));
+  const alert = await tx.alert.create({
+    data: { ...location, severity, message, seen, withheld, raisedAt: at },
+  });
+  if (!withheld) await queueRaised(tx, alert, at);
+}
+
+async function queueRaised(tx: Tx, alert: { id: string; severity: string }, at: Date): Promise<void> {
+  const channelIds = await channelsFor(tx, alert.severity);
   const nextAt = new Date(at.getTime() + gatherMs);
   await tx.alertDelivery.createMany({
-    data: channels
-      .filter((channel) => isAtLeast(severity, channel.severity))
-      .map((channel) => ({ alertId: alert.id, channelId: channel.id, event: 'raised', nextAt })),
+    data: channelIds.map((channelId) => ({ alertId: alert.id, channelId, event: 'raised', nextAt })),
   });
+}
+
+/** Queues the open alerts that a silence withheld and that no silence covers any longer. */
+export async function releaseWithheld(now: Date): Promise<void> {
+  const waiting = { clearedAt: null, withheld: true } as const;
+  const alerts = await db().alert.findMany({ where: waiting, orderBy: { raisedAt: 'asc' } });
+  if (alerts.length === 0) return;
+  const silences = await activeSilences(db(), now);
+  const released = alerts.filter((alert) => !silences.some((silence) => covers(silence, alert)));
+  if (released.length === 0) return;
+  await db().$transaction(async (tx) => {
+    for (const alert of released) {
+      const where = { id: alert.id, ...waiting };
+      const { count } = await tx.alert.updateMany({ where, data: { withheld: false } });
+      if (count > 0) await queueRaised(tx, alert, now);
+    }
+  });
+  nudgeDeliveries(gatherMs);
 }
 
 /** Clears an alert and notifies the channels that received it or have it queued. */
@@ -67,8 +89,10 @@ export async function storeEvents(clusterId: string, events: AlertEvent[], at: D
 
 const keptDays = 365;
 
-/** Removes alerts that were over a year ago. */
+/** Removes alerts, silences and announcements that ended over a year ago. */
 export async function pruneAlerts(now: Date): Promise<void> {
   const clearedAt = { lt: new Date(now.getTime() - keptDays * 86_400_000) };
   await db().alert.deleteMany({ where: { clearedAt } });
+  await db().alertSilence.deleteMany({ where: { endsAt: clearedAt } });
+  await db().announcement.deleteMany({ where: { createdAt: clearedAt } });
 }
