@@ -18,7 +18,7 @@ const ORDER = {
     ['clusters'],
     ['runs'],
     ['packages', 'licences', 'hosts'],
-    ['sign-in', 'tokens', 'auth', 'settings', 'audit'],
+    ['sign-in', 'tokens', 'auth', 'settings', 'audit', 'announcements'],
     ['db', 'secrets'],
     ['format'],
     ['dolphindb', 'ssh'],
