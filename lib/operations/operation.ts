@@ -11,7 +11,7 @@ import { AppError, findingOf, isAppError, refusalOf } from '@/lib/errors';
 import { type Finding, forbids, keyOf } from '@/lib/finding';
 import { finding } from '@/lib/make-finding';
 import type { RunKind } from '@/lib/run-kind';
-import { auditRefused, createRun } from '@/lib/runs/create';
+import { auditRefused, type CreateRunInput, createRun } from '@/lib/runs/create';
 import { guardCreate } from '@/lib/runs/guards';
 import { outlineOf, previewOf } from '@/lib/runs/outline';
 import type { PlanPreview, StageOutline } from '@/lib/runs/outline-view';
@@ -71,6 +71,14 @@ export interface Review<S> {
   /** Empty while something forbids it. */
   stages: StageOutline[];
   shown?: S;
+}
+
+/** An operation's case with its findings and plan. */
+interface Examined<I, F> {
+  it: Case<I, F>;
+  findings: Finding[];
+  word: string | undefined;
+  plan: Plan;
 }
 
 /** Returns the word to type: the findings' subject, or else the cluster's name. */
@@ -147,7 +155,10 @@ async function guardFindings(clusterId: string, kind: RunKind, plan: Plan): Prom
 }
 
 /** As `examine`, and then checks the plan as a whole: against the guards, the server's capabilities and what its steps need from the hosts. */
-async function examineWhole<I extends Asked, F, S>(operation: Operation<I, F, S>, input: I) {
+export async function examineWhole<I extends Asked, F, S>(
+  operation: Operation<I, F, S>,
+  input: I,
+): Promise<Examined<I, F>> {
   const examined = await examine(operation, input);
   const { findings, plan } = examined;
   if (findings.some(forbids)) return examined;
@@ -174,7 +185,14 @@ export async function review<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
 ): Promise<Review<S>> {
-  const { it, findings, word, plan } = await examineWhole(operation, input);
+  return reviewOf(operation, await examineWhole(operation, input));
+}
+
+/** Returns what the user is shown of an examined operation. Pure. */
+export function reviewOf<I extends Asked, F, S>(
+  operation: Operation<I, F, S>,
+  { it, findings, word, plan }: Examined<I, F>,
+): Review<S> {
   const shown = operation.show?.(it);
   return { findings, stages: outlineOf(plan), ...(word && { word }), ...(shown && { shown }) };
 }
@@ -203,21 +221,42 @@ export function blockingFindings(findings: Finding[], consent: Consent, word?: s
   return [...findings.filter(forbids), ...findings.filter(isOpen)];
 }
 
-/** Reviews again, starts the run and returns its id. Throws and audits the rule of a blocking or unaccepted finding. Also throws as `createRun`. */
+/** Throws and audits the rule of a blocking or unaccepted finding. */
+export async function requireConsent<I extends Asked, F, S>(
+  { kind }: Operation<I, F, S>,
+  { it, findings, word, plan }: Examined<I, F>,
+  consent: Consent,
+  actor: Actor,
+): Promise<void> {
+  const against = blockingFindings(findings, consent, word);
+  if (against.length === 0) return;
+  const refused = refusal(against);
+  await auditRefused({ clusterId: it.cluster.id, kind, plan, actor }, it.cluster.name, refused);
+  throw refused;
+}
+
+/** Starts the run of an operation that has passed `requireConsent`, and returns its id. Throws as `createRun`. */
+export function startExamined<I extends Asked, F, S>(
+  { kind, record }: Operation<I, F, S>,
+  { it, plan }: Examined<I, F>,
+  actor: Actor,
+  { clearance, also }: Pick<CreateRunInput, 'clearance' | 'also'> = {},
+): Promise<string> {
+  const rows = async (tx: Tx, id: string) => {
+    await record?.(tx, it, { id, actor });
+    await also?.(tx, id);
+  };
+  return createRun({ clusterId: it.cluster.id, kind, plan, actor, clearance, also: rows });
+}
+
+/** Reviews again, starts the run and returns its id. For Deck's own jobs: users go through `startOperation`, which can also wait for approval. */
 export async function begin<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
   consent: Consent,
   actor: Actor,
 ): Promise<string> {
-  const { it, findings, word, plan } = await examineWhole(operation, input);
-  const { kind, record } = operation;
-  const run = { clusterId: input.clusterId, kind, plan, actor };
-  const against = blockingFindings(findings, consent, word);
-  if (against.length > 0) {
-    const refused = refusal(against);
-    await auditRefused(run, it.cluster.name, refused);
-    throw refused;
-  }
-  return createRun({ ...run, also: async (tx, id) => record?.(tx, it, { id, actor }) });
+  const examined = await examineWhole(operation, input);
+  await requireConsent(operation, examined, consent, actor);
+  return startExamined(operation, examined, actor);
 }

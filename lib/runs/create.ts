@@ -6,7 +6,7 @@ import type { RunKind } from '@/lib/run-kind';
 import { activeError, isUniqueViolation, runNotFound } from './conflict';
 import { nudgeEngine } from './engine';
 import { emitRunEvent } from './events';
-import { guardCreate, guardQueue } from './guards';
+import { type Clearance, guardAdmission, guardCreate, guardQueue } from './guards';
 import type { Plan } from './plan';
 import { parsePlan, planSteps } from './plan-schema';
 import { laneOf } from './policy';
@@ -18,6 +18,7 @@ export interface CreateRunInput {
   kind: RunKind;
   plan: Plan;
   actor: Actor;
+  clearance?: Clearance | undefined;
   /** Further rows that belong to the run, stored in its transaction. */
   also?(tx: Tx, runId: string): Promise<void>;
 }
@@ -44,7 +45,7 @@ export async function createRun(input: CreateRunInput): Promise<string> {
 }
 
 function insert(
-  { clusterId, kind, actor, also }: CreateRunInput,
+  { clusterId, kind, actor, clearance, also }: CreateRunInput,
   plan: Plan,
   clusterName: string,
 ): Promise<string> {
@@ -58,6 +59,7 @@ function insert(
       data: { clusterId, kind, lane: laneOf(kind), plan: json(plan), ...requester },
       select: { id: true },
     });
+    await guardAdmission(tx, { clusterId, runId, plan, actor, clearance });
     await tx.runStep.createMany({ data: steps.map((step, position) => ({ ...step, runId, position })) });
     await writeAudit(tx, actor, {
       ...about('cluster', clusterId, clusterName),

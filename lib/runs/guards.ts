@@ -1,9 +1,28 @@
 import 'server-only';
+import type { Actor } from '@/lib/audit/write';
 import { db, type Tx } from '@/lib/db/client';
 import { isAppError } from '@/lib/errors';
 import type { RunKind } from '@/lib/run-kind';
 import { singleton } from '@/lib/singleton';
 import type { Plan } from './plan';
+
+/** Permissions that change control has verified for one start. */
+export interface Clearance {
+  approved?: boolean;
+  override?: { by: Actor; reason: string } | undefined;
+}
+
+/** A run that is being queued. */
+export interface Admission {
+  clusterId: string;
+  runId: string;
+  /** Only the steps that will run. */
+  plan: Plan;
+  actor: Actor;
+  /** The status of a resumed run before this attempt. */
+  resumedFrom?: string;
+  clearance?: Clearance | undefined;
+}
 
 /** Lets an operation keep other runs out. Each check throws an AppError to reject the run. */
 export interface RunGuard {
@@ -13,6 +32,10 @@ export interface RunGuard {
   /** Checked in the transaction that queues a new or resumed run. */
   beforeQueue?(tx: Tx, clusterId: string, plan: Plan): Promise<void>;
   beforeResume?(tx: Tx, runId: string): Promise<void>;
+  /** Checked in the same transaction, once the run is queued. Decides who may start it now. */
+  admit?(tx: Tx, admission: Admission): Promise<void>;
+  /** Checked before a change that is not a run, such as a script. */
+  beforeDirectChange?(clusterId: string, actor: Actor): Promise<void>;
 }
 
 const guards = () => singleton('run-guards', () => new Map<string, RunGuard>());
@@ -27,6 +50,14 @@ export async function guardCreate(clusterId: string, kind: RunKind, plan?: Plan)
 
 export async function guardQueue(tx: Tx, clusterId: string, plan: Plan): Promise<void> {
   for (const guard of guards().values()) await guard.beforeQueue?.(tx, clusterId, plan);
+}
+
+export async function guardAdmission(tx: Tx, admission: Admission): Promise<void> {
+  for (const guard of guards().values()) await guard.admit?.(tx, admission);
+}
+
+export async function guardDirectChange(clusterId: string, actor: Actor): Promise<void> {
+  for (const guard of guards().values()) await guard.beforeDirectChange?.(clusterId, actor);
 }
 
 export async function guardResume(tx: Tx, runId: string): Promise<void> {

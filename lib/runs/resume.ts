@@ -7,16 +7,25 @@ import { AppError } from '@/lib/errors';
 import { activeError, isUniqueViolation, runNotFound } from './conflict';
 import { nudgeEngine } from './engine';
 import { emitRunEvent } from './events';
-import { guardQueue, guardResume } from './guards';
+import { type Clearance, guardAdmission, guardQueue, guardResume } from './guards';
 import type { Plan } from './plan';
 import { kindsWith, superseding } from './policy';
 import { effectsOf } from './registry';
 import { auditRun, json, moveRun, moveSteps } from './store';
-import { isDone } from './transitions';
-import type { StepStatus } from './view';
+import { isDone, resumableStatuses } from './transitions';
+import type { RunStatus, StepStatus } from './view';
+
+interface ResumeInput {
+  runId: string;
+  actor: Actor;
+  clearance?: Clearance;
+  /** Further rows to store in the same transaction. */
+  also?(tx: Tx, runId: string): Promise<void>;
+}
 
 /** Requeues a paused, interrupted, failed or cancelled run with its stored plan. Completed steps are kept; the others are checked before they are applied. If nodes were started or stopped since, an unrecorded change is rechecked from its first step. Throws RUN-NOT-RESUMABLE, RUN-SUPERSEDED, RUN-ACTIVE, NOT-FOUND and guard errors. */
-export async function resumeRun({ runId, actor }: { runId: string; actor: Actor }): Promise<void> {
+export async function resumeRun(input: ResumeInput): Promise<void> {
+  const { runId } = input;
   const run = await db().run.findUnique({
     where: { id: runId },
     select: { id: true, clusterId: true, createdAt: true, kind: true },
@@ -24,7 +33,7 @@ export async function resumeRun({ runId, actor }: { runId: string; actor: Actor 
   if (!run) throw runNotFound();
   await refuseSuperseded(run);
   try {
-    await db().$transaction((tx) => requeue(tx, runId, actor));
+    await db().$transaction((tx) => requeue(tx, input));
   } catch (error) {
     throw isUniqueViolation(error) ? await activeError(run.clusterId, error) : error;
   }
@@ -32,7 +41,35 @@ export async function resumeRun({ runId, actor }: { runId: string; actor: Actor 
   nudgeEngine();
 }
 
-async function requeue(tx: Tx, runId: string, actor: Actor): Promise<void> {
+/** Returns a run with the steps that resuming it would execute. Changes nothing, and throws as `resumeRun`. */
+export async function remainingWork(
+  runId: string,
+): Promise<{ clusterId: string; status: string; attempt: number; plan: Plan }> {
+  const run = await db().run.findUnique({ where: { id: runId }, include: { steps: true } });
+  if (!run) throw runNotFound();
+  await refuseSuperseded(run);
+  await guardResume(db(), runId);
+  const { clusterId, status, attempt } = run;
+  if (!resumableStatuses.includes(status as RunStatus)) throw notResumable();
+  const plan = run.plan as unknown as Plan;
+  return {
+    clusterId,
+    status,
+    attempt,
+    plan: (await mustRecheck(db(), run, plan)) ? plan : unfinished(run, plan),
+  };
+}
+
+function unfinished({ steps }: Resumed, plan: Plan): Plan {
+  const done = new Set(steps.filter(({ status }) => isDone(status)).map(({ key }) => key));
+  const stages = plan.stages.map((stage) => ({
+    ...stage,
+    steps: stage.steps.filter(({ key }) => !done.has(key)),
+  }));
+  return { ...plan, stages: stages.filter((stage) => stage.steps.length > 0) };
+}
+
+async function requeue(tx: Tx, { runId, actor, clearance, also }: ResumeInput): Promise<void> {
   const fresh = { endedAt: null, error: Prisma.DbNull, cancelRequestedAt: null, cancelRequestedBy: null };
   await guardResume(tx, runId);
   const run = await tx.run.findUniqueOrThrow({ where: { id: runId }, include: { steps: true } });
@@ -46,9 +83,13 @@ async function requeue(tx: Tx, runId: string, actor: Actor): Promise<void> {
     ...(anew && { plan: json(from(plan, steadyNow().toISOString())) }),
   };
   if (!(await moveRun(tx, runId, 'queued', next))) throw notResumable();
+  const { clusterId, status: resumedFrom } = run;
+  const remaining = anew ? plan : unfinished(run, plan);
+  await guardAdmission(tx, { clusterId, runId, plan: remaining, actor, resumedFrom, clearance });
   const which = { runId, ...(anew && { from: ENDED }) };
   await moveSteps(tx, which, 'pending', { startedAt: null, endedAt: null, error: Prisma.DbNull });
   await auditRun(tx, runId, { action: 'run.resume' }, actor);
+  await also?.(tx, runId);
 }
 
 const ENDED: StepStatus[] = ['succeeded', 'skipped', 'failed', 'cancelled', 'interrupted', 'running'];

@@ -1,0 +1,66 @@
+import 'server-only';
+import type { Actor } from '@/lib/audit/write';
+import { db } from '@/lib/db/client';
+import type { Finding } from '@/lib/finding';
+import { span } from '@/lib/format/when';
+import { zoned } from '@/lib/format/zones';
+import { finding } from '@/lib/make-finding';
+import type { Plan } from '@/lib/runs/plan';
+import { MINUTE } from '@/lib/runs/steps';
+import { freezeAt, freezesFrom } from './calendar';
+import { frozenRemedy, frozenText } from './errors';
+import { impactOf } from './impact';
+import type { ChangeRules } from './policy-schema';
+import { withRole } from './rights';
+import type { Control } from './schemas';
+import type { Subject } from './subject';
+
+/** A minute per stage, or the longest of the cluster's last three such runs if that is longer. */
+async function estimateMs(clusterId: string, { kind, stages }: Plan): Promise<number> {
+  const runs = await db().run.findMany({
+    where: { clusterId, kind, status: 'succeeded', attempt: 1 },
+    select: { startedAt: true, endedAt: true },
+    orderBy: { createdAt: 'desc' },
+    take: 3,
+  });
+  const took = runs.map(({ startedAt, endedAt }) => (startedAt && endedAt ? +endedAt - +startedAt : 0));
+  return Math.max(stages.length * MINUTE, ...took);
+}
+
+export const needsApproval = (rules: ChangeRules, { plan, approved }: Subject): boolean =>
+  rules.approval && !approved && impactOf(plan) !== 'routine';
+
+/** Returns how a cluster's rules apply to a plan. */
+export async function controlOf(rules: ChangeRules, subject: Subject, actor: Actor): Promise<Control> {
+  const { clusterId, plan } = subject;
+  const freezes = impactOf(plan) === 'disruptive' ? freezesFrom(rules, Date.now()) : [];
+  return {
+    approval: needsApproval(rules, subject),
+    freezes,
+    estimateMs: await estimateMs(clusterId, plan),
+    mayOverride: freezes.length > 0 && Boolean(await withRole(actor, clusterId, 'administrator')),
+  };
+}
+
+function freezeFindings(control: Control, at: number, zone: string): Finding[] {
+  const freeze = freezeAt(control.freezes, at, control.estimateMs);
+  if (!freeze) return [];
+  if (freeze.from <= at)
+    return [finding.warning('CHANGE-FROZEN', { ...frozenText(freeze, zone), remedy: frozenRemedy })];
+  const [length, begins] = [span(control.estimateMs), zoned(freeze.from, zone)];
+  return [
+    finding.warning('CHANGE-FREEZE-AHEAD', {
+      en: `This run may take ${length.en}, and a freeze begins at ${begins}. The freeze will not stop a run that has started.`,
+      zh: `该任务可能需要 ${length.zh}，而冻结期从 ${begins} 开始。已开始的任务不会因冻结期而停止。`,
+    }),
+  ];
+}
+
+/** Returns what a review says about change control for a run that starts at `at`. */
+export function controlFindings(control: Control, at: number, zone: string): Finding[] {
+  const approval = finding.info('CHANGE-APPROVAL-NEEDED', {
+    en: 'A second user must approve changes to this cluster.',
+    zh: '该集群的变更需要另一位用户审批。',
+  });
+  return [...freezeFindings(control, at, zone), ...(control.approval ? [approval] : [])];
+}

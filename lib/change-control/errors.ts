@@ -1,0 +1,76 @@
+import { AppError } from '@/lib/errors';
+import { zoned } from '@/lib/format/zones';
+import type { Text } from '@/lib/text';
+import type { Freeze } from './calendar';
+
+/** Says how long a freeze lasts. */
+export function frozenText({ to }: Freeze, zone: string): Text {
+  if (to === null)
+    return {
+      en: 'A freeze blocks disruptive changes to this cluster for at least five more weeks.',
+      zh: '该集群处于变更冻结期，至少五周内不能执行影响业务的变更。',
+    };
+  return {
+    en: `A freeze blocks disruptive changes to this cluster until ${zoned(to, zone)}.`,
+    zh: `该集群处于变更冻结期，${zoned(to, zone)} 之前不能执行影响业务的变更。`,
+  };
+}
+
+export const frozenRemedy: Text = {
+  en: 'Choose a start time after the freeze. An administrator can override the freeze by giving a reason.',
+  zh: '请选择冻结期之后的开始时间。管理员可以填写原因后强制执行。',
+};
+
+export const frozen = (freeze: Freeze, zone: string): AppError =>
+  new AppError('CHANGE-FROZEN', { ...frozenText(freeze, zone), remedy: frozenRemedy });
+
+export const approvalNeeded = (): AppError =>
+  new AppError('CHANGE-APPROVAL-NEEDED', {
+    en: 'A second user must approve changes to this cluster.',
+    zh: '该集群的变更需要另一位用户审批。',
+    remedy: { en: 'Start the operation again to request approval.', zh: '请重新发起操作以提交审批。' },
+  });
+
+export const overrideForbidden = (): AppError =>
+  new AppError('CHANGE-OVERRIDE-FORBIDDEN', {
+    en: 'Only an administrator can override a freeze.',
+    zh: '只有管理员可以在冻结期内强制执行。',
+  });
+
+export const selfApproval = (): AppError =>
+  new AppError('CHANGE-SELF-APPROVAL', {
+    en: 'You cannot approve a request that you or one of your API tokens made.',
+    zh: '不能审批您本人或您的 API 令牌提交的申请。',
+    remedy: { en: 'Ask another operator of this cluster.', zh: '请联系该集群的其他操作员审批。' },
+  });
+
+export const planChanged = (): AppError =>
+  new AppError('CHANGE-PLAN-CHANGED', {
+    en: 'The plan is no longer the one that was requested, because the cluster has changed.',
+    zh: '集群已发生变化，当前计划与申请时的计划不一致。',
+    remedy: { en: 'Start the operation again to review the new plan.', zh: '请重新发起操作并检查新的计划。' },
+  });
+
+export const notOpen = (): AppError =>
+  new AppError('CHANGE-NOT-OPEN', {
+    en: 'This request has already been decided, or it has expired.',
+    zh: '该申请已处理或已过期。',
+    remedy: { en: 'Reload the page.', zh: '请刷新页面。' },
+  });
+
+export const badStartTime = (text: Text): AppError =>
+  new AppError('CHANGE-START-TIME', { ...text, fields: { startAt: text } });
+
+export const rightsLost = (user: string): AppError =>
+  new AppError('CHANGE-RIGHTS-LOST', {
+    en: `${user} no longer has the permission that this request needs.`,
+    zh: `${user} 已不再具有该申请所需的权限。`,
+    remedy: { en: 'Start the operation again.', zh: '请重新发起操作。' },
+  });
+
+export const missed = (): AppError =>
+  new AppError('CHANGE-MISSED', {
+    en: 'The run could not start within 15 minutes of its start time. Deck was not running, or the cluster was busy with another run.',
+    zh: '任务未能在预定时间后的 15 分钟内开始：当时 Deck 未运行，或集群正在执行其他任务。',
+    remedy: { en: 'Start the operation again.', zh: '请重新发起操作。' },
+  });

@@ -1,0 +1,44 @@
+import 'server-only';
+import type { Actor } from '@/lib/audit/write';
+import type { Tx } from '@/lib/db/client';
+import type { Admission, RunGuard } from '@/lib/runs/guards';
+import { approvalNeeded, frozen } from './errors';
+import { recordEvent } from './events';
+import { impactOf } from './impact';
+import { freezeOf, rulesOf } from './rules';
+
+/** How long after its start an approved run can be resumed without a new approval. */
+const RESUME_MS = 24 * 3_600_000;
+
+/** Deck's own schedules, such as backups, have no requester and nobody to wait for. */
+const isDeck = ({ userId, role }: Actor) => userId === undefined && role === undefined;
+
+/** Returns whether the approval that started a run still covers resuming it. Cancelling a run ends its approval. */
+export async function stillApproved(tx: Tx, runId: string, status: string): Promise<boolean> {
+  if (status === 'cancelled') return false;
+  const since = new Date(Date.now() - RESUME_MS);
+  const where = { runId, state: 'started', approvedAt: { not: null }, endedAt: { gt: since } };
+  return (await tx.changeRequest.count({ where })) > 0;
+}
+
+async function admit(tx: Tx, admission: Admission): Promise<void> {
+  const { clusterId, runId, plan, actor, resumedFrom, clearance } = admission;
+  const rules = await rulesOf(clusterId, tx);
+  const impact = rules.saved ? impactOf(plan) : 'routine';
+  if (impact === 'routine') return;
+  if (rules.approval && !clearance?.approved && !isDeck(actor)) {
+    if (!resumedFrom || !(await stillApproved(tx, runId, resumedFrom))) throw approvalNeeded();
+  }
+  const freeze = impact === 'disruptive' && freezeOf(rules);
+  if (!freeze) return;
+  if (!clearance?.override) throw frozen(freeze, rules.timeZone);
+  const { by, reason } = clearance.override;
+  await recordEvent(tx, by, {
+    action: 'change.override',
+    clusterId,
+    details: { runId, title: plan.title, reason },
+  });
+}
+
+/** Enforces freezes and approval in the transaction that queues a run, whichever code created it. */
+export const changeGuard: RunGuard = { name: 'change-control', admit };

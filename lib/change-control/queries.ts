@@ -1,0 +1,75 @@
+import 'server-only';
+import { hideSecrets } from '@/lib/config/secret-values';
+import { db } from '@/lib/db/client';
+import type { ChangeRequest } from '@/lib/db/generated/client';
+import { hasRole, type RoleName } from '@/lib/roles';
+import type { RequestRef, RequestState, RequestSummary, RequestView, StoredReview } from './schemas';
+import { partiesOf } from './store';
+
+const include = { cluster: { select: { name: true } } } as const;
+
+type Row = Omit<ChangeRequest, 'reviewed' | 'payloadSealed'> & { cluster: { name: string } };
+
+function summaryOf(row: Row): RequestSummary {
+  const { id, clusterId, operation, note, closedBy, comment, runId } = row;
+  const { requester, approver, override } = partiesOf(row);
+  return {
+    id,
+    clusterId,
+    clusterName: row.cluster.name,
+    operation,
+    title: row.title as RequestSummary['title'],
+    state: row.state as RequestState,
+    note,
+    requestedBy: requester.userName,
+    requestedById: requester.userId ?? null,
+    approvedBy: approver?.userName ?? null,
+    approvedAt: row.approvedAt?.toISOString() ?? null,
+    closedBy,
+    comment,
+    overrideReason: override?.reason ?? null,
+    startAt: row.startAt?.toISOString() ?? null,
+    expiresAt: row.expiresAt.toISOString(),
+    createdAt: row.createdAt.toISOString(),
+    endedAt: row.endedAt?.toISOString() ?? null,
+    runId,
+    error: hideSecrets(row.error) as RequestSummary['error'],
+  };
+}
+
+interface RequestFilter {
+  /** Absent: all clusters. */
+  clusterIds?: string[] | undefined;
+  state?: RequestState | RequestState[] | undefined;
+  take: number;
+  /** The id of the last request of the previous page. */
+  after?: string | undefined;
+}
+
+/** Lists requests, newest first. */
+export async function listRequests({
+  clusterIds,
+  state,
+  take,
+  after,
+}: RequestFilter): Promise<RequestSummary[]> {
+  const rows = await db().changeRequest.findMany({
+    where: {
+      ...(clusterIds && { clusterId: { in: clusterIds } }),
+      ...(state && { state: { in: [state].flat() } }),
+    },
+    omit: { reviewed: true, payloadSealed: true },
+    include,
+    orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
+    take,
+    ...(after && { cursor: { id: after }, skip: 1 }),
+  });
+  return rows.map(summaryOf);
+}
+
+/** Returns a request with the review that its requester saw. Viewers see no secrets. Throws NOT-FOUND. */
+export async function getRequest({ clusterId, id }: RequestRef, reader: RoleName): Promise<RequestView> {
+  const row = await db().changeRequest.findFirstOrThrow({ where: { id, clusterId }, include });
+  const review = row.reviewed as unknown as StoredReview;
+  return { ...summaryOf(row), review: hasRole(reader, 'operator') ? review : hideSecrets(review) };
+}

@@ -1,0 +1,93 @@
+import 'server-only';
+import type { Actor } from '@/lib/audit/write';
+import { db, type Tx } from '@/lib/db/client';
+import type { ChangeRequest } from '@/lib/db/generated/client';
+import { isAppError, toAppError } from '@/lib/errors';
+import { logger } from '@/lib/logger';
+import type { RoleName } from '@/lib/roles';
+import { activeStatuses } from '@/lib/runs/transitions';
+import { singleton } from '@/lib/singleton';
+import { missed, notOpen, planChanged, rightsLost } from './errors';
+import { recordEvent } from './events';
+import { withRole } from './rights';
+import { closeRequest, openStates, partiesOf, payloadOf } from './store';
+import { examineIntent } from './subject';
+import { overrideAt } from './timing';
+
+/** Clusters for which this process is starting a request. This only saves work: `claim` makes a request start once. */
+const starting = () => singleton('change-requests-starting', () => new Set<string>());
+
+async function requireRights(actor: Actor, clusterId: string, needed: RoleName): Promise<Actor> {
+  const current = await withRole(actor, clusterId, needed);
+  if (!current) throw rightsLost(actor.userName);
+  return current;
+}
+
+/** Uses up the request in the transaction that queues its run. */
+async function claim(tx: Tx, row: ChangeRequest, runId: string): Promise<void> {
+  const { id, clusterId, title } = row;
+  const data = { state: 'started', runId, endedAt: new Date(), payloadSealed: null };
+  const { count } = await tx.changeRequest.updateMany({ where: { id, state: 'scheduled' }, data });
+  if (count === 0) throw notOpen();
+  const { requester, approver } = partiesOf(row);
+  const details = { runId, title, approver: approver?.userName };
+  await recordEvent(tx, requester, { action: 'change.started', clusterId, requestId: id, details });
+}
+
+/** Repeats every check, then queues the run. */
+async function startRequest(row: ChangeRequest): Promise<void> {
+  const { requester, approver, ...parties } = partiesOf(row);
+  const override = overrideAt(parties.override);
+  const actor = await requireRights(requester, row.clusterId, 'operator');
+  if (approver) await requireRights(approver, row.clusterId, 'operator');
+  if (override) await requireRights(override.by, row.clusterId, 'administrator');
+  const { intent, consent, fingerprint } = payloadOf(row);
+  const subject = await examineIntent(intent);
+  if (subject.fingerprint() !== fingerprint) throw planChanged();
+  await subject.requireConsent(consent, actor);
+  await subject.start(actor, { approved: approver !== null, override }, (tx, runId) => claim(tx, row, runId));
+}
+
+async function isBusy(clusterId: string): Promise<boolean> {
+  return (await db().run.count({ where: { clusterId, status: { in: activeStatuses } } })) > 0;
+}
+
+/** Starts a request that is due, or closes it with the reason why it cannot start. It keeps waiting while its cluster is busy. */
+export async function startDue(row: ChangeRequest): Promise<void> {
+  const { clusterId } = row;
+  if (starting().has(clusterId)) return;
+  starting().add(clusterId);
+  try {
+    if (row.expiresAt.getTime() <= Date.now())
+      await closeRequest(
+        row,
+        row.state === 'pending' ? { state: 'expired' } : { state: 'missed', error: missed() },
+      );
+    else if (!(await isBusy(clusterId))) await startRequest(row);
+  } catch (thrown) {
+    const error = toAppError(thrown);
+    if (!isAppError(thrown))
+      logger().error({ err: thrown, code: error.code }, 'a scheduled run could not start');
+    if (['RUN-ACTIVE', 'DATABASE-BUSY', 'DECK-DISK-FULL'].includes(error.code)) return;
+    await closeRequest(row, { state: error.code === 'CHANGE-PLAN-CHANGED' ? 'void' : 'blocked', error });
+  } finally {
+    starting().delete(clusterId);
+  }
+}
+
+/** Starts the requests that are due, and closes those that have expired. Clusters do not wait for each other. */
+export async function processRequests(): Promise<void> {
+  const now = new Date();
+  const due = await db().changeRequest.findMany({
+    where: {
+      state: { in: openStates },
+      OR: [{ expiresAt: { lte: now } }, { state: 'scheduled', startAt: { lte: now } }],
+    },
+    orderBy: [{ expiresAt: 'asc' }, { createdAt: 'asc' }],
+  });
+  await Promise.all(
+    [...new Set(due.map(({ clusterId }) => clusterId))].map(async (clusterId) => {
+      for (const row of due) if (row.clusterId === clusterId) await startDue(row);
+    }),
+  );
+}

@@ -1,0 +1,91 @@
+import { z } from 'zod';
+import type { Finding } from '@/lib/finding';
+import type { DocumentDiff } from '@/lib/revisions/types';
+import type { StageOutline } from '@/lib/runs/outline-view';
+import type { Freeze } from './calendar';
+
+const Sentence = z.object({ en: z.string(), zh: z.string() });
+
+export const Consent = z.object({
+  accepted: z.array(z.string().max(100_000)).max(1000),
+  word: z.string().max(1000).optional(),
+});
+
+/** What a user may add when starting, resuming or approving a run. */
+export const StartOptions = z.object({
+  overrideReason: z
+    .string()
+    .trim()
+    .min(1)
+    .max(500)
+    .optional()
+    .describe('Why the run must start during a freeze. Administrators only.'),
+  startAt: z.iso.datetime({ offset: true }).optional().describe('When to start. At most 30 days ahead.'),
+  note: z.string().trim().max(1000).optional().describe('Stored with the request, such as a ticket number.'),
+});
+export type StartOptions = z.infer<typeof StartOptions>;
+
+/** A run has started, or a request is waiting for its approval or its start time. */
+export type Started = { state: 'started'; runId: string } | { state: 'waiting'; requestId: string };
+
+export const RequestState = z.enum([
+  'pending',
+  'scheduled',
+  'started',
+  'rejected',
+  'withdrawn',
+  'expired',
+  'void',
+  'missed',
+  'blocked',
+]);
+export type RequestState = z.infer<typeof RequestState>;
+
+export const RequestRef = z.object({ clusterId: z.string().max(64), id: z.string().max(64) });
+export type RequestRef = z.infer<typeof RequestRef>;
+
+export const RequestSummary = z.object({
+  id: z.string(),
+  clusterId: z.string(),
+  clusterName: z.string(),
+  operation: z.string().describe('The name of the operation, or "resume".'),
+  title: Sentence,
+  state: RequestState,
+  note: z.string(),
+  requestedBy: z.string(),
+  requestedById: z.string().nullable(),
+  approvedBy: z.string().nullable(),
+  approvedAt: z.string().nullable(),
+  closedBy: z.string().nullable().describe('Who rejected or withdrew the request.'),
+  comment: z.string().describe('The note of the user who approved or rejected the request.'),
+  overrideReason: z.string().nullable(),
+  startAt: z.string().nullable(),
+  expiresAt: z.string(),
+  createdAt: z.string(),
+  endedAt: z.string().nullable(),
+  runId: z.string().nullable(),
+  error: z.object({ code: z.string(), text: Sentence, remedy: Sentence.optional() }).nullable(),
+});
+export type RequestSummary = z.infer<typeof RequestSummary>;
+
+/** What the requester saw, kept for the approver. */
+export interface StoredReview {
+  findings: Finding[];
+  stages: StageOutline[];
+  diffs: DocumentDiff[];
+  /** The operation's input without secrets, as pairs of name and value. */
+  parameters: [string, string][];
+}
+
+/** How change control applies to one plan and one user. */
+export interface Control {
+  approval: boolean;
+  /** The current and coming freezes. Empty if the plan is not disruptive. */
+  freezes: Freeze[];
+  estimateMs: number;
+  mayOverride: boolean;
+}
+
+export interface RequestView extends RequestSummary {
+  review: StoredReview;
+}

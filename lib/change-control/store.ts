@@ -1,0 +1,125 @@
+import 'server-only';
+import { randomUUID } from 'node:crypto';
+import type { Actor } from '@/lib/audit/write';
+import { db, type Tx } from '@/lib/db/client';
+import type { ChangeRequest } from '@/lib/db/generated/client';
+import { AppError } from '@/lib/errors';
+import type { Consent } from '@/lib/operations/operation';
+import { MINUTE } from '@/lib/runs/steps';
+import { json } from '@/lib/runs/store';
+import { seal, unseal } from '@/lib/secrets/seal';
+import { notOpen } from './errors';
+import { recordEvent } from './events';
+import type { RequestState } from './schemas';
+import { type Intent, type Subject, storedReview } from './subject';
+
+/** How long a request without a start time waits for approval. Covers a weekend. */
+const PENDING_MS = 72 * 60 * MINUTE;
+/** How late a scheduled run may start. */
+export const GRACE_MS = 15 * MINUTE;
+const MAX_OPEN = 100;
+
+export const openStates: RequestState[] = ['pending', 'scheduled'];
+
+/** An administrator's permission to start during one freeze. */
+export interface Override {
+  by: Actor;
+  reason: string;
+  /** The end of that freeze. */
+  until: number | null;
+}
+
+/** Encrypted as a whole: any input may hold a secret, and the fingerprint would let a short one be guessed. */
+interface Payload {
+  intent: Intent;
+  consent: Consent;
+  fingerprint: string;
+}
+
+const contextOf = (id: string) => `change-request:${id}:payload`;
+
+/** Throws CHANGE-NOT-OPEN for a closed request, whose payload is deleted. */
+export function payloadOf({ id, payloadSealed }: ChangeRequest): Payload {
+  if (!payloadSealed) throw notOpen();
+  return JSON.parse(unseal(payloadSealed, contextOf(id)));
+}
+
+export const partiesOf = (row: Pick<ChangeRequest, 'requester' | 'approver' | 'override'>) =>
+  row as unknown as { requester: Actor; approver: Actor | null; override: Override | null };
+
+interface NewRequest extends Omit<Payload, 'fingerprint'> {
+  subject: Subject;
+  needsApproval: boolean;
+  startAt: Date | undefined;
+  override: Override | undefined;
+  note: string;
+}
+
+/** Stores a request that waits for approval or for its start time, and returns its id. */
+export async function insertRequest(tx: Tx, request: NewRequest, actor: Actor): Promise<string> {
+  const { intent, consent, subject, needsApproval, startAt, override, note } = request;
+  const { clusterId, plan } = subject;
+  if ((await tx.changeRequest.count({ where: { clusterId, state: { in: openStates } } })) >= MAX_OPEN)
+    throw new AppError('CHANGE-TOO-MANY', {
+      en: 'This cluster already has 100 open requests.',
+      zh: '该集群已有 100 个未处理的申请。',
+      remedy: { en: 'Withdraw or reject some of them first.', zh: '请先撤回或驳回部分申请。' },
+    });
+  const id = randomUUID();
+  const payload: Payload = { intent, consent, fingerprint: subject.fingerprint() };
+  await tx.changeRequest.create({
+    data: {
+      id,
+      clusterId,
+      operation: intent.kind,
+      title: json(plan.title),
+      state: needsApproval ? 'pending' : 'scheduled',
+      payloadSealed: seal(JSON.stringify(payload), contextOf(id)),
+      reviewed: json(storedReview(intent, subject)),
+      note,
+      requester: json(actor),
+      ...(override && { override: json(override) }),
+      startAt: startAt ?? null,
+      expiresAt: new Date(startAt ? startAt.getTime() + GRACE_MS : Date.now() + PENDING_MS),
+    },
+  });
+  const action = needsApproval ? 'change.request' : 'change.schedule';
+  const details = { title: plan.title, startAt, note, reason: override?.reason };
+  await recordEvent(tx, actor, { action, clusterId, requestId: id, details });
+  return id;
+}
+
+type Ending =
+  | { state: 'rejected' | 'withdrawn'; by: Actor; comment?: string }
+  | { state: 'expired' | 'void' | 'missed' | 'blocked'; error?: AppError };
+
+/** The actor of events that no user caused. */
+const DECK: Actor = { userName: 'schedule' };
+
+/** Closes an open request without a run. Returns false if its state has changed since `row` was read. */
+export function closeRequest(row: ChangeRequest, ending: Ending): Promise<boolean> {
+  const { id, clusterId, title } = row;
+  const { state, by, comment, error } = { by: undefined, comment: undefined, error: undefined, ...ending };
+  const data = {
+    state,
+    endedAt: new Date(),
+    payloadSealed: null,
+    ...(by && { closedBy: by.userName }),
+    ...(comment && { comment }),
+    ...(error && { error: json({ code: error.code, text: error.text, remedy: error.detail.remedy }) }),
+  };
+  return db().$transaction(async (tx) => {
+    const where = { id, state: { equals: row.state, in: openStates } };
+    if ((await tx.changeRequest.updateMany({ where, data })).count === 0) return false;
+    const details = { title, note: comment, code: error?.code, reason: error?.text };
+    const outcome = error ? 'failed' : 'ok';
+    await recordEvent(tx, by ?? DECK, {
+      action: `change.${state}`,
+      clusterId,
+      requestId: id,
+      outcome,
+      details,
+    });
+    return true;
+  });
+}

@@ -1,0 +1,109 @@
+import 'server-only';
+import type { Actor } from '@/lib/audit/write';
+import { allowRunRetry } from '@/lib/clusters/rejected-logins';
+import { hideSecrets } from '@/lib/config/secret-values';
+import { db, type Tx } from '@/lib/db/client';
+import { forbids } from '@/lib/finding';
+import { type Kind, operations } from '@/lib/operations/kinds';
+import {
+  type Consent,
+  decide,
+  examineWhole,
+  type Operation,
+  type Review,
+  refusal,
+  requireConsent,
+  reviewOf,
+  startExamined,
+} from '@/lib/operations/operation';
+import type { ConfigReview } from '@/lib/revisions/types';
+import type { Clearance } from '@/lib/runs/guards';
+import { outlineOf } from '@/lib/runs/outline';
+import type { Plan } from '@/lib/runs/plan';
+import { remainingWork, resumeRun } from '@/lib/runs/resume';
+import { sha256 } from '@/lib/sha256';
+import { stillApproved } from './guard';
+import type { StoredReview } from './schemas';
+
+/** What a user asks for: an operation, or resuming a run. */
+export type Intent = { kind: Kind; input: unknown } | { kind: 'resume'; input: { runId: string } };
+
+/** An intent as it would be carried out now. */
+export interface Subject {
+  clusterId: string;
+  /** The steps that would run. */
+  plan: Plan;
+  review: Review<unknown>;
+  /** An earlier approval covers it. */
+  approved: boolean;
+  /** Equal for two examinations exactly if they would do the same. Throws the first finding that blocks the plan. */
+  fingerprint(): string;
+  requireConsent(consent: Consent, actor: Actor): Promise<void>;
+  start(actor: Actor, clearance: Clearance, also: (tx: Tx, runId: string) => Promise<void>): Promise<string>;
+}
+
+const all: Record<Kind, Operation<{ clusterId: string }, unknown, unknown>> = operations;
+
+/** Every examination has its own id and time, so fingerprints are taken from a plan made with these. */
+const FIXED = { id: '00000000-0000-4000-8000-000000000000', at: '2000-01-01T00:00:00.000Z' };
+/** Sizes, and the timeouts derived from them, grow with the data. They do not change what a step does. */
+const MEASURED = /^(timeoutMs|bytes|rows)$|Bytes$|Rows$/;
+
+const hashOf = (value: unknown) =>
+  sha256(JSON.stringify(value, (key, item) => (typeof item === 'number' && MEASURED.test(key) ? 0 : item)));
+
+async function operationSubject(kind: Kind, given: unknown): Promise<Subject> {
+  const operation = all[kind];
+  const input = operation.input.parse(given);
+  const examined = await examineWhole(operation, input);
+  return {
+    clusterId: input.clusterId,
+    plan: examined.plan,
+    review: reviewOf(operation, examined),
+    approved: false,
+    fingerprint() {
+      const blockers = examined.findings.filter(forbids);
+      if (blockers.length > 0) throw refusal(blockers);
+      return hashOf(decide(operation, { ...examined.it, ...FIXED }).plan);
+    },
+    requireConsent: (consent, actor) => requireConsent(operation, examined, consent, actor),
+    start: (actor, clearance, also) => startExamined(operation, examined, actor, { clearance, also }),
+  };
+}
+
+async function resumeSubject(runId: string): Promise<Subject> {
+  const { clusterId, status, attempt, plan } = await remainingWork(runId);
+  const title = { en: `Resume “${plan.title.en}”`, zh: `继续执行“${plan.title.zh}”` };
+  return {
+    clusterId,
+    plan: { ...plan, title },
+    review: { findings: [], stages: outlineOf(plan) },
+    approved: await stillApproved(db(), runId, status),
+    fingerprint: () => hashOf({ attempt, plan }),
+    requireConsent: async () => undefined,
+    async start(actor, clearance, also) {
+      await allowRunRetry(runId);
+      await resumeRun({ runId, actor, clearance, also });
+      return runId;
+    },
+  };
+}
+
+/** Checks and plans an intent. Changes nothing. */
+export function examineIntent(intent: Intent): Promise<Subject> {
+  return intent.kind === 'resume'
+    ? resumeSubject(intent.input.runId)
+    : operationSubject(intent.kind, intent.input);
+}
+
+/** Returns what the approver needs to see. */
+export function storedReview({ input }: Intent, { review }: Subject): StoredReview {
+  const diffs = (review.shown as Partial<ConfigReview> | undefined)?.diffs ?? [];
+  const parameters = Object.entries(hideSecrets(input as Record<string, unknown>))
+    .filter(([name, value]) => name !== 'clusterId' && name !== 'documents' && (value ?? '') !== '')
+    .map(([name, value]): [string, string] => [
+      name,
+      typeof value === 'string' ? value : JSON.stringify(value),
+    ]);
+  return { findings: review.findings, stages: review.stages, diffs, parameters };
+}
