@@ -1,5 +1,6 @@
 import { startAlerts } from '@/lib/alerts/boot';
 import { announceSetupToken } from '@/lib/auth/setup-token';
+import { startChangeControl } from '@/lib/change-control/boot';
 import { startLoginGuard } from '@/lib/clusters/rejected-logins';
 import { startNodePolicies } from '@/lib/clusters/session-policies';
 import { startCompatibilityJob } from '@/lib/compatibility/job';
@@ -58,6 +59,7 @@ async function bringUp(): Promise<void> {
   startPortVerifier();
   registerOperations();
   await startEngine();
+  startChangeControl();
   await startStatus();
   const clusterIds = () => glances().map(({ clusterId }) => clusterId);
   await startAlerts({ clusterIds, statusOf, onStatusChange });

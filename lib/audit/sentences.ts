@@ -26,6 +26,20 @@ const sentences = {
   'backup.delete': { en: 'Delete backup {backup}', zh: '删除备份 {backup}' },
   'backup.take': { en: 'Take backup {backup}', zh: '创建备份 {backup}' },
   'backup.verify': { en: 'Verify backup {backup} on {address}', zh: '校验 {address} 上的备份 {backup}' },
+  'change.approve': { en: 'Approve “{title}”', zh: '批准“{title}”' },
+  'change.blocked': { en: '“{title}” was blocked at its start time', zh: '“{title}”到达开始时间后被阻止' },
+  'change.expired': { en: 'The request for “{title}” expired', zh: '“{title}”的申请已过期' },
+  'change.lock': { en: 'Lock direct changes to {name}', zh: '锁定对 {name} 的直接变更' },
+  'change.missed': { en: '“{title}” missed its start time', zh: '“{title}”错过了开始时间' },
+  'change.override': { en: 'Override the freeze for “{title}”', zh: '在冻结期内强制执行“{title}”' },
+  'change.rejected': { en: 'Reject “{title}”', zh: '驳回“{title}”' },
+  'change.request': { en: 'Request approval for “{title}”', zh: '提交“{title}”的审批申请' },
+  'change.rules': { en: 'Edit the change control settings of {name}', zh: '修改 {name} 的变更管控设置' },
+  'change.schedule': { en: 'Schedule “{title}”', zh: '定时执行“{title}”' },
+  'change.started': { en: '“{title}” started as requested', zh: '“{title}”已按申请开始执行' },
+  'change.unlock': { en: 'Unlock direct changes to {name}', zh: '解锁对 {name} 的直接变更' },
+  'change.void': { en: 'The request for “{title}” became void', zh: '“{title}”的申请已失效' },
+  'change.withdrawn': { en: 'Withdraw “{title}”', zh: '撤回“{title}”' },
   'cluster.change-nodes': { en: 'Change the nodes of {name}', zh: '调整 {name} 的节点' },
   'cluster.allow-unencrypted': { en: 'Allow unencrypted logins to {node}', zh: '允许以明文登录 {node}' },
   'cluster.pin-certificate': { en: 'Trust the certificate of {node}', zh: '信任 {node} 的证书' },
@@ -149,7 +163,7 @@ interface Happened {
 
 const placeholder = /\{(\w+)\}/g;
 /** Details that a link or a name already shows. */
-const unshown = new Set(['runId', 'upgradeId', 'title', 'id']);
+const unshown = new Set(['runId', 'requestId', 'upgradeId', 'title', 'id']);
 
 const sentenceOf = (action: string): Text =>
   (sentences as Record<string, Text>)[action] ?? { en: action, zh: action };
