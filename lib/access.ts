@@ -81,6 +81,12 @@ export function visibleClusters(access: Access, needed: RoleName = 'viewer'): { 
   return { in: Object.keys(access.clusters).filter((id) => can(access, needed, id)) };
 }
 
+/** Like `visibleClusters`, narrowed to the cluster that a request asks for. A hidden cluster matches nothing. */
+export function wantedClusters(access: Access, wanted: string | undefined): { in: string[] } | undefined {
+  if (!wanted) return visibleClusters(access);
+  return { in: can(access, 'viewer', wanted) ? [wanted] : [] };
+}
+
 /** Returns the part of `access` that a token may use: at most its role, and only its clusters if it lists any. */
 export function narrowAccess(
   access: Access,

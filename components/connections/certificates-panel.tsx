@@ -15,7 +15,8 @@ import { useT } from '@/lib/i18n/client';
 
 interface Props {
   rows: CertificateRow[];
-  mayAccept: boolean;
+  /** Ids of the clusters whose certificates the user may accept. */
+  mayAccept: string[];
   accept: Action<AcceptCertificateInput, void>;
 }
 
@@ -124,8 +125,9 @@ export function CertificatesPanel({ rows, mayAccept, accept }: Props) {
     { en: 'Status', zh: '状态' },
     { en: 'Certificate (SHA-256)', zh: '证书（SHA-256）' },
   ];
-  const blocked =
-    !mayAccept && t({ en: 'Only administrators can accept certificates.', zh: '只有管理员可以接受证书。' });
+  const blocked = ({ clusterId }: CertificateRow) =>
+    !mayAccept.includes(clusterId) &&
+    t({ en: 'Only administrators can accept certificates.', zh: '只有管理员可以接受证书。' });
   return (
     <Panel title={title}>
       {rows.length === 0 ? (
@@ -148,7 +150,7 @@ export function CertificatesPanel({ rows, mayAccept, accept }: Props) {
                 <div className="flex items-center gap-2 whitespace-nowrap">
                   <Status row={row} />
                   {row.offered ? (
-                    <Button small blocked={blocked} onClick={() => setReviewed(row)}>
+                    <Button small blocked={blocked(row)} onClick={() => setReviewed(row)}>
                       {t({ en: 'Review…', zh: '核对…' })}
                     </Button>
                   ) : null}

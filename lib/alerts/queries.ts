@@ -1,4 +1,5 @@
 import 'server-only';
+import { type Access, fullAccess, visibleClusters, wantedClusters } from '@/lib/access';
 import { db } from '@/lib/db/client';
 import type { Prisma } from '@/lib/db/generated/client';
 import { forNodes } from '@/lib/hosts/node-address';
@@ -50,7 +51,7 @@ async function rowsOf(alerts: Stored[]): Promise<AlertRow[]> {
 const mostOpen = 500;
 
 /** Returns the open alerts, of all clusters or of one: the gravest first, then the newest. */
-export async function openAlerts(clusterId?: string): Promise<OpenAlerts> {
+export async function openAlerts(clusterId?: string | { in: string[] }): Promise<OpenAlerts> {
   const found = await db().alert.findMany({
     where: { clearedAt: null, ...(clusterId !== undefined && { clusterId }) },
     include,
@@ -65,10 +66,13 @@ export async function openAlerts(clusterId?: string): Promise<OpenAlerts> {
 const pageSize = 50;
 
 /** Returns one page of alerts that are over or open, newest first; `next` is the `after` of the following page. */
-export async function alertHistory(filter: HistoryFilter): Promise<{ rows: AlertRow[]; next?: string }> {
+export async function alertHistory(
+  filter: HistoryFilter,
+  access: Access = fullAccess,
+): Promise<{ rows: AlertRow[]; next?: string }> {
   const { cluster, rule, severity, after } = filter;
   const found = await db().alert.findMany({
-    where: { clusterId: cluster || undefined, rule, severity },
+    where: { clusterId: wantedClusters(access, cluster), rule, severity },
     include,
     orderBy: [{ raisedAt: 'desc' }, { id: 'desc' }],
     take: pageSize + 1,
@@ -80,9 +84,9 @@ export async function alertHistory(filter: HistoryFilter): Promise<{ rows: Alert
 }
 
 /** Returns the clusters that have or had alerts, for the filter's list. */
-export async function alertedClusters(): Promise<{ id: string; name: string }[]> {
+export async function alertedClusters(access: Access = fullAccess): Promise<{ id: string; name: string }[]> {
   return db().cluster.findMany({
-    where: { alerts: { some: {} } },
+    where: { id: visibleClusters(access), alerts: { some: {} } },
     select: { id: true, name: true },
     orderBy: { name: 'asc' },
   });

@@ -1,4 +1,5 @@
 import 'server-only';
+import type { Access } from '@/lib/access';
 import { db } from '@/lib/db/client';
 import { csvLine, csvMark, noFormula } from '@/lib/format/csv';
 import { zoned } from '@/lib/format/zones';
@@ -30,10 +31,10 @@ function lineOf(row: AuditRow, locale: Locale, zone: string | undefined): string
   return csvLine(cells.map(noFormula));
 }
 
-async function* linesOf(filter: AuditFilter, locale: Locale): AsyncGenerator<string> {
+async function* linesOf(filter: AuditFilter, locale: Locale, access?: Access): AsyncGenerator<string> {
   yield csvMark + csvLine(heads[locale]);
   for (let before = filter.before; ; ) {
-    const { rows, next } = await auditPage({ ...filter, ...(before && { before }) });
+    const { rows, next } = await auditPage({ ...filter, ...(before && { before }) }, access);
     yield rows.map((row) => lineOf(row, locale, filter.zone)).join('');
     if (next === undefined) return;
     before = next;
@@ -48,5 +49,5 @@ export async function auditCsv(
 ): Promise<AsyncGenerator<string>> {
   const last = await db().auditEntry.findFirst({ select: { id: true }, orderBy: { id: 'desc' } });
   await writeAudit(db(), actor, { action: 'audit.export', details: filter });
-  return linesOf({ before: (last?.id ?? 0) + 1, ...filter }, locale);
+  return linesOf({ before: (last?.id ?? 0) + 1, ...filter }, locale, actor.access);
 }

@@ -1,5 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
+import { type Access, fullAccess, visibleClusters } from '@/lib/access';
 import { db } from '@/lib/db/client';
 import { dayBegins, isZone } from '@/lib/format/zones';
 
@@ -46,6 +47,12 @@ function timeOf({ range, from, to, zone }: AuditFilter) {
   };
 }
 
+/** Returns a Prisma filter for the entries that a user sees: all, or those about their clusters. */
+export function visibleEntries(access: Access): { objectType?: string; objectId?: { in: string[] } } {
+  const objectId = visibleClusters(access);
+  return objectId ? { objectType: 'cluster', objectId } : {};
+}
+
 function where(filter: AuditFilter) {
   const { text } = filter;
   const has = { contains: text };
@@ -59,9 +66,12 @@ function where(filter: AuditFilter) {
 }
 
 /** Returns one page of the audit trail, newest first; `next` is the `before` of the following page. */
-export async function auditPage(filter: AuditFilter): Promise<{ rows: AuditRow[]; next?: number }> {
+export async function auditPage(
+  filter: AuditFilter,
+  access: Access = fullAccess,
+): Promise<{ rows: AuditRow[]; next?: number }> {
   const found = await db().auditEntry.findMany({
-    where: where(filter),
+    where: { ...where(filter), ...visibleEntries(access) },
     orderBy: { id: 'desc' },
     take: pageSize + 1,
   });
@@ -81,8 +91,9 @@ export async function auditPage(filter: AuditFilter): Promise<{ rows: AuditRow[]
 }
 
 /** Returns the actions that occur, for the filter's list. */
-export async function auditActions(): Promise<string[]> {
+export async function auditActions(access: Access): Promise<string[]> {
   const found = await db().auditEntry.findMany({
+    where: visibleEntries(access),
     distinct: ['action'],
     select: { action: true },
     orderBy: { action: 'asc' },

@@ -17,6 +17,12 @@ export async function clusterOfRun(runId: string): Promise<string | null> {
   return run?.clusterId ?? null;
 }
 
+/** Returns the cluster of an alert, or null if it has none or does not exist. */
+export async function clusterOfAlert(id: string): Promise<string | null> {
+  const alert = await db().alert.findUnique({ where: { id }, select: { clusterId: true } });
+  return alert?.clusterId ?? null;
+}
+
 /** Returns the highest role held anywhere. Throws AUTH-FORBIDDEN if it is too low. */
 export function requireAnywhere(access: Access, needed: RoleName): RoleName {
   const role = highestRole(access);

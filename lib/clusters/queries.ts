@@ -1,4 +1,5 @@
 import 'server-only';
+import { type Access, fullAccess, visibleClusters } from '@/lib/access';
 import { db } from '@/lib/db/client';
 import type { Prisma } from '@/lib/db/generated/client';
 import { forNodes } from '@/lib/hosts/node-address';
@@ -38,14 +39,18 @@ function summary(cluster: Stored): ClusterSummary {
 }
 
 /** Returns all clusters and drafts in order of names. */
-export async function listClusters(): Promise<ClusterSummary[]> {
-  return (await db().cluster.findMany({ include, orderBy: { name: 'asc' } })).map(summary);
+export async function listClusters(access: Access = fullAccess): Promise<ClusterSummary[]> {
+  return (
+    await db().cluster.findMany({ where: { id: visibleClusters(access) }, include, orderBy: { name: 'asc' } })
+  ).map(summary);
 }
 
 /** Returns the deployed clusters with the aliases of their nodes, in order of names. */
-export async function clusterNodes(): Promise<{ id: string; name: string; nodes: string[] }[]> {
+export async function clusterNodes(
+  access: Access = fullAccess,
+): Promise<{ id: string; name: string; nodes: string[] }[]> {
   const clusters = await db().cluster.findMany({
-    where: { deployedAt: { not: null } },
+    where: { id: visibleClusters(access), deployedAt: { not: null } },
     select: { id: true, name: true, spec: true },
     orderBy: { name: 'asc' },
   });

@@ -5,8 +5,9 @@ import { claimsOf, type KnownCluster } from '@/lib/hosts/claims';
 import { forNodes } from '@/lib/hosts/node-address';
 import type { Plan } from '@/lib/runs/plan';
 import { activeStatuses } from '@/lib/runs/transitions';
-import type { Claims } from '@/lib/topology/claims';
+import { type Claims, withoutAliases } from '@/lib/topology/claims';
 import { NodeSpec } from '@/lib/topology/spec';
+import { hasLimitedReaders } from './limited-readers';
 
 /** The arguments read from the step that records a node change. */
 const Joining = z.object({ wish: z.object({ add: z.array(NodeSpec.omit({ settings: true })) }) });
@@ -42,8 +43,10 @@ export async function readClaims(
   const hosts = await on.host.findMany({
     select: { address: true, nodeAddress: true, hostKey: true, facts: true },
   });
+  const unnamed = clusterId !== undefined && (await hasLimitedReaders(clusterId, on));
   const known = clusters.map(({ _count, runs, deployedAt, installations, ...cluster }) => ({
     ...cluster,
+    ...(unnamed && { name: '' }),
     directories: installations.flatMap(({ dir, places, host }) =>
       [dir, ...Object.values(places ?? {})]
         .filter((each) => typeof each === 'string')
@@ -52,5 +55,6 @@ export async function readClaims(
     begun: deployedAt !== null || _count.runs > 0,
     joining: runs.flatMap(({ plan }) => joiningNodes(plan as unknown as Plan)),
   }));
-  return claimsOf(clusterId, known, hosts.map(forNodes));
+  const claims = claimsOf(clusterId, known, hosts.map(forNodes));
+  return unnamed ? withoutAliases(claims) : claims;
 }

@@ -1,8 +1,10 @@
 import 'server-only';
+import { type Access, fullAccess } from '@/lib/access';
 import { db } from '@/lib/db/client';
 import type { Finding } from '@/lib/finding';
 import { HostFacts } from './probe/facts-schema';
 import type { HostRow } from './schemas';
+import { shownHost, visibleHosts } from './visible';
 
 const include = {
   credential: true,
@@ -12,8 +14,8 @@ const include = {
 
 type Stored = NonNullable<Awaited<ReturnType<typeof readOne>>>;
 
-function readOne(id: string) {
-  return db().host.findUnique({ where: { id }, include });
+function readOne(id: string, access: Access) {
+  return db().host.findFirst({ where: { id, ...visibleHosts(access) }, include });
 }
 
 function toRow(host: Stored): HostRow {
@@ -40,15 +42,15 @@ function toRow(host: Stored): HostRow {
 }
 
 /** Returns the inventory in order of names, with facts and findings of the last check and without any secret. */
-export async function listHosts(): Promise<HostRow[]> {
-  const hosts = await db().host.findMany({ include, orderBy: { name: 'asc' } });
-  return hosts.map(toRow);
+export async function listHosts(access: Access = fullAccess): Promise<HostRow[]> {
+  const hosts = await db().host.findMany({ where: visibleHosts(access), include, orderBy: { name: 'asc' } });
+  return hosts.map((host) => shownHost(toRow(host), access));
 }
 
 /** Returns one host, or undefined. */
-export async function getHost(id: string): Promise<HostRow | undefined> {
-  const host = await readOne(id);
-  return host ? toRow(host) : undefined;
+export async function getHost(id: string, access: Access = fullAccess): Promise<HostRow | undefined> {
+  const host = await readOne(id, access);
+  return host ? shownHost(toRow(host), access) : undefined;
 }
 
 /** Returns all hosts by name, for choices. */

@@ -1,4 +1,5 @@
 import 'server-only';
+import { type Access, fullAccess, visibleClusters } from '@/lib/access';
 import { type Actor, about, writeAudit } from '@/lib/audit/write';
 import { db } from '@/lib/db/client';
 import type { Licence as Stored } from '@/lib/db/generated/client';
@@ -46,6 +47,8 @@ export async function addLicence(
 }
 
 /** Returns all licences, newest first, without their content. */
-export async function listLicences(): Promise<LicenceRow[]> {
-  return (await db().licence.findMany({ orderBy: { createdAt: 'desc' } })).map(toRow);
+export async function listLicences(access: Access = fullAccess): Promise<LicenceRow[]> {
+  const id = visibleClusters(access);
+  const where = id && { OR: [{ clusters: { none: {} } }, { clusters: { some: { id } } }] };
+  return (await db().licence.findMany({ where, orderBy: { createdAt: 'desc' } })).map(toRow);
 }

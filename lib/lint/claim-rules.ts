@@ -90,8 +90,8 @@ function neighbours({ processes }: Model, claims: Claims): Finding[] {
   return [...groupBy(ports, ({ owner }) => owner.name)].map(([name, theirs]) => {
     const list = some([...new Set(theirs.map(({ port }) => port))].sort((a, b) => a - b).map(String));
     return finding.info('V-TOP-22', {
-      en: `${name} uses ports ${list.en} on these hosts, so this cluster was given different ports`,
-      zh: `这些主机上的端口 ${list.zh} 属于 ${name}，因此本集群使用其他端口`,
+      en: `${name || 'Another cluster'} uses ports ${list.en} on these hosts, so this cluster was given different ports`,
+      zh: `这些主机上的端口 ${list.zh} 属于${name ? ` ${name}` : '其他集群'}，因此本集群使用其他端口`,
     });
   });
 }

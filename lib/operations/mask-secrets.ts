@@ -1,13 +1,16 @@
 import 'server-only';
+import { type Access, can, fullAccess } from '@/lib/access';
 import { getCluster } from '@/lib/clusters/queries';
 import type { ClusterView } from '@/lib/clusters/schemas';
 import { hideSecrets } from '@/lib/config/secret-values';
+import { usableHosts } from '@/lib/hosts/visible';
 import { checkDrift, driftReport } from '@/lib/revisions/drift';
 import { getRevision } from '@/lib/revisions/history';
 import type { ConfigView, DriftReport, RevisionView } from '@/lib/revisions/types';
 import { configView } from '@/lib/revisions/view';
 import { hasRole, type RoleName } from '@/lib/roles';
 import { sha256 } from '@/lib/sha256';
+import { claimsOn, serverOf } from '@/lib/topology/claims';
 import type { SetupView } from './nodes/schemas';
 import { setupView } from './nodes/view';
 
@@ -27,8 +30,15 @@ export async function editedDraft(id: string, reader: RoleName): Promise<Cluster
 }
 
 /** Returns what Nodes Setup begins with, without a secret; throws NOT-FOUND. */
-export async function shownSetup(clusterId: string): Promise<SetupView> {
-  return hideSecrets(await setupView(clusterId));
+export async function shownSetup(clusterId: string, access: Access = fullAccess): Promise<SetupView> {
+  const view = hideSecrets(await setupView(clusterId));
+  if (can(access, 'operator')) return view;
+  const usable = await usableHosts(access, clusterId);
+  const addresses = usable.map(({ address }) => address.toLowerCase());
+  const candidates = view.candidates.filter(({ id }) => usable.some((host) => host.id === id));
+  const servers = Object.fromEntries(addresses.map((address) => [address, serverOf(view.claims, address)]));
+  const { ports, begun } = claimsOn(view.claims, addresses);
+  return { ...view, candidates, claims: { servers, ports, directories: [], data: [], begun } };
 }
 
 /** Returns every configuration document as it is now; throws as `configView`. */

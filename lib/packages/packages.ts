@@ -1,6 +1,7 @@
 import 'server-only';
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
+import { type Access, fullAccess, visibleClusters } from '@/lib/access';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/audit/write';
 import { db } from '@/lib/db/client';
 import { overStates } from '@/lib/db/upgrade-states';
@@ -167,10 +168,10 @@ function deleteRow(id: string, actor: Actor): Promise<string | null> {
 }
 
 /** Returns all packages, newest first. */
-export async function listPackages(): Promise<PackageRow[]> {
+export async function listPackages(access: Access = fullAccess): Promise<PackageRow[]> {
   const rows = await db().package.findMany({
     orderBy: { createdAt: 'desc' },
-    include: { clusters: { select: { name: true } } },
+    include: { clusters: { where: { id: visibleClusters(access) }, select: { name: true } } },
   });
   return rows.map((p) => {
     const contents = (p.contents ?? {}) as { unpackedBytes?: number; fileCount?: number };

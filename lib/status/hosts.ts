@@ -1,4 +1,5 @@
 import 'server-only';
+import type { Access } from '@/lib/access';
 import { getHost, listHosts } from '@/lib/hosts/queries';
 import type { HostRow } from '@/lib/hosts/schemas';
 import { statusHub } from './hub';
@@ -16,13 +17,13 @@ const now = (host: HostRow, silent: Set<string>): HostRow =>
   silent.has(host.nodeAddress ?? host.address) ? { ...host, silent: true } : host;
 
 /** Returns the inventory with what the live status knows of each host. */
-export async function hostsNow(): Promise<HostRow[]> {
+export async function hostsNow(access: Access): Promise<HostRow[]> {
   const silent = silentHosts();
-  return (await listHosts()).map((host) => now(host, silent));
+  return (await listHosts(access)).map((host) => now(host, silent));
 }
 
 /** Returns one host the same way, or undefined. */
-export async function hostNow(id: string): Promise<HostRow | undefined> {
-  const host = await getHost(id);
+export async function hostNow(id: string, access: Access): Promise<HostRow | undefined> {
+  const host = await getHost(id, access);
   return host && now(host, silentHosts());
 }

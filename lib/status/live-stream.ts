@@ -1,11 +1,13 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { constants, createGzip } from 'node:zlib';
+import { type Access, can, fullAccess } from '@/lib/access';
 import { hasDiskSpace } from '@/lib/db/disk-space';
 import { singleton } from '@/lib/singleton';
 import { type EventWriter, eventStream } from '@/lib/sse';
 import { onHub, statusHub } from './hub';
 import { glances, statusOf, watchStatus } from './status';
+import { visibleCounts } from './visible';
 import type { LiveEvents } from './wire';
 import { WireSender } from './wire-sender';
 
@@ -18,6 +20,8 @@ const MAX_VISIBLE = 200;
 export interface LiveStreamOptions {
   /** The cluster whose status is sent. Without it, only global events are sent. */
   clusterId?: string;
+  /** The reader's access. The stream carries nothing of other clusters. */
+  access?: Access;
   /** The browser takes gzip. */
   gzip: boolean;
   /** Aborted when the reader leaves. */
@@ -35,7 +39,9 @@ export function setVisible(stream: string, aliases: string[]): boolean {
 
 /** Returns the server-sent events of one tab (`LiveEvents`); it ends after ten minutes, at shutdown and when the reader leaves. */
 export function liveEventStream(options: LiveStreamOptions): ReadableStream<Uint8Array> {
-  return eventStream(options.signal, BUFFER_BYTES, (out) => new LiveStream(options, out));
+  const { clusterId, access = fullAccess, ...rest } = options;
+  const allowed = { ...rest, access, ...(can(access, 'viewer', clusterId) && { clusterId }) };
+  return eventStream(options.signal, BUFFER_BYTES, (out) => new LiveStream(allowed, out));
 }
 
 /** Counts raw and compressed bytes. Next does not report its compressed size, so the data is compressed again here. */
@@ -64,17 +70,21 @@ class LiveStream {
   private allowance = { bytes: BYTES_PER_S, at: Date.now(), sent: 0 };
 
   constructor(
-    private readonly options: LiveStreamOptions,
+    private readonly options: LiveStreamOptions & { access: Access },
     private readonly out: EventWriter,
   ) {
     this.counted = meter(out, options.gzip);
+    const { access } = options;
+    const sees = (clusterId: string) => can(access, 'viewer', clusterId);
     const ends = [
       onHub('status', ({ clusterId }) => this.push(clusterId)),
-      onHub('glances', (changed, gone) =>
-        this.send('glances', { changed, ...(gone.length > 0 ? { gone } : {}) }),
-      ),
-      onHub('alerts', (counts) => this.send('alerts', counts)),
-      onHub('run', (nudge) => this.send('run', nudge)),
+      onHub('glances', (allChanged, allGone) => {
+        const [changed, gone] = [allChanged.filter(({ clusterId }) => sees(clusterId)), allGone.filter(sees)];
+        if (changed.length + gone.length > 0)
+          this.send('glances', { changed, ...(gone.length > 0 ? { gone } : {}) });
+      }),
+      onHub('alerts', (counts) => this.send('alerts', visibleCounts(counts, access))),
+      onHub('run', (nudge) => sees(nudge.clusterId) && this.send('run', nudge)),
     ];
     const beat = setInterval(() => this.beat(), BEAT_MS);
     streams().set(this.id, this);
@@ -86,8 +96,8 @@ class LiveStream {
       statusHub().streams--;
     });
     this.send('hello', { stream: this.id });
-    this.send('glances', { changed: glances() });
-    this.send('alerts', statusHub().alerts);
+    this.send('glances', { changed: glances(access) });
+    this.send('alerts', visibleCounts(statusHub().alerts, access));
     this.beat();
   }
 

@@ -1,7 +1,9 @@
 import 'server-only';
+import { type Access, can, fullAccess } from '@/lib/access';
 import { hasDiskSpace } from '@/lib/db/disk-space';
 import { onHub, statusHub } from './hub';
 import type { ClusterGlance, ClusterStatus } from './types';
+import { visibleCounts } from './visible';
 import type { LiveNow } from './wire';
 
 /** Longer than such a tab waits between two questions. */
@@ -13,8 +15,8 @@ export function statusOf(clusterId: string): ClusterStatus | undefined {
 }
 
 /** Returns the line of every deployed cluster for the clusters page. */
-export function glances(): ClusterGlance[] {
-  return [...statusHub().glances.values()];
+export function glances(access: Access = fullAccess): ClusterGlance[] {
+  return [...statusHub().glances].flatMap(([id, glance]) => (can(access, 'viewer', id) ? [glance] : []));
 }
 
 /** Calls `listener` on each status change. Returns a function that unsubscribes. */
@@ -32,7 +34,8 @@ export function watchStatus(clusterId: string, signal: AbortSignal): void {
 }
 
 /** Returns one snapshot of the live stream's data. The caller counts as a viewer until its next request is due. */
-export function liveNow(clusterId: string | undefined): LiveNow {
+export function liveNow(wanted: string | undefined, access: Access = fullAccess): LiveNow {
+  const clusterId = can(access, 'viewer', wanted) ? wanted : undefined;
   const status = clusterId ? statusOf(clusterId) : undefined;
   if (clusterId) {
     const left = new AbortController();
@@ -41,8 +44,8 @@ export function liveNow(clusterId: string | undefined): LiveNow {
   }
   return {
     now: Date.now(),
-    glances: glances(),
-    alerts: statusHub().alerts,
+    glances: glances(access),
+    alerts: visibleCounts(statusHub().alerts, access),
     ...(status && { status }),
     ...(!hasDiskSpace() && { diskFull: true }),
   };

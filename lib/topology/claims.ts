@@ -7,7 +7,7 @@ import type { ClusterSpec, NodeSpec } from './spec';
 export interface Owner {
   /** `cluster`: its nodes are on the host, or on their way; `draft`: nothing of it is there yet; `program`: seen on the host. */
   kind: 'cluster' | 'draft' | 'program';
-  /** Name of the cluster, or the program with its pid; empty for a program whose owner Deck may not see. */
+  /** Name of the cluster, or the program with its pid; empty if the reader or Deck may not know it. */
   name: string;
   /** The node that has the port. */
   alias?: string;
@@ -60,6 +60,15 @@ export function claimsOn(claims: Claims, addresses: readonly string[]): Claims {
 /** Returns the claims of clusters and drafts, without those of other processes. */
 export function ofClusters(claims: Claims): Claims {
   return { ...claims, ports: claims.ports.filter(({ owner }) => owner.kind !== 'program') };
+}
+
+/** Returns the claims without the aliases of other clusters' nodes. */
+export function withoutAliases(claims: Claims): Claims {
+  const strip = <T extends { owner: Owner }>(claim: T): T => {
+    const { alias: _alias, ...owner } = claim.owner;
+    return { ...claim, owner };
+  };
+  return { ...claims, ports: claims.ports.map(strip), data: claims.data.map(strip) };
 }
 
 /** Returns a lookup of a port's owner. A draft that yields is returned only if there is no other owner. */
@@ -147,6 +156,8 @@ export function freeDirectory(
 }
 
 function belongs(what: string, { kind, name }: Owner): Text {
+  if (kind !== 'program' && !name)
+    return { en: `${what} belongs to another cluster`, zh: `${what} 属于其他集群` };
   if (kind === 'cluster')
     return { en: `${what} belongs to the cluster ${name}`, zh: `${what} 属于集群 ${name}` };
   if (kind === 'draft') return { en: `${what} belongs to the draft ${name}`, zh: `${what} 属于草稿 ${name}` };
@@ -159,13 +170,13 @@ function belongs(what: string, { kind, name }: Owner): Text {
 }
 
 const wanted = (what: string, name: string): Text => ({
-  en: `The newer draft ${name} also uses ${what}, so that draft will have to be changed`,
+  en: `${name ? `The newer draft ${name}` : 'A newer draft'} also uses ${what}, so that draft will have to be changed`,
   zh: `较晚创建的草稿 ${name} 也使用 ${what}，该草稿须另行选择`,
 });
 
 function remedyFor(owner: Owner, choose: Text): Text {
   const { kind, name } = owner;
-  if (kind === 'draft')
+  if (kind === 'draft' && name)
     return {
       en: `${choose.en}, or delete the draft ${name}, which has the earlier reservation.`,
       zh: `${choose.zh}，或删除先占用它的草稿 ${name}。`,

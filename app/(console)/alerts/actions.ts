@@ -9,14 +9,18 @@ import { deletePattern, PatternInput, savePattern } from '@/lib/alerts/log-patte
 import { RuleInput, resetRule, saveRule } from '@/lib/alerts/rules';
 import { testChannel } from '@/lib/alerts/test-channel';
 import { defineAction } from '@/lib/auth/action';
+import { clusterOfAlert } from '@/lib/auth/scope';
 import { asChange } from '../change';
 
 const rules = '/alerts/rules';
 const channels = '/alerts/channels';
 const Id = z.object({ id: z.string() });
 
-export const acknowledgeAlertAction = defineAction('operator', Id, ({ id }, { actor }) =>
-  acknowledgeAlert(id, actor),
+export const acknowledgeAlertAction = defineAction(
+  'operator',
+  Id,
+  ({ id }, { actor }) => acknowledgeAlert(id, actor),
+  { on: ({ id }) => clusterOfAlert(id) },
 );
 
 export const saveRuleAction = defineAction('administrator', RuleInput, asChange(saveRule, rules));

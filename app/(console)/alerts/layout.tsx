@@ -2,17 +2,19 @@ import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { LinkTabs } from '@/components/ui/link-tabs';
 import { PageHeader } from '@/components/ui/panel';
+import { pageUser } from '@/lib/auth/session';
 import { getT } from '@/lib/i18n/locale';
 
 export const metadata: Metadata = { title: 'Alerts · 告警' };
 
 export default async function AlertsLayout({ children }: { children: ReactNode }) {
+  const { access } = await pageUser('viewer', 'any');
   const t = await getT();
   const tabs = [
     { href: '/alerts', label: t({ en: 'Open', zh: '当前告警' }) },
     { href: '/alerts/history', label: t({ en: 'History', zh: '历史' }) },
     { href: '/alerts/rules', label: t({ en: 'Rules', zh: '规则' }) },
-    { href: '/alerts/channels', label: t({ en: 'Channels', zh: '通知渠道' }) },
+    ...(access.deck ? [{ href: '/alerts/channels', label: t({ en: 'Channels', zh: '通知渠道' }) }] : []),
   ];
   return (
     <>

@@ -19,9 +19,9 @@ function readFilter(params: Params): AuditFilter {
 }
 
 export default async function AuditPage({ searchParams }: { searchParams: Promise<Params> }) {
-  await pageUser('viewer');
+  const { access } = await pageUser('viewer', 'any');
   const filter = readFilter(await searchParams);
-  const [t, page, actions] = await Promise.all([getT(), auditPage(filter), auditActions()]);
+  const [t, page, actions] = await Promise.all([getT(), auditPage(filter, access), auditActions(access)]);
   return (
     <>
       <PageHeader

@@ -49,6 +49,7 @@ export const addLicenceAction = defineAction(
   'operator',
   z.object({ fileName: z.string().max(200), base64: z.string().max(maxLicenceChars) }),
   ({ fileName, base64 }, { actor }) => addLicence({ fileName, bytes: Buffer.from(base64, 'base64') }, actor),
+  { on: 'any' },
 );
 
 export const preCheckAction = defineAction('operator', Id, async ({ id }, { actor }) => {
@@ -61,4 +62,6 @@ export const fixAction = defineAction(
   'operator',
   z.object({ clusterId: z.string(), address: z.string().max(253), fix: z.string().max(60) }),
   asChange(fixForCluster),
+  // A fix changes the host for every cluster on it.
+  { on: 'deck' },
 );

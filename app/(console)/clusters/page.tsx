@@ -13,8 +13,8 @@ import { hasRole } from '@/lib/roles';
 export const metadata: Metadata = { title: 'Clusters · 集群' };
 
 export default async function ClustersPage() {
-  const user = await pageUser('viewer');
-  const [t, clusters] = await Promise.all([getT(), listClusters()]);
+  const user = await pageUser('viewer', 'any');
+  const [t, clusters] = await Promise.all([getT(), listClusters(user.access)]);
   const mayOperate = hasRole(user.role, 'operator');
   const deployed = clusters.filter((cluster) => cluster.deployed);
   const drafts = clusters.filter((cluster) => !cluster.deployed);
@@ -38,10 +38,17 @@ export default async function ClustersPage() {
       {clusters.length === 0 ? (
         <Panel>
           <EmptyState title={t({ en: 'No clusters yet', zh: '还没有集群' })} action={ways}>
-            {t({
-              en: 'Deck guides you through six steps, from unpacking DolphinDB on your servers to the first query. You see every command and file before anything runs. You can also take over a cluster that is already running.',
-              zh: 'Deck 将引导您完成六个步骤：从在服务器上解压 DolphinDB 到第一次查询。执行之前会展示每条命令和每个文件。已在运行的集群可直接接管。',
-            })}
+            {t(
+              !user.access.deck
+                ? {
+                    en: 'Ask an administrator to give you access to a cluster.',
+                    zh: '请联系管理员为您授予集群的访问权限。',
+                  }
+                : {
+                    en: 'Deck guides you through six steps, from unpacking DolphinDB on your servers to the first query. You see every command and file before anything runs. You can also take over a cluster that is already running.',
+                    zh: 'Deck 将引导您完成六个步骤：从在服务器上解压 DolphinDB 到第一次查询。执行之前会展示每条命令和每个文件。已在运行的集群可直接接管。',
+                  },
+            )}
           </EmptyState>
         </Panel>
       ) : (

@@ -13,12 +13,15 @@ import { asChange } from '../change';
 
 const page = '/connections';
 
-export const retryLoginAction = defineAction('operator', RetryLoginInput, asChange(retryLogin, page));
+export const retryLoginAction = defineAction('operator', RetryLoginInput, asChange(retryLogin, page), {
+  on: ({ kind, targetId }) => (kind === 'dolphindb' ? targetId : null),
+});
 
 export const enterClusterPasswordAction = defineAction(
   'operator',
   NewPasswordInput,
   asChange(enterClusterPassword, page),
+  { on: ({ targetId }) => targetId },
 );
 
 /** Credentials are shared, so only administrators replace their secrets. */

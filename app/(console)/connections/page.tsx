@@ -2,11 +2,11 @@ import type { Metadata } from 'next';
 import { CertificatesPanel } from '@/components/connections/certificates-panel';
 import { RejectedLoginNotice } from '@/components/connections/rejected-login-notice';
 import { PageHeader, Panel } from '@/components/ui/panel';
+import { can, roleOn } from '@/lib/access';
 import { pageUser } from '@/lib/auth/session';
-import { listCertificates } from '@/lib/clusters/certificates';
-import { rejectedLogins, rejectedText } from '@/lib/clusters/rejected-logins';
+import { visibleConnections } from '@/lib/clusters/connection-problems';
+import { rejectedText } from '@/lib/clusters/rejected-logins';
 import { getT } from '@/lib/i18n/locale';
-import { hasRole } from '@/lib/roles';
 import {
   acceptCertificateAction,
   enterClusterPasswordAction,
@@ -17,8 +17,8 @@ import {
 export const metadata: Metadata = { title: 'Connections · 连接' };
 
 export default async function ConnectionsPage() {
-  const { role } = await pageUser('viewer');
-  const [t, logins, certificates] = await Promise.all([getT(), rejectedLogins(), listCertificates()]);
+  const { role, access } = await pageUser('viewer', 'any');
+  const [t, { logins, certificates }] = await Promise.all([getT(), visibleConnections(access)]);
   return (
     <>
       <PageHeader
@@ -44,7 +44,7 @@ export default async function ConnectionsPage() {
                 key={`${login.kind} ${login.targetId}`}
                 login={login}
                 title={rejectedText(login)}
-                userRole={role}
+                userRole={(login.kind === 'dolphindb' && roleOn(access, login.targetId)) || role}
                 retry={retryLoginAction}
                 enter={login.kind === 'dolphindb' ? enterClusterPasswordAction : enterHostPasswordAction}
               />
@@ -53,7 +53,9 @@ export default async function ConnectionsPage() {
         </Panel>
         <CertificatesPanel
           rows={certificates}
-          mayAccept={hasRole(role, 'administrator')}
+          mayAccept={certificates
+            .map(({ clusterId }) => clusterId)
+            .filter((id) => can(access, 'administrator', id))}
           accept={acceptCertificateAction}
         />
       </div>

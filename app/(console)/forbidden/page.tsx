@@ -4,18 +4,26 @@ import { getT } from '@/lib/i18n/locale';
 import { type RoleName, roleNames, roles } from '@/lib/roles';
 
 export default async function ForbiddenPage({ searchParams }: { searchParams: Promise<{ needs?: string }> }) {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', 'any');
   const [t, { needs }] = await Promise.all([getT(), searchParams]);
   const needed: RoleName = roles.find((role) => role === needs) ?? 'administrator';
+  const isLimited = !user.access.deck || Object.keys(user.access.clusters).length > 0;
   return (
     <Notice
       kind="warning"
       title={t({ en: 'You do not have access to this page.', zh: '您的角色无权访问此页面。' })}
     >
-      {t({
-        en: `This page requires the ${roleNames[needed].en} role, and you have the ${roleNames[user.role].en} role. An administrator can change your role in Settings.`,
-        zh: `需要“${roleNames[needed].zh}”角色，您的角色是“${roleNames[user.role].zh}”。管理员可在“设置”中调整。`,
-      })}
+      {t(
+        isLimited
+          ? {
+              en: `This page requires the ${roleNames[needed].en} role on its cluster or on all clusters. An administrator can change your roles in Settings.`,
+              zh: `需要对该集群或所有集群具有“${roleNames[needed].zh}”角色。管理员可在“设置”中调整。`,
+            }
+          : {
+              en: `This page requires the ${roleNames[needed].en} role, and you have the ${roleNames[user.role].en} role. An administrator can change your role in Settings.`,
+              zh: `需要“${roleNames[needed].zh}”角色，您的角色是“${roleNames[user.role].zh}”。管理员可在“设置”中调整。`,
+            },
+      )}
     </Notice>
   );
 }

@@ -10,10 +10,10 @@ import { hostActions } from './host-actions';
 export const metadata: Metadata = { title: 'Hosts · 主机' };
 
 export default async function HostsPage() {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', 'any');
   const [hosts, credentials] = await Promise.all([
-    hostsNow(),
-    credentialChoices({ userId: user.id, role: user.role }),
+    hostsNow(user.access),
+    user.access.deck ? credentialChoices({ userId: user.id, role: user.role }) : [],
   ]);
   return (
     <QueriesProvider>

@@ -10,7 +10,7 @@ export const metadata: Metadata = { title: 'Manual · 手册' };
 
 /** The table of contents. With `?for=PATH` it leads to the manual page for that console page. */
 export default async function ManualContents({ searchParams }: SearchProps): Promise<ReactNode> {
-  await pageUser('viewer');
+  await pageUser('viewer', 'any');
   const page = manualPageFor(String((await searchParams).for ?? ''));
   if (page) redirect(`/manual/${page}`);
   return <ManualPage />;

@@ -9,8 +9,12 @@ import { deletePackageAction, registerDownloadAction, registerImageAction } from
 export const metadata: Metadata = { title: 'Packages · 安装包' };
 
 export default async function PackagesPage() {
-  const user = await pageUser('viewer');
-  const [packages, base, repository] = await Promise.all([listPackages(), downloadBase(), imageRepository()]);
+  const user = await pageUser('viewer', 'any');
+  const [packages, base, repository] = await Promise.all([
+    listPackages(user.access),
+    downloadBase(),
+    imageRepository(),
+  ]);
   return (
     <PackagesView
       packages={packages}

@@ -1,6 +1,7 @@
 import type { Metadata } from 'next';
 import { RunsTable } from '@/components/run/runs-table';
 import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';
+import { visibleClusters } from '@/lib/access';
 import { pageUser } from '@/lib/auth/session';
 import { getT } from '@/lib/i18n/locale';
 import { listRuns } from '@/lib/runs/queries';
@@ -10,8 +11,11 @@ export const metadata: Metadata = { title: 'Runs · 任务' };
 const shown = 100;
 
 export default async function RunsPage() {
-  await pageUser('viewer');
-  const [t, runs] = await Promise.all([getT(), listRuns({ limit: shown })]);
+  const { access } = await pageUser('viewer', 'any');
+  const [t, runs] = await Promise.all([
+    getT(),
+    listRuns({ clusterId: visibleClusters(access), limit: shown }),
+  ]);
   return (
     <>
       <PageHeader

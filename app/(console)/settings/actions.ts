@@ -80,4 +80,5 @@ export const changeOwnPasswordAction = defineAction(
   'viewer',
   ChangeOwnPasswordInput,
   (input, { user, actor }) => changeOwnPassword(user.id, input, actor),
+  { on: 'any' },
 );

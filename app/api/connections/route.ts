@@ -1,5 +1,7 @@
 import { z } from 'zod';
 import { defineRoute } from '@/lib/auth/route';
-import { connectionProblems } from '@/lib/clusters/connection-problems';
+import { visibleProblems } from '@/lib/clusters/connection-problems';
 
-export const GET = defineRoute('viewer', z.object({}), () => connectionProblems());
+export const GET = defineRoute('viewer', z.object({}), (_input, { user }) => visibleProblems(user.access), {
+  on: 'any',
+});

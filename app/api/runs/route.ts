@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { wantedClusters } from '@/lib/access';
 import { defineRoute } from '@/lib/auth/route';
 import { listRuns } from '@/lib/runs/queries';
 
@@ -20,6 +21,11 @@ const Query = z.object({
 });
 
 /** Runs, newest first. */
-export const GET = defineRoute('viewer', Query, async ({ cluster, ...filter }) => ({
-  runs: await listRuns({ ...filter, ...(cluster ? { clusterId: cluster } : {}) }),
-}));
+export const GET = defineRoute(
+  'viewer',
+  Query,
+  async ({ cluster, ...filter }, { user }) => ({
+    runs: await listRuns({ ...filter, clusterId: wantedClusters(user.access, cluster) }),
+  }),
+  { on: 'any' },
+);

@@ -89,7 +89,7 @@ async function prove(session: DdbSession, node: NodeArgs, timeoutMs: number): Pr
   const verdict = judge(node, found);
   if (verdict === 'own') return;
   const cluster = await witness()?.clusterOf(node, found);
-  if (verdict === 'unsure' && !cluster && (await isOwnProcess(node, found.home))) return;
+  if (verdict === 'unsure' && cluster === undefined && (await isOwnProcess(node, found.home))) return;
   throw stranger(node, found, cluster);
 }
 

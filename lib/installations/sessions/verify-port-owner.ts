@@ -1,5 +1,6 @@
 import 'server-only';
 import { closeAfter } from '@/lib/closing';
+import { hasLimitedReaders } from '@/lib/clusters/limited-readers';
 import type { InstallPaths, NodeArgs } from '@/lib/clusters/node';
 import { db } from '@/lib/db/client';
 import { targetFor } from '@/lib/hosts/target';
@@ -37,15 +38,27 @@ async function ownsPort(node: NodeArgs): Promise<boolean | undefined> {
   }
 }
 
-async function clusterOf({ address, port }: NodeArgs, { home }: Said): Promise<string | undefined> {
+async function clusterOf(
+  { address, port, hostId, dir: ownDir }: NodeArgs,
+  { home }: Said,
+): Promise<string | undefined> {
   if (!home) return undefined;
   const all = await db().installation.findMany({
-    select: { dir: true, places: true, cluster: { select: { name: true, spec: true } } },
+    select: {
+      clusterId: true,
+      hostId: true,
+      dir: true,
+      places: true,
+      cluster: { select: { name: true, spec: true } },
+    },
   });
   const here = all.filter(({ dir, places }) => isWithin(home, (places as InstallPaths | null)?.data ?? dir));
-  return here.find(({ cluster: { spec } }) =>
+  const other = here.find(({ cluster: { spec } }) =>
     ClusterSpec.safeParse(spec).data?.nodes.some((node) => node.host === address && node.port === port),
-  )?.cluster.name;
+  );
+  if (!other) return undefined;
+  const own = all.find((each) => each.hostId === hostId && each.dir === ownDir);
+  return own && (await hasLimitedReaders(own.clusterId)) ? '' : other.cluster.name;
 }
 
 const onHosts: Witness = {

@@ -13,9 +13,12 @@ function readFilter(params: Params): HistoryFilter {
 }
 
 export default async function AlertHistoryPage({ searchParams }: { searchParams: Promise<Params> }) {
-  await pageUser('viewer');
+  const { access } = await pageUser('viewer', 'any');
   const filter = readFilter(await searchParams);
-  const [{ rows, next }, clusters] = await Promise.all([alertHistory(filter), alertedClusters()]);
+  const [{ rows, next }, clusters] = await Promise.all([
+    alertHistory(filter, access),
+    alertedClusters(access),
+  ]);
   const older = next ? `/alerts/history?${new URLSearchParams({ ...filter, after: next })}` : undefined;
   return (
     <Panel>

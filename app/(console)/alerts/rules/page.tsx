@@ -1,5 +1,6 @@
 import { LogPatterns } from '@/components/alerts/log-patterns';
 import { RulesPanel } from '@/components/alerts/rules-panel';
+import { can } from '@/lib/access';
 import { listPatterns } from '@/lib/alerts/log-patterns';
 import { listRules } from '@/lib/alerts/rules';
 import { pageUser } from '@/lib/auth/session';
@@ -8,14 +9,18 @@ import { hasRole } from '@/lib/roles';
 import { deletePatternAction, resetRuleAction, savePatternAction, saveRuleAction } from '../actions';
 
 export default async function AlertRulesPage() {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', 'any');
   const mayEdit = hasRole(user.role, 'administrator');
-  const [rules, patterns, clusters] = await Promise.all([listRules(), listPatterns(), clusterNodes()]);
+  const [rules, patterns, clusters] = await Promise.all([
+    listRules(),
+    listPatterns(),
+    clusterNodes(user.access),
+  ]);
   return (
     <>
       <RulesPanel rules={rules} mayEdit={mayEdit} save={saveRuleAction} reset={resetRuleAction} />
       <LogPatterns
-        patterns={patterns}
+        patterns={patterns.filter(({ clusterId }) => !clusterId || can(user.access, 'viewer', clusterId))}
         clusters={clusters}
         mayEdit={mayEdit}
         save={savePatternAction}

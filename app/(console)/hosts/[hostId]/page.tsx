@@ -17,12 +17,14 @@ import { checkHostsAction, createOwnCredentialAction, fixHostAction, updateHostA
 export const metadata: Metadata = { title: 'Host · 主机' };
 
 export default async function HostPage({ params }: { params: Promise<{ hostId: string }> }) {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', 'any');
   const { hostId } = await params;
-  const host = await hostNow(hostId);
+  const host = await hostNow(hostId, user.access);
   const mayOperate = hasRole(user.role, 'operator');
   if (!host) notFound();
-  const credentials = await credentialChoices({ userId: user.id, role: user.role }, host.credentialId);
+  const credentials = mayOperate
+    ? await credentialChoices({ userId: user.id, role: user.role }, host.credentialId)
+    : [];
   const t = await getT();
   const jumps = hasRole(user.role, 'administrator')
     ? (await hostNames()).filter(({ id }) => id !== host.id)

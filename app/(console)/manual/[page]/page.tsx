@@ -10,6 +10,6 @@ export default async function ManualRoute({
 }: {
   params: Promise<{ page: string }>;
 }): Promise<ReactNode> {
-  await pageUser('viewer');
+  await pageUser('viewer', 'any');
   return <ManualPage page={(await params).page} />;
 }

@@ -3,6 +3,7 @@ import { RunPage } from '@/components/run/run-page';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
+import { clusterOfRun } from '@/lib/auth/scope';
 import { pageUser } from '@/lib/auth/session';
 import { getT } from '@/lib/i18n/locale';
 import { type WizardStep, wizardStepAfter } from '@/lib/operations/deploy/wizard-steps';
@@ -80,11 +81,11 @@ async function AfterDeploy({ clusterId, step }: { clusterId: string; step: Wizar
 }
 
 export default async function RunRoute({ params }: { params: Promise<{ runId: string }> }) {
-  const user = await pageUser('viewer');
   const { runId } = await params;
+  const user = await pageUser('viewer', { clusterId: await clusterOfRun(runId) });
   const run = await or404(getRunView(runId));
   const step = run.kind === 'deploy' ? wizardStepAfter(run.stages.map((s) => s.key)) : undefined;
-  const next = step ? <AfterDeploy clusterId={run.clusterId} step={step} /> : undefined;
+  const next = step && user.access.deck ? <AfterDeploy clusterId={run.clusterId} step={step} /> : undefined;
   const moved = run.stages.some(({ key }) => key === 'carry');
   const setup = run.kind === 'setup' ? <AfterSetup clusterId={run.clusterId} moved={moved} /> : undefined;
   const about = run.kind.startsWith('upgrade') ? <UpgradeLink clusterId={run.clusterId} /> : undefined;

@@ -6,7 +6,12 @@ import { getLocale } from '@/lib/i18n/locale';
 import { download } from '../../download';
 
 /** The filtered audit trail as a file. */
-export const GET = defineRoute('viewer', AuditFilter, async (filter, { actor }) => {
-  const lines = Readable.from(await auditCsv(filter, await getLocale(), actor));
-  return download(`audit-${new Date().toISOString().slice(0, 10)}.csv`, 'text/csv', lines);
-});
+export const GET = defineRoute(
+  'viewer',
+  AuditFilter,
+  async (filter, { actor }) => {
+    const lines = Readable.from(await auditCsv(filter, await getLocale(), actor));
+    return download(`audit-${new Date().toISOString().slice(0, 10)}.csv`, 'text/csv', lines);
+  },
+  { on: 'any' },
+);

@@ -6,7 +6,12 @@ import { setVisible } from '@/lib/status/live-stream';
 const Body = z.object({ stream: z.uuid(), aliases: z.array(z.string().max(200)).max(1000) });
 
 /** Reports which rows a tab shows, so that their metrics are sent first and exactly. */
-export const POST = defineRoute('viewer', Body, ({ stream, aliases }) => {
-  if (setVisible(stream, aliases)) return new Response(null, { status: 204 });
-  throw new AppError('NOT-FOUND', { en: 'This stream has ended.', zh: '该事件流已结束。' });
-});
+export const POST = defineRoute(
+  'viewer',
+  Body,
+  ({ stream, aliases }) => {
+    if (setVisible(stream, aliases)) return new Response(null, { status: 204 });
+    throw new AppError('NOT-FOUND', { en: 'This stream has ended.', zh: '该事件流已结束。' });
+  },
+  { on: 'any' },
+);

@@ -5,11 +5,13 @@ import { z } from 'zod';
 import { defineAction } from '@/lib/auth/action';
 import { BackupSettings } from '@/lib/operations/backup/schemas';
 import { saveBackupSettings } from '@/lib/operations/backup/settings';
+import { requireReach } from '@/lib/operations/reach';
 
 export const saveBackupSettingsAction = defineAction(
   'administrator',
   z.object({ clusterId: z.string().max(64), settings: BackupSettings }),
-  async ({ clusterId, settings }, { actor }) => {
+  async ({ clusterId, settings }, { user, actor }) => {
+    await requireReach(user.access, { ...settings, clusterId });
     await saveBackupSettings(clusterId, settings, actor);
     revalidatePath(`/clusters/${clusterId}/backups`);
   },

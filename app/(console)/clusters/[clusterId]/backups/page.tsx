@@ -6,7 +6,7 @@ import { RefreshOnRun } from '@/components/live/refresh-on-run';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { pageUser } from '@/lib/auth/session';
 import { formatBytes } from '@/lib/format/units';
-import { hostNames } from '@/lib/hosts/queries';
+import { usableHosts } from '@/lib/hosts/visible';
 import { getT } from '@/lib/i18n/locale';
 import { backupSettings, nextBackup } from '@/lib/operations/backup/settings';
 import { listBackups } from '@/lib/operations/backup/store';
@@ -53,7 +53,7 @@ export default async function BackupsPage({ params }: { params: Promise<{ cluste
         clusterId={id}
         value={settings}
         next={next}
-        hosts={await hostNames()}
+        hosts={await usableHosts(user.access, id)}
         mayEdit={hasRole(user.role, 'administrator')}
         save={saveBackupSettingsAction}
       />

@@ -18,7 +18,7 @@ export default async function ClusterLicencePage({ params }: { params: Promise<{
       <LicencePage
         clusterId={clusterId}
         mayOperate={mayOperate}
-        licences={mayOperate ? await listLicences() : []}
+        licences={mayOperate ? await listLicences(user.access) : []}
         add={addLicenceAction}
         storeKept={storeKeptAction}
       />

@@ -4,6 +4,10 @@ import { checkDraft } from '@/lib/operations/deploy/check-draft';
 import { ClusterSpec } from '@/lib/topology/spec';
 
 /** Checks a spec that is being typed; nothing is stored. */
-export const POST = defineRoute('operator', OfCluster.extend({ spec: ClusterSpec }), ({ clusterId, spec }) =>
-  checkDraft(clusterId, spec),
+export const POST = defineRoute(
+  'operator',
+  OfCluster.extend({ spec: ClusterSpec }),
+  ({ clusterId, spec }) => checkDraft(clusterId, spec),
+  // The spec may name any host.
+  { on: 'deck' },
 );

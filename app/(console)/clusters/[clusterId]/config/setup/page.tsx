@@ -17,7 +17,7 @@ interface Props {
 }
 
 export default async function SetupPage({ params, searchParams }: Props) {
-  const { role } = await pageUser('viewer', params);
+  const { role, access } = await pageUser('viewer', params);
   const [{ clusterId }, { back, undo }] = await Promise.all([params, searchParams]);
   const cluster = await clusterOr404(clusterId);
   if (!cluster.deployed) return null;
@@ -28,9 +28,11 @@ export default async function SetupPage({ params, searchParams }: Props) {
     if ('code' in found) return <ErrorNotice error={found} />;
     const { hosts, add, remove } = found.nodeChange;
     const nodeChange = { hosts, add, remove };
-    return <SetupEditor view={await shownSetup(clusterId)} role={role} back={{ revertOf, nodeChange }} />;
+    return (
+      <SetupEditor view={await shownSetup(clusterId, access)} role={role} back={{ revertOf, nodeChange }} />
+    );
   }
-  const view = await shownSetup(clusterId);
+  const view = await shownSetup(clusterId, access);
   const made = [view.half, view.wayBack].find((each) => each && each.origin === undo);
   if (!mayEdit || !made) return <SetupEditor view={view} role={role} />;
   const nodeChange = {

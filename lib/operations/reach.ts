@@ -1,0 +1,116 @@
+import 'server-only';
+import { posix } from 'node:path';
+import { type Access, can, notVisible, requireOn } from '@/lib/access';
+import { db } from '@/lib/db/client';
+import { AppError } from '@/lib/errors';
+import { serversOf } from '@/lib/hosts/claims';
+import { forNodes } from '@/lib/hosts/node-address';
+import { usableHosts } from '@/lib/hosts/visible';
+import { serverOf } from '@/lib/topology/claims';
+import { ClusterSpec } from '@/lib/topology/spec';
+
+/** Returns every string in a JSON value with the name of its field. */
+function stringsIn(value: unknown, field = ''): [field: string, text: string][] {
+  if (typeof value === 'string') return [[field, value]];
+  if (Array.isArray(value)) return value.flatMap((item) => stringsIn(item, field));
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([name, item]) => stringsIn(item, name));
+}
+
+const FREE_TEXT = /^(note|reason|key)$|password|secret/i;
+const climbs = (path: string) => path.split('/').includes('..');
+
+/** Returns the paths in a value that can leave an installation: absolute ones and those with `..`. Comments are skipped. */
+function pathsIn(value: unknown): string[] {
+  return stringsIn(value)
+    .filter(([field]) => !FREE_TEXT.test(field))
+    .flatMap(([, text]) => text.replace(/^[ \t]*(#|\/\/).*/gm, '').split(/[\s=,;"']+/))
+    .filter((word) => word.startsWith('/') || climbs(word));
+}
+
+const contains = (outer: string, inner: string) => `${inner}/`.startsWith(outer === '/' ? '/' : `${outer}/`);
+
+/** Returns a path for each node, with `<ALIAS>` replaced. */
+const expanded = (path: string, aliases: string[]) =>
+  (/<ALIAS>/i.test(path) ? aliases.map((alias) => path.replace(/<ALIAS>/gi, alias)) : [path]).map((each) =>
+    posix.resolve('/', each),
+  );
+
+async function readClusters() {
+  const clusters = await db().cluster.findMany({
+    select: {
+      ...{ id: true, spec: true },
+      hosts: { select: { host: { select: { address: true, nodeAddress: true } } } },
+      installations: { select: { dir: true, places: true } },
+    },
+    orderBy: { id: 'asc' },
+  });
+  return clusters.map(({ id, spec, hosts, installations }) => ({
+    id,
+    addresses: hosts.map(({ host }) => forNodes(host).address),
+    aliases: ClusterSpec.safeParse(spec).data?.nodes.map(({ alias }) => alias) ?? [],
+    paths: pathsIn([spec, installations]),
+  }));
+}
+
+const foreignPath = (path: string) =>
+  new AppError('ACCESS-PATH', {
+    en: `You cannot use the path ${path}. It could overlap the files of another cluster on the same host.`,
+    zh: `不能使用路径 ${path}：它可能与同一主机上其他集群的文件重叠。`,
+    remedy: {
+      en: 'Choose an absolute path that only this cluster uses, or ask an operator of all clusters to make the change.',
+      zh: '请改用仅本集群使用的绝对路径，或请具有所有集群权限的操作员修改。',
+    },
+  });
+
+async function requireOwnPaths(
+  access: Access,
+  input: { clusterId: string },
+  joining: string[],
+): Promise<void> {
+  const wanted = new Set(pathsIn(input));
+  if (wanted.size === 0) return;
+  const [clusters, hosts] = await Promise.all([
+    readClusters(),
+    db().host.findMany({ orderBy: { id: 'asc' } }),
+  ]);
+  const own = clusters.find(({ id }) => id === input.clusterId);
+  if (!own) return;
+  const known = { servers: serversOf(hosts.map(forNodes)) };
+  const servers = new Set([...own.addresses, ...joining].map((address) => serverOf(known, address)));
+  const theirs = clusters
+    .filter(({ id }) => !can(access, 'operator', id))
+    .filter(({ addresses }) => addresses.some((address) => servers.has(serverOf(known, address))))
+    .flatMap(({ paths, aliases }) =>
+      paths.filter((path) => path.startsWith('/')).flatMap((path) => expanded(path, aliases)),
+    );
+  if (theirs.length === 0) return;
+  const added = stringsIn(input).flatMap(([field, text]) => (field === 'alias' ? [text] : []));
+  const overlaps = (path: string) => theirs.some((other) => contains(other, path) || contains(path, other));
+  // A path that the cluster already uses stays allowed, but not for a node that would give it a new meaning.
+  for (const path of new Set([...wanted, ...own.paths])) {
+    const isNew = !own.paths.includes(path);
+    if (!isNew && !/<ALIAS>/i.test(path)) continue;
+    const aliases = isNew ? [...own.aliases, ...added] : added;
+    if ((isNew && climbs(path)) || expanded(path, aliases).some(overlaps)) throw foreignPath(path);
+  }
+}
+
+/**
+ * Keeps a change to one cluster away from the clusters that the user cannot operate. It inspects the whole input, so it
+ * covers new operations too: fields named like `clusterId`, `hostId`, `host` and `address`, and paths in any text.
+ * Throws NOT-FOUND for a host that the user may not use, and ACCESS-PATH.
+ */
+export async function requireReach(access: Access, input: { clusterId: string }): Promise<void> {
+  if (can(access, 'operator')) return;
+  for (const [field, id] of stringsIn(input))
+    if (/clusterIds?$/i.test(field)) requireOn(access, 'operator', id);
+  const named = stringsIn(input).filter(([field, text]) => text && /hostIds?$|^(host|address)$/i.test(field));
+  const usable = named.length > 0 ? await usableHosts(access, input.clusterId) : [];
+  const addresses = named.map(([field, text]) => {
+    const host = usable.find(({ id, address }) => text === (/hostId/i.test(field) ? id : address));
+    if (!host) throw notVisible();
+    return host.address;
+  });
+  await requireOwnPaths(access, input, addresses);
+}
