@@ -9,12 +9,11 @@ import { Preferences } from '@/components/shell/preferences';
 import { UserMenu } from '@/components/shell/user-menu';
 import { needsFirstUser } from '@/lib/auth/create-user';
 import { currentUser } from '@/lib/auth/session';
-import { connectionProblems } from '@/lib/clusters/connection-problems';
+import { visibleProblems } from '@/lib/clusters/connection-problems';
 import { getT } from '@/lib/i18n/locale';
 import { roleNames } from '@/lib/roles';
-import { statusHub } from '@/lib/status/hub';
 import { ownState } from '@/lib/status/own-state';
-import { glances } from '@/lib/status/status';
+import { liveNow } from '@/lib/status/status';
 import { deckVersion } from '@/lib/version';
 import { signOutAction } from './actions';
 
@@ -22,8 +21,10 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
   const user = await currentUser();
   if (!user) redirect((await needsFirstUser()) ? '/setup' : '/sign-in');
   const t = await getT();
+  const { glances, alerts } = liveNow(undefined, user.access);
+  const role = user.access.deck ? roleNames[user.role] : { en: 'Roles per cluster', zh: '按集群授权' };
   return (
-    <LiveProvider first={{ glances: glances(), alerts: statusHub().alerts }}>
+    <LiveProvider first={{ glances, alerts }}>
       <div className="grid min-h-screen grid-cols-[13rem_minmax(0,1fr)]">
         <a
           href="#main"
@@ -40,12 +41,12 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
           </div>
           <div className="flex flex-col gap-3">
             <Preferences />
-            <UserMenu name={user.name} role={roleNames[user.role]} signOut={signOutAction} />
+            <UserMenu name={user.name} role={role} signOut={signOutAction} />
           </div>
         </aside>
         <main id="main" className="min-w-0 p-5">
           <DiskNotice />
-          <ConnectionBanner initial={await connectionProblems()} />
+          <ConnectionBanner initial={await visibleProblems(user.access)} />
           <DeckNotices role={user.role} state={ownState()} />
           {children}
         </main>

@@ -27,7 +27,12 @@ const choices = [
 ] as const;
 
 /** What can be done with the whole cluster, on its overview only; a start needs no second look and is offered while something is down. */
-export function ClusterActions({ id, name, remove }: ComponentProps<typeof DeleteCluster>) {
+export function ClusterActions({
+  id,
+  name,
+  remove,
+  mayRemove,
+}: ComponentProps<typeof DeleteCluster> & { mayRemove: boolean }) {
   const t = useT();
   const starting = useBegin();
   const status = useLiveCluster(id);
@@ -58,17 +63,19 @@ export function ClusterActions({ id, name, remove }: ComponentProps<typeof Delet
         </Button>
       )}
       <Menu label={label} ofActions>
-        {choices.map(({ choice: each, Icon, text }) => (
-          <Button
-            key={each}
-            kind={each === 'stop' || each === 'remove' ? 'danger' : 'quiet'}
-            className="w-full justify-start border-transparent"
-            onClick={() => setChoice(each)}
-          >
-            <Icon aria-hidden className="size-3.5" />
-            {t(text)}
-          </Button>
-        ))}
+        {choices
+          .filter((each) => mayRemove || each.choice !== 'remove')
+          .map(({ choice: each, Icon, text }) => (
+            <Button
+              key={each}
+              kind={each === 'stop' || each === 'remove' ? 'danger' : 'quiet'}
+              className="w-full justify-start border-transparent"
+              onClick={() => setChoice(each)}
+            >
+              <Icon aria-hidden className="size-3.5" />
+              {t(text)}
+            </Button>
+          ))}
       </Menu>
       {choice === 'remove' ? <DeleteClusterDialog {...{ id, name, remove }} onClose={close} /> : null}
       {choice && choice !== 'remove' ? (

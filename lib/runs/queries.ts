@@ -53,7 +53,7 @@ export async function getRunView(runId: string): Promise<RunView> {
 }
 
 export interface RunFilter {
-  clusterId?: string;
+  clusterId?: string | { in: string[] } | undefined;
   status?: RunStatus[];
   /** Made before this time (ISO 8601), for paging. */
   before?: string;

@@ -37,8 +37,16 @@ import {
 export const metadata: Metadata = { title: 'Settings · 设置' };
 
 export default async function SettingsPage() {
-  const user = await pageUser('viewer');
+  const user = await pageUser('viewer', 'any');
   const t = await getT();
+  if (!user.access.deck) {
+    return (
+      <>
+        <PageHeader title={t({ en: 'Settings', zh: '设置' })} />
+        <OwnPasswordPanel change={changeOwnPasswordAction} />
+      </>
+    );
+  }
   const mayManage = hasRole(user.role, 'administrator');
   const [users, credentials, base, images, status, metrics, configuration] = await Promise.all([
     mayManage ? listUsers() : [],

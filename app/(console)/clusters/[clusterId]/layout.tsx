@@ -6,6 +6,7 @@ import { FirstPicture } from '@/components/live/live-provider';
 import { ClusterActions } from '@/components/operate/cluster-actions';
 import { PageHeader } from '@/components/ui/panel';
 import { NewPassword } from '@/components/wizard/new-password';
+import { can } from '@/lib/access';
 import { pageUser } from '@/lib/auth/session';
 import { httpsAliases } from '@/lib/clusters/certificates';
 import { hasPublishedPassword } from '@/lib/clusters/console-account';
@@ -24,8 +25,9 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
   const { clusterId } = await params;
   const cluster = await clusterOr404(clusterId);
   const mayOperate = hasRole(user.role, 'operator');
+  const mayDeploy = can(user.access, 'operator');
   if (!cluster.deployed) {
-    if (mayOperate) redirect(`/clusters/new/${clusterId}/download`);
+    if (mayDeploy) redirect(`/clusters/new/${clusterId}/download`);
     return (
       <>
         <PageHeader title={cluster.name} lead={cluster.installDir} />
@@ -44,7 +46,12 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
           attention={await clusterAttention(clusterId)}
           actions={
             mayOperate ? (
-              <ClusterActions id={clusterId} name={cluster.name} remove={deleteClusterAction} />
+              <ClusterActions
+                id={clusterId}
+                name={cluster.name}
+                remove={deleteClusterAction}
+                mayRemove={mayDeploy}
+              />
             ) : undefined
           }
         />
