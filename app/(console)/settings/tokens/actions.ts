@@ -1,0 +1,20 @@
+'use server';
+
+import { z } from 'zod';
+import { defineAction } from '@/lib/auth/action';
+import { CreateTokenInput } from '@/lib/tokens/schemas';
+import { createToken, revokeToken } from '@/lib/tokens/tokens';
+import { asChange } from '../../change';
+
+const page = '/settings/tokens';
+
+export const createTokenAction = defineAction('viewer', CreateTokenInput, asChange(createToken, page), {
+  on: 'any',
+});
+
+export const revokeTokenAction = defineAction(
+  'viewer',
+  z.object({ id: z.string().max(100) }),
+  asChange(revokeToken, page),
+  { on: 'any' },
+);

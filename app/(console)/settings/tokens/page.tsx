@@ -1,0 +1,33 @@
+import type { Metadata } from 'next';
+import { TokensPanel } from '@/components/tokens/tokens-panel';
+import { PageHeader } from '@/components/ui/panel';
+import { highestRole } from '@/lib/access';
+import { pageUser } from '@/lib/auth/session';
+import { getT } from '@/lib/i18n/locale';
+import { tokenSettings } from '@/lib/tokens/tokens';
+import { createTokenAction, revokeTokenAction } from './actions';
+
+export const metadata: Metadata = { title: 'API tokens · API 令牌' };
+
+export default async function TokensPage() {
+  const { id, access } = await pageUser('viewer', 'any');
+  const [t, { rows, clusters }] = await Promise.all([getT(), tokenSettings(id, access)]);
+  return (
+    <>
+      <PageHeader
+        title={t({ en: 'API tokens', zh: 'API 令牌' })}
+        lead={t({
+          en: 'A token lets a script or the deck command use Deck on your behalf. It never has more permissions than you have.',
+          zh: '脚本和 deck 命令可凭令牌以您的身份使用 Deck。令牌的权限不会超过您本人的权限。',
+        })}
+      />
+      <TokensPanel
+        rows={rows}
+        clusters={clusters}
+        highestRole={highestRole(access)}
+        create={createTokenAction}
+        revoke={revokeTokenAction}
+      />
+    </>
+  );
+}

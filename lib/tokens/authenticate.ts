@@ -1,0 +1,83 @@
+import 'server-only';
+import { type Access, narrowAccess } from '@/lib/access';
+import type { Actor } from '@/lib/audit/write';
+import { accessOf } from '@/lib/auth/grants';
+import { db } from '@/lib/db/client';
+import type { Prisma } from '@/lib/db/generated/client';
+import { AppError } from '@/lib/errors';
+import { logger } from '@/lib/logger';
+import type { RoleName } from '@/lib/roles';
+import { sha256 } from '@/lib/sha256';
+import type { Text } from '@/lib/text';
+import type { TokenState } from './schemas';
+
+/** A script that polls must not cause a write for each request. */
+const LAST_USED_STEP_MS = 60_000;
+
+const include = { tokenOwner: { select: { name: true, username: true, disabledAt: true } } } as const;
+type Stored = Prisma.ApiTokenGetPayload<{ include: typeof include }>;
+
+export interface TokenActor extends Actor {
+  userId: string;
+  token: { id: string; name: string };
+  access: Access;
+}
+
+export function stateOf(token: {
+  revokedAt: Date | null;
+  expiresAt: Date;
+  tokenOwner: { disabledAt: Date | null };
+}): TokenState {
+  if (token.revokedAt) return 'revoked';
+  if (token.expiresAt.getTime() <= Date.now()) return 'expired';
+  return token.tokenOwner.disabledAt ? 'owner-disabled' : 'active';
+}
+
+async function actorFor(token: Stored): Promise<TokenActor | undefined> {
+  const { id, name, ownerId, tokenOwner } = token;
+  const access = stateOf(token) === 'active' ? await accessOf(ownerId) : undefined;
+  if (!access) return undefined;
+  const limit = { role: token.role as RoleName, clusterIds: token.clusterIds as string[] | null };
+  return {
+    userId: ownerId,
+    // Runs, revisions and the audit trail all store this name, so each of them names the token.
+    userName: `${tokenOwner.username ?? tokenOwner.name} (API token ${name})`,
+    token: { id, name },
+    access: narrowAccess(access, limit),
+  };
+}
+
+/** Returns a token's actor with the permissions that it has now, or undefined if the token no longer works. */
+export async function tokenActor(id: string): Promise<TokenActor | undefined> {
+  const token = await db().apiToken.findUnique({ where: { id }, include });
+  return token ? actorFor(token) : undefined;
+}
+
+const reasons: Partial<Record<TokenState, Text>> = {
+  expired: { en: 'This API token has expired.', zh: '该 API 令牌已过期。' },
+  revoked: { en: 'This API token was revoked.', zh: '该 API 令牌已被吊销。' },
+  'owner-disabled': { en: 'The owner of this API token is disabled.', zh: '该 API 令牌的所有者已被停用。' },
+};
+
+/** Returns the actor of a bearer token. Throws AUTH-REQUIRED with the reason. */
+export async function authenticate(secret: string): Promise<TokenActor> {
+  const token = await db().apiToken.findUnique({ where: { hash: sha256(secret) }, include });
+  const actor = token && (await actorFor(token));
+  if (!token || !actor)
+    throw new AppError('AUTH-REQUIRED', {
+      ...((token && reasons[stateOf(token)]) ?? {
+        en: 'The API token is missing or not valid.',
+        zh: 'API 令牌缺失或无效。',
+      }),
+      remedy: {
+        en: 'Create a token under Settings, API tokens. Send it in the header "Authorization: Bearer TOKEN".',
+        zh: '请在“设置”的“API 令牌”页创建令牌，并通过请求头“Authorization: Bearer 令牌”发送。',
+      },
+    });
+  if (Date.now() - (token.lastUsedAt?.getTime() ?? 0) >= LAST_USED_STEP_MS)
+    await db()
+      .apiToken.updateMany({ where: { id: token.id }, data: { lastUsedAt: new Date() } })
+      // Reading must still work while Deck's disk is full.
+      .catch((error: unknown) => logger().warn({ err: error }, 'could not record the use of an API token'));
+  return actor;
+}
