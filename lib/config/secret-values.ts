@@ -89,12 +89,35 @@ export function hideSecrets<T>(from: T): T {
   return replaceSecrets(from, () => HIDDEN);
 }
 
+const LINE = /[^\r\n]+/g;
+
+/** Restores unchanged masked lines, including comments and keys that occur several times. */
+function withHiddenLines(edited: string, now: string): string {
+  const originals = new Map<string, string[]>();
+  for (const [line] of now.matchAll(LINE)) {
+    const masked = hideSecrets(line);
+    if (masked !== line) originals.set(masked, [...(originals.get(masked) ?? []), line]);
+  }
+  // If a repeated line was added or removed, nothing says which of the values it stands for.
+  const count = (line: string) => [...edited.matchAll(LINE)].filter(([each]) => each === line).length;
+  for (const [masked, lines] of originals) if (count(masked) !== lines.length) originals.delete(masked);
+  return edited.replace(LINE, (line) => originals.get(line)?.shift() ?? line);
+}
+
 /** Returns an edited document with the secrets that are there `now` where it has only `***`: a text may come from where they are hidden. */
 export function withHidden(kind: DocumentKind, edited: string, now: string): string {
   const present = new Map(entriesIn(kind, now).map(({ key, value }) => [key, value]));
-  return entriesIn(kind, edited)
+  const restored = withHiddenLines(edited, now);
+  return entriesIn(kind, restored)
     .filter(({ key, value }) => value === HIDDEN && isSecret(key))
-    .reduce((text, { key, line }) => setEntry(kind, text, key, present.get(key) ?? HIDDEN, line), edited);
+    .reduce((text, { key, line }) => setEntry(kind, text, key, present.get(key) ?? HIDDEN, line), restored);
+}
+
+/** Returns the keys of the entries that have `***` in place of a secret. */
+export function maskedKeys(kind: DocumentKind, text: string): string[] {
+  return entriesIn(kind, text)
+    .filter(({ key, value }) => secretsIn(`${key}=${value}`).includes(HIDDEN))
+    .map(({ key }) => key);
 }
 
 /** Returns the secret values that documents, specs or plans hold, each once. */

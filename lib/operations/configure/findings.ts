@@ -1,8 +1,10 @@
 import { hasUndecodable } from '@/lib/config/characters';
 import { splitLines } from '@/lib/config/lines';
+import { maskedKeys } from '@/lib/config/secret-values';
 import { show } from '@/lib/config/show';
 import type { Finding } from '@/lib/finding';
 import { finding } from '@/lib/make-finding';
+import { documentOf } from '@/lib/revisions/documents';
 import type { Override } from '@/lib/revisions/types';
 import type { DocumentChange } from './plan';
 
@@ -32,6 +34,22 @@ export function lossyLines({ key, text }: DocumentChange): Finding[] {
         file: key,
         line: number,
         remedy: { en: 'Retype or remove the line in this change.', zh: '请在本次修改中重新输入或删除该行。' },
+      }),
+    );
+}
+
+/** A mask that stands for no stored secret would be written as the value. */
+export function unresolvedMasks({ key, base, text }: DocumentChange): Finding[] {
+  const { kind } = documentOf(key, text);
+  const before = maskedKeys(kind, base);
+  return maskedKeys(kind, text)
+    .filter((name) => !before.includes(name))
+    .map((name) =>
+      finding.error('CONFIG-MASK', {
+        en: `${show(name)} in ${key} is set to ***, but Deck has no current value to put in its place.`,
+        zh: `${key} 中 ${show(name)} 的值为 ***，但 Deck 没有可用来替换它的现有值。`,
+        file: key,
+        remedy: { en: 'Enter the real value, or remove the line.', zh: '请填写实际值，或删除该行。' },
       }),
     );
 }

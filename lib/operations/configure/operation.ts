@@ -22,7 +22,7 @@ import type { OperateFacts } from '@/lib/rollout/operate-facts';
 import { counted } from '@/lib/text';
 import type { Case, Operation } from '../operation';
 import { unmountedPaths } from './container-paths';
-import { lossyLines, overriddenFindings } from './findings';
+import { lossyLines, overriddenFindings, unresolvedMasks } from './findings';
 import { type DocumentChange, type FileChange, onlineStages, writeStages } from './plan';
 import { ChangeInput } from './schemas';
 
@@ -189,6 +189,7 @@ function validate({ facts, ...it }: It): Finding[] {
           }),
         ]
       : []),
+    ...changes.flatMap(unresolvedMasks),
     ...overriddenFindings(review.overridden),
     ...(it.cluster.spec.ha ? changes.filter(({ key }) => isGroupKey(key)).flatMap(lossyLines) : []),
     ...unmountedPaths(
