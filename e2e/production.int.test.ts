@@ -129,7 +129,14 @@ describe(`a hardened cluster of ${version} under continuous writes`, () => {
     // A restart forgets the jobs.
     if (!enablesHttps) expect(work.jobs.length).toBeGreaterThanOrEqual(200);
     expect(await dataOf(clusterId)).toMatchObject({ nodes: 3, missed: [] });
-    expect(JSON.stringify(await clusterDatabases(clusterId, 'computenode1'))).toContain('dfs://steady');
+    expect(
+      JSON.stringify(
+        await clusterDatabases(
+          { clusterId, alias: 'computenode1' },
+          { id: 'anna', sessionId: 'anna', name: 'anna' },
+        ),
+      ),
+    ).toContain('dfs://steady');
     const logs = PageQuery.parse({ nodes: 'controller1,agent1,datanode1', via: 'server' });
     const { parts } = await logPage(clusterId, logs, AbortSignal.timeout(120_000));
     expect(parts.map(({ entries }) => entries.length > 0)).toEqual([true, true, true]);

@@ -16,25 +16,33 @@ import { Table, Td } from '@/components/ui/table';
 import { WordOptions } from '@/components/ui/word-options';
 import { passwordHelp } from '@/lib/auth/password-rules';
 import type { CreateUserInput, UpdateUserInput } from '@/lib/auth/schemas';
-import type { UserRow } from '@/lib/auth/update-user';
+import type { GrantableCluster, UserRow } from '@/lib/auth/update-user';
 import { useT } from '@/lib/i18n/client';
-import { type RoleName, roleNames, roles } from '@/lib/roles';
+import { roleNames } from '@/lib/roles';
+import { ClusterRoleFields, ClusterRoleList, ClusterRolesForm, SharedAccountWarning } from './cluster-roles';
 
 type Create = Action<CreateUserInput, void>;
 type Update = Action<UpdateUserInput, void>;
 
+type DeckRole = CreateUserInput['role'];
+
+const deckRoles = { ...roleNames, none: { en: 'Selected clusters only', zh: '仅限指定集群' } };
+const sources: Record<string, string> = { ldap: 'LDAP', oidc: 'OpenID Connect' };
+
 interface Props {
   rows: UserRow[];
+  clusters: GrantableCluster[];
   ownId: string;
   create: Create;
   update: Update;
   remove: Action<{ id: string }, void>;
 }
 
-export function UsersPanel({ rows, ownId, create, update, remove }: Props) {
+export function UsersPanel({ rows, clusters, ownId, create, update, remove }: Props) {
   const t = useT();
   const [adding, setAdding] = useState(false);
   const [resetting, setResetting] = useState<UserRow>();
+  const [granting, setGranting] = useState<UserRow>();
   const [leaving, setLeaving] = useState<UserRow>();
   const heads = [
     t({ en: 'User name', zh: '用户名' }),
@@ -52,20 +60,37 @@ export function UsersPanel({ rows, ownId, create, update, remove }: Props) {
         </Button>
       }
     >
+      <SharedAccountWarning clusters={clusters} />
       <Table label={t({ en: 'Users', zh: '用户' })} heads={heads}>
         {rows.map((row) => (
           <UserLine
             key={row.id}
             row={row}
             own={row.id === ownId}
+            clusters={clusters}
             update={update}
+            onGrant={() => setGranting(row)}
             onReset={() => setResetting(row)}
             onDelete={() => setLeaving(row)}
           />
         ))}
       </Table>
       <Dialog open={adding} onClose={() => setAdding(false)} title={t({ en: 'Add user', zh: '添加用户' })}>
-        <AddUser create={create} done={() => setAdding(false)} />
+        <AddUser clusters={clusters} create={create} done={() => setAdding(false)} />
+      </Dialog>
+      <Dialog
+        open={granting !== undefined}
+        onClose={() => setGranting(undefined)}
+        title={t({ en: `Cluster roles of ${granting?.username}`, zh: `${granting?.username} 的集群角色` })}
+      >
+        {granting ? (
+          <ClusterRolesForm
+            user={granting}
+            clusters={clusters}
+            update={update}
+            done={() => setGranting(undefined)}
+          />
+        ) : null}
       </Dialog>
       <Dialog
         open={resetting !== undefined}
@@ -98,18 +123,21 @@ export function UsersPanel({ rows, ownId, create, update, remove }: Props) {
 interface UserLineProps {
   row: UserRow;
   own: boolean;
+  clusters: GrantableCluster[];
   update: Update;
+  onGrant: () => void;
   onReset: () => void;
   onDelete: () => void;
 }
 
-function UserLine({ row, own, update, onReset, onDelete }: UserLineProps) {
+function UserLine({ row, own, clusters, update, onGrant, onReset, onDelete }: UserLineProps) {
   const t = useT();
   const { run, busy, error } = useAction(update, { success: { en: 'Saved.', zh: '已保存。' } });
+  const isLocal = row.source === 'local';
   return (
     <tr>
       <Td>
-        {row.username}
+        {row.username} {isLocal ? null : <Badge>{sources[row.source]}</Badge>}
         <ErrorNotice error={error} />
       </Td>
       <Td>
@@ -117,11 +145,12 @@ function UserLine({ row, own, update, onReset, onDelete }: UserLineProps) {
           aria-label={`${t({ en: 'Role of', zh: '角色：' })} ${row.username}`}
           className="rounded border border-line-strong bg-panel px-1 py-0.5"
           value={row.role}
-          disabled={busy || own}
-          onChange={(event) => run({ id: row.id, role: event.target.value as RoleName })}
+          disabled={busy || own || !isLocal}
+          onChange={(event) => run({ id: row.id, role: event.target.value as DeckRole })}
         >
-          <WordOptions words={roleNames} of={roles} />
+          <WordOptions words={deckRoles} />
         </select>
+        <ClusterRoleList user={row} clusters={clusters} />
       </Td>
       <Td>
         <Badge tone={row.disabled ? 'stopped' : 'running'}>
@@ -130,9 +159,16 @@ function UserLine({ row, own, update, onReset, onDelete }: UserLineProps) {
       </Td>
       <Td>
         <div className="flex gap-2">
-          <Button small onClick={onReset}>
-            {t({ en: 'New password', zh: '重设密码' })}
-          </Button>
+          {isLocal && row.role !== 'administrator' && clusters.length > 0 ? (
+            <Button small onClick={onGrant}>
+              {t({ en: 'Cluster roles…', zh: '集群角色…' })}
+            </Button>
+          ) : null}
+          {isLocal ? (
+            <Button small onClick={onReset}>
+              {t({ en: 'New password', zh: '重设密码' })}
+            </Button>
+          ) : null}
           {own ? null : (
             <>
               <Button small busy={busy} onClick={() => run({ id: row.id, disabled: !row.disabled })}>
@@ -149,12 +185,14 @@ function UserLine({ row, own, update, onReset, onDelete }: UserLineProps) {
   );
 }
 
-function AddUser({ create, done }: { create: Create; done: () => void }) {
+function AddUser({ clusters, create, done }: Pick<Props, 'clusters' | 'create'> & { done: () => void }) {
   const t = useT();
-  const [input, setInput] = useState({ username: '', role: 'viewer' as RoleName, password: '' });
+  const [input, setInput] = useState({ username: '', role: 'viewer' as DeckRole, password: '' });
+  const [grants, setGrants] = useState<UserRow['clusters']>({});
+  const isLimited = input.role === 'none';
   return (
     <ActionForm
-      send={() => create(input)}
+      send={() => create({ ...input, ...(isLimited && { clusters: grants }) })}
       done={done}
       success={{ en: 'User added.', zh: '已添加用户。' }}
       verb={{ en: 'Add user', zh: '添加用户' }}
@@ -173,14 +211,17 @@ function AddUser({ create, done }: { create: Create; done: () => void }) {
       <SelectField
         label={t({ en: 'Role', zh: '角色' })}
         value={input.role}
-        onChange={(e) => setInput({ ...input, role: e.target.value as RoleName })}
+        onChange={(e) => setInput({ ...input, role: e.target.value as DeckRole })}
         help={t({
           en: 'Viewers have read-only access. Operators can also deploy and run operations. Administrators can also manage users, credentials and settings.',
           zh: '查看者只读；操作员还可部署和执行任务；管理员还可管理用户、凭据与设置。',
         })}
       >
-        <WordOptions words={roleNames} of={roles} />
+        <WordOptions words={deckRoles} />
       </SelectField>
+      {isLimited ? (
+        <ClusterRoleFields clusters={clusters} base="none" value={grants} onChange={setGrants} />
+      ) : null}
       <NewPasswordField
         label={t({ en: 'Password', zh: '密码' })}
         required

@@ -2,6 +2,7 @@
 
 import { useRouter } from 'next/navigation';
 import { useId, useState } from 'react';
+import { OwnAccountsField } from '@/components/access/own-accounts-field';
 import { fieldsOf } from '@/components/form/fields-of';
 import { useAction } from '@/components/form/use-action';
 import { ConsentFields, nothingSaid, whyNotYet } from '@/components/operation/consent-fields';
@@ -71,6 +72,7 @@ function TakeOverForm({ cluster, hostIds, actions }: Props) {
   const router = useRouter();
   const why = useId();
   const [input, setInput] = useState({ name: cluster.name ?? '', user: 'admin', password: '' });
+  const [ownAccounts, setOwnAccounts] = useState(false);
   const [review, setReview] = useState<TakeOverReview>();
   const [said, setSaid] = useState(nothingSaid);
   const left = review && whyNotYet(review, said);
@@ -92,7 +94,7 @@ function TakeOverForm({ cluster, hostIds, actions }: Props) {
   const submit = () => {
     if (!review) return reviewing.run(request);
     const accepted = review.findings.filter(({ accept }) => accept).map(keyOf);
-    taking.run({ ...request, accepted });
+    taking.run({ ...request, accepted, ownAccounts });
   };
   const field = fieldsOf(input, change);
   return (
@@ -126,6 +128,7 @@ function TakeOverForm({ cluster, hostIds, actions }: Props) {
             {...field('password')}
           />
         </div>
+        <OwnAccountsField on={ownAccounts} disabled={forbidden} onChange={setOwnAccounts} />
         {review && !forbidden ? (
           <>
             <p>

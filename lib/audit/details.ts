@@ -17,6 +17,7 @@ const words: Record<string, Text> = {
   clearS: { en: 'Clears after (s)', zh: '恢复确认时间（秒）' },
   client: { en: 'Client', zh: '客户' },
   cluster: { en: 'Cluster', zh: '集群' },
+  clusters: { en: 'Clusters', zh: '集群' },
   code: { en: 'Error', zh: '错误' },
   config: { en: 'Settings', zh: '设置' },
   consolePassword: { en: 'Password', zh: '密码' },

@@ -1,6 +1,6 @@
 import 'server-only';
 import { isDeepStrictEqual } from 'node:util';
-import { type Access, accessFrom, NO_ROLE } from '@/lib/access';
+import { type Access, accessFrom, can, NO_ROLE } from '@/lib/access';
 import { type Actor, about, writeAudit } from '@/lib/audit/write';
 import { db, type Tx } from '@/lib/db/client';
 import { AppError } from '@/lib/errors';
@@ -15,13 +15,14 @@ export async function accessOf(userId: string, tx: Pick<Tx, 'user'> = db()): Pro
   return user ? accessFrom([{ role: user.role }, ...user.grants]) : undefined;
 }
 
-/** Throws USER-LAST-ADMIN unless another active user is a Deck-wide administrator. */
+/** Throws USER-LAST-ADMIN if this is the last local administrator, who can sign in while a directory is down. */
 export async function refuseLastAdministrator(tx: Tx, id: string): Promise<void> {
-  const others = await tx.user.count({ where: { role: 'administrator', disabledAt: null, id: { not: id } } });
-  if (others === 0) {
+  const local = { role: 'administrator', source: 'local' };
+  const isLocal = (await tx.user.count({ where: { ...local, id } })) > 0;
+  if (isLocal && (await tx.user.count({ where: { ...local, disabledAt: null, id: { not: id } } })) === 0) {
     throw new AppError('USER-LAST-ADMIN', {
-      en: 'This is the last active administrator. Make another user an administrator first.',
-      zh: '这是最后一个有效的管理员，请先将其他用户设为管理员。',
+      en: 'This is the last active administrator with a local password. Make another local user an administrator first.',
+      zh: '这是最后一个有效的本地管理员，请先将其他本地用户设为管理员。',
     });
   }
 }
@@ -49,9 +50,21 @@ export async function storeAccess(tx: Tx, userId: string, access: Access, actor:
   return true;
 }
 
-/** Like `storeAccess` in a transaction of its own. After a change, it ends the user's streams and Query sessions. */
+/** Ends a user's streams, and their Query sessions on clusters that they no longer operate. Call it after the commit. */
+export async function accessChanged(userId: string, actor: Actor): Promise<void> {
+  endStreamsOf(userId);
+  const access = (await accessOf(userId)) ?? { clusters: {} };
+  // Loaded late, so that checking a role does not load the DolphinDB client.
+  const { endShells } = await import('@/lib/dolphindb/shell');
+  await endShells(
+    ({ owner, place }) => owner === userId && !can(access, 'operator', place.split(' ')[0]),
+    actor.userName,
+  );
+}
+
+/** Like `storeAccess` in a transaction of its own. After a change, it calls `accessChanged`. */
 export async function setAccess(userId: string, access: Access, actor: Actor): Promise<boolean> {
   const changed = await db().$transaction((tx) => storeAccess(tx, userId, access, actor));
-  if (changed) endStreamsOf(userId);
+  if (changed) await accessChanged(userId, actor);
   return changed;
 }

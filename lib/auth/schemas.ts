@@ -1,13 +1,25 @@
 import { z } from 'zod';
+import { NO_ROLE } from '@/lib/access';
 import { roles } from '@/lib/roles';
 import { Password, UserName } from './password';
 
-export const CreateUserInput = z.object({ username: UserName, role: z.enum(roles), password: Password });
+/** The role on Deck and all clusters. */
+const DeckRole = z.enum([NO_ROLE, ...roles]);
+/** Roles by cluster id. They replace those that the user has. */
+const ClusterRoles = z.record(z.string().max(100), z.enum(roles));
+
+export const CreateUserInput = z.object({
+  username: UserName,
+  role: DeckRole,
+  clusters: ClusterRoles.optional(),
+  password: Password,
+});
 export type CreateUserInput = z.infer<typeof CreateUserInput>;
 
 export const UpdateUserInput = z.object({
   id: z.string(),
-  role: z.enum(roles).optional(),
+  role: DeckRole.optional(),
+  clusters: ClusterRoles.optional(),
   disabled: z.boolean().optional(),
   password: Password.optional(),
 });

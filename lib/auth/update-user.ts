@@ -1,42 +1,54 @@
 import 'server-only';
+import { type Access, accessFrom, asRole } from '@/lib/access';
 import { type Actor, about, writeAudit } from '@/lib/audit/write';
 import { db } from '@/lib/db/client';
 import { AppError } from '@/lib/errors';
 import { auth } from './auth';
-import { refuseLastAdministrator } from './grants';
+import { accessChanged, refuseLastAdministrator, storeAccess } from './grants';
 import { UpdateUserInput } from './schemas';
 import { endStreamsOf } from './streams';
 import { forgetTries, triesOf } from './throttle';
 
-/** Changes a user's role, password or disabled state; ends that user's sessions, and with a new password the wait after wrong ones; throws USER-LAST-ADMIN. */
+const managedElsewhere = () =>
+  new AppError('USER-EXTERNAL', {
+    en: 'This user signs in through your company’s directory, which sets their password and roles.',
+    zh: '该用户通过企业目录登录，其密码和角色由目录决定。',
+    remedy: { en: 'Change their groups in the directory.', zh: '请在目录中调整其所属的组。' },
+  });
+
+/**
+ * Changes a user's roles, password or disabled state. Disabling and a new password end their sessions, and a new password
+ * also ends the wait after wrong ones. Throws USER-LAST-ADMIN and USER-EXTERNAL.
+ */
 export async function updateUser(raw: UpdateUserInput, actor: Actor): Promise<void> {
-  const input = UpdateUserInput.parse(raw);
-  const hash = input.password ? await (await auth().$context).password.hash(input.password) : undefined;
-  await db().$transaction(async (tx) => {
-    const user = await tx.user.findUniqueOrThrow({ where: { id: input.id } });
-    const losesAdmin =
-      user.role === 'administrator' &&
-      (input.disabled === true || (input.role && input.role !== 'administrator'));
-    if (losesAdmin) await refuseLastAdministrator(tx, user.id);
-    await tx.user.update({
-      where: { id: user.id },
-      data: {
-        ...(input.role ? { role: input.role } : {}),
-        ...(input.disabled === undefined ? {} : { disabledAt: input.disabled ? new Date() : null }),
-      },
-    });
+  const { id, role, clusters, disabled, password } = UpdateUserInput.parse(raw);
+  const hash = password ? await (await auth().$context).password.hash(password) : undefined;
+  const rolesChanged = await db().$transaction(async (tx) => {
+    const user = await tx.user.findUniqueOrThrow({ where: { id }, include: { grants: true } });
+    if (user.source !== 'local' && (role || clusters || hash)) throw managedElsewhere();
+    if (disabled && user.role === 'administrator') await refuseLastAdministrator(tx, id);
+    if (disabled !== undefined)
+      await tx.user.update({ where: { id }, data: { disabledAt: disabled ? new Date() : null } });
     if (hash) {
       await forgetTries([triesOf(user.username ?? user.name)], tx);
       await tx.account.updateMany({
-        where: { userId: user.id, providerId: 'credential' },
+        where: { userId: id, providerId: 'credential' },
         data: { password: hash },
       });
     }
-    if (hash || input.disabled) await tx.session.deleteMany({ where: { userId: user.id } });
-    const details = { role: input.role, disabled: input.disabled, passwordChanged: Boolean(hash) };
-    await writeAudit(tx, actor, { action: 'user.update', ...about('user', user.id, user.name), details });
+    if (hash || disabled) await tx.session.deleteMany({ where: { userId: id } });
+    if (hash || disabled !== undefined) {
+      const details = { disabled, passwordChanged: Boolean(hash) };
+      await writeAudit(tx, actor, { action: 'user.update', ...about('user', id, user.name), details });
+    }
+    const access = {
+      deck: asRole(role ?? user.role),
+      clusters: clusters ?? accessFrom(user.grants).clusters,
+    };
+    return storeAccess(tx, id, access, actor);
   });
-  if (hash || input.disabled || input.role) endStreamsOf(input.id);
+  if (rolesChanged) await accessChanged(id, actor);
+  if (hash || disabled) endStreamsOf(id);
 }
 
 /** Deletes a user and their sessions. Their name remains on past records. Throws USER-SELF and USER-LAST-ADMIN. */
@@ -58,19 +70,42 @@ export async function deleteUser(id: string, actor: Actor): Promise<void> {
 export interface UserRow {
   id: string;
   username: string;
+  /** The role on Deck and all clusters, or `none`. */
   role: string;
+  clusters: Access['clusters'];
+  /** local | ldap | oidc */
+  source: string;
   disabled: boolean;
   createdAt: string;
 }
 
 /** Returns all users in order of their names, without any secret. */
 export async function listUsers(): Promise<UserRow[]> {
-  const users = await db().user.findMany({ orderBy: { username: 'asc' } });
+  const users = await db().user.findMany({ include: { grants: true }, orderBy: { username: 'asc' } });
   return users.map((u) => ({
     id: u.id,
     username: u.displayUsername ?? u.name,
     role: u.role,
+    clusters: accessFrom(u.grants).clusters,
+    source: u.source,
     disabled: u.disabledAt !== null,
     createdAt: u.createdAt.toISOString(),
   }));
+}
+
+export interface GrantableCluster {
+  id: string;
+  name: string;
+  deployed: boolean;
+  ownAccounts: boolean;
+}
+
+/** Returns the clusters on which an administrator can give roles, by name: deployed ones, and drafts that already have some. */
+export async function grantableClusters(): Promise<GrantableCluster[]> {
+  const clusters = await db().cluster.findMany({
+    where: { OR: [{ deployedAt: { not: null } }, { grants: { some: {} } }] },
+    select: { id: true, name: true, deployedAt: true, ownAccounts: true },
+    orderBy: { name: 'asc' },
+  });
+  return clusters.map(({ deployedAt, ...cluster }) => ({ ...cluster, deployed: deployedAt !== null }));
 }

@@ -62,7 +62,13 @@ async function moveTo(id: string, actor: Actor): Promise<string> {
 }
 
 const ask = (clusterId: string, alias: string) =>
-  outcome(runClusterScript({ clusterId, alias, script: '1' }, 'otto', otto));
+  outcome(
+    runClusterScript(
+      { clusterId, alias, script: '1' },
+      { id: 'otto', sessionId: 'otto', name: 'otto' },
+      otto,
+    ),
+  );
 
 test('an operator who changes a draft’s addresses does not get the stored password sent there', async () => {
   const id = await draft('moved');

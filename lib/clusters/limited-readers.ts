@@ -6,8 +6,16 @@ import { db, type Tx } from '@/lib/db/client';
  * Returns whether anyone sees this cluster without seeing all clusters. Findings and errors are stored and shared
  * between readers, so those of such a cluster never name another cluster.
  */
-export async function hasLimitedReaders(clusterId: string, on: Pick<Tx, 'cluster'> = db()): Promise<boolean> {
-  return (
-    (await on.cluster.count({ where: { id: clusterId, grants: { some: { user: { role: NO_ROLE } } } } })) > 0
-  );
+export async function hasLimitedReaders(
+  clusterId: string,
+  on: Pick<Tx, 'cluster' | 'apiToken'> = db(),
+): Promise<boolean> {
+  const grants = { some: { user: { role: NO_ROLE } } };
+  if ((await on.cluster.count({ where: { id: clusterId, grants } })) > 0) return true;
+  const tokens = await on.apiToken.findMany({
+    where: { revokedAt: null, expiresAt: { gt: new Date() } },
+    select: { clusterIds: true },
+    orderBy: { id: 'asc' },
+  });
+  return tokens.some(({ clusterIds }) => Array.isArray(clusterIds) && clusterIds.includes(clusterId));
 }

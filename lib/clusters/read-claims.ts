@@ -24,7 +24,7 @@ export function joiningNodes({ stages }: Pick<Plan, 'stages'>): KnownCluster['jo
 /** Returns what others have on the hosts of the inventory, as this cluster has to see it; without an id, as a new one. */
 export async function readClaims(
   clusterId?: string,
-  on: Pick<Tx, 'cluster' | 'host'> = db(),
+  on: Pick<Tx, 'cluster' | 'host' | 'apiToken'> = db(),
 ): Promise<Claims> {
   const clusters = await on.cluster.findMany({
     select: {

@@ -1,11 +1,8 @@
 import 'server-only';
 import pMap from 'p-map';
 import { onLeader } from '@/lib/accounts/on-leader';
-import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/audit/write';
 import { consoleAccount } from '@/lib/clusters/console-account';
 import type { NodeArgs } from '@/lib/clusters/node';
-import { resolveCluster } from '@/lib/clusters/resolve-cluster';
-import { db } from '@/lib/db/client';
 import { databaseTree } from '@/lib/dolphindb/catalogue';
 import { singleCopyTables } from '@/lib/dolphindb/chunks';
 import type { DdbSession } from '@/lib/dolphindb/session';
@@ -17,9 +14,7 @@ import {
   type TabletSum,
   tableSchema,
   tabletSums,
-  topRows,
 } from '@/lib/dolphindb/tables';
-import type { DdbValue } from '@/lib/dolphindb/value';
 import type { DdbCredentials } from '@/lib/dolphindb/with-leader';
 import { AppError, toAppError } from '@/lib/errors';
 import { onNode } from '@/lib/installations/sessions/login-session';
@@ -32,7 +27,6 @@ const ASK_MS = 10_000;
 /** Nodes stat every file for this. */
 const MEASURE_MS = 60_000;
 const PARALLEL = 16;
-const PREVIEW_ROWS = 100;
 export const PARTITIONS_PAGE = 50;
 
 interface Asked {
@@ -48,8 +42,13 @@ async function dataNodes(clusterId: string): Promise<Asked> {
 /** Runs `work` on any data node, since each sees all tables. */
 async function onData<T>({ nodes, account }: Asked, work: (session: DdbSession) => Promise<T>): Promise<T> {
   const [first] = nodes;
-  if (first) return onNode(first, account, ASK_MS, work);
-  throw new AppError('DATA-NO-NODE', {
+  if (!first) throw noDataNode();
+  return onNode(first, account, ASK_MS, work);
+}
+
+/** The error for a cluster whose data nodes are all down. */
+export function noDataNode(): AppError {
+  return new AppError('DATA-NO-NODE', {
     en: 'No data node is running.',
     zh: '当前没有运行中的数据节点。',
     remedy: { en: 'Start one on the Overview tab.', zh: '请在“概览”页启动数据节点。' },
@@ -194,23 +193,6 @@ export async function partitionsOf(
       ),
     };
   });
-}
-
-/** Returns the first rows of a table as the cluster's account sees them; leaves an audit row. */
-export async function firstRows(clusterId: string, table: TableRef, actor: Actor): Promise<DdbValue> {
-  const { name } = await resolveCluster(clusterId);
-  const details = { database: table.database, table: table.name };
-  const record: AuditRecord = { action: 'data.read', ...about('cluster', clusterId, name), details };
-  try {
-    const rows = await onData(await dataNodes(clusterId), (session) =>
-      topRows(session, table, PREVIEW_ROWS, { timeoutMs: ASK_MS }),
-    );
-    await writeAudit(db(), actor, record);
-    return rows;
-  } catch (error) {
-    await writeAudit(db(), actor, { ...record, outcome: 'failed' });
-    throw error;
-  }
 }
 
 /** Returns the tables with partitions that have no running replica outside the given nodes. */

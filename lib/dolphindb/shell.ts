@@ -21,6 +21,8 @@ interface Shell {
   owner: string;
   /** The caller's key for the connected node. A script never runs on another. */
   place: string;
+  /** The caller's key for the account. A script never runs in a shell that another login opened. */
+  login: string;
   session: Session;
   connect: () => Promise<DdbSession>;
   lastUsed: number;
@@ -78,12 +80,13 @@ export async function openShell(
   owner: string,
   connect: () => Promise<DdbSession>,
   place = '',
+  login = '',
 ): Promise<string> {
   singleton('dolphindb-shell-sweeper', () => setInterval(sweep, 60_000).unref());
   makeRoom(owner);
   const session = (await connect()) as Session;
   const id = randomUUID();
-  shells().set(id, { id, owner, place, session, connect, lastUsed: performance.now(), running: 0 });
+  shells().set(id, { id, owner, place, login, session, connect, lastUsed: performance.now(), running: 0 });
   return id;
 }
 
@@ -180,16 +183,19 @@ interface WantedShell {
   shellId?: string | undefined;
   owner: string;
   place?: string;
+  login?: string | undefined;
 }
 
 /** Returns the id of the shell that is meant, or of a new one where there is none or it has ended. Throws as `openShell`. */
 export async function someShell(
-  { shellId, owner, place = '' }: WantedShell,
+  { shellId, owner, place = '', login = '' }: WantedShell,
   connect: () => Promise<DdbSession>,
 ): Promise<string> {
   sweep();
   const shell = shells().get(shellId ?? '');
-  return shell?.owner === owner && shell.place === place ? shell.id : openShell(owner, connect, place);
+  return shell?.owner === owner && shell.place === place && shell.login === login
+    ? shell.id
+    : openShell(owner, connect, place, login);
 }
 
 /**
@@ -256,14 +262,20 @@ export async function cancelShell(id: string, owner: string, by: string): Promis
   await closeAfter(await shell.connect(), (second) => second.run(jobs, { urgent: true, timeoutMs: 10_000 }));
 }
 
-/** Closes all of a user's shells and cancels their scripts on behalf of `by`. */
-export async function endShellsOf(owner: string, by: string): Promise<void> {
-  const own = [...shells().values()].filter((shell) => shell.owner === owner);
+/** Closes the shells that match and cancels their scripts on behalf of `by`. */
+export async function endShells(
+  matches: (shell: Pick<Shell, 'owner' | 'place' | 'login'>) => boolean,
+  by: string,
+): Promise<void> {
   await Promise.all(
-    own.map(async (shell) => {
+    [...shells().values()].filter(matches).map(async (shell) => {
       // A server that does not answer must not keep the account alive; its script ends with the session.
-      if (shell.running > 0) await cancelShell(shell.id, owner, by).catch(() => undefined);
+      if (shell.running > 0) await cancelShell(shell.id, shell.owner, by).catch(() => undefined);
       end(shell);
     }),
   );
 }
+
+/** Closes all of a user's shells and cancels their scripts on behalf of `by`. */
+export const endShellsOf = (owner: string, by: string): Promise<void> =>
+  endShells((shell) => shell.owner === owner, by);

@@ -28,7 +28,7 @@ function locationsOf(plan: Plan) {
 
 /** Throws RUN-CLAIMED if a run would use another cluster's ports or directories. Runs in the transaction that creates the run, so only one of two concurrent runs wins. The run itself checks for other processes on the hosts. */
 async function requireUnclaimed(
-  tx: Pick<Tx, 'cluster' | 'host'>,
+  tx: Pick<Tx, 'cluster' | 'host' | 'apiToken'>,
   clusterId: string,
   plan: Plan,
 ): Promise<void> {

@@ -1,6 +1,5 @@
 import 'server-only';
 import { type Actor, about, writeAudit } from '@/lib/audit/write';
-import { consoleAccount } from '@/lib/clusters/console-account';
 import { resolveCluster } from '@/lib/clusters/resolve-cluster';
 import { ClusterProgress } from '@/lib/clusters/schemas';
 import { db } from '@/lib/db/client';
@@ -22,7 +21,6 @@ import {
 } from '@/lib/dolphindb/shell';
 import type { DdbValue } from '@/lib/dolphindb/value';
 import { records } from '@/lib/dolphindb/values';
-import { openSignedIn } from '@/lib/installations/sessions/login-session';
 import { nodesByAlias } from '@/lib/logs/nodes';
 import { clusterSecrets } from '@/lib/runs/cluster-secrets';
 import { makeRedactor } from '@/lib/ssh/redact';
@@ -30,30 +28,28 @@ import { asTable } from './as-table';
 import { type Points, pointsOf } from './chart';
 import { withoutSecrets } from './clean-script';
 import { csvOf } from './csv';
+import { type QueryAccount, queryAccount, type Requester } from './own-account';
 
-const connectMs = 10_000;
 const scriptMs = 180_000;
 /** For questions about what there is. */
 export const treeMs = 15_000;
 
-/** Opens a session on a node with the cluster's account. */
-export async function signedIn(clusterId: string, alias: string): Promise<DdbSession> {
+async function connectTo({ clusterId, alias }: OnNode, account: QueryAccount): Promise<DdbSession> {
   const [node] = await nodesByAlias(clusterId, [alias]);
-  const found = node as NonNullable<typeof node>;
-  return openSignedIn(found, await consoleAccount(clusterId, [found]), connectMs);
+  return account.connect(node as NonNullable<typeof node>);
 }
 
-/** Asks a node in a session of its own, which is closed whatever happens. */
+/** Queries a node with the user's query account, in a session that is closed afterwards. */
 export async function askNode<T>(
-  clusterId: string,
-  alias: string,
+  node: OnNode,
+  requester: Requester,
   ask: (session: DdbSession) => Promise<T>,
 ): Promise<T> {
-  const session = await signedIn(clusterId, alias);
+  const session = await connectTo(node, await queryAccount(node.clusterId, requester));
   return ask(session).finally(() => session.close());
 }
 
-interface OnNode {
+export interface OnNode {
   clusterId: string;
   alias: string;
   shellId?: string | undefined;
@@ -78,10 +74,15 @@ export const noteStoppedOn = (node: Omit<OnNode, 'shellId'>, sessionId: string, 
   noteStopped(locationOf(node), sessionId, by);
 
 /** Opens a shell on a node, or gives the one that is named where it still lives; throws as `openShell`. */
-export async function openClusterShell(wanted: OnNode, owner: string): Promise<{ shellId: string }> {
-  const { clusterId, alias, shellId } = wanted;
-  const connect = () => signedIn(clusterId, alias);
-  return { shellId: await someShell({ shellId, owner, place: locationOf(wanted) }, connect) };
+export async function openClusterShell(wanted: OnNode, requester: Requester): Promise<{ shellId: string }> {
+  const account = await queryAccount(wanted.clusterId, requester);
+  const shell = {
+    shellId: wanted.shellId,
+    owner: requester.id,
+    place: locationOf(wanted),
+    login: account.own?.id,
+  };
+  return { shellId: await someShell(shell, () => connectTo(wanted, account)) };
 }
 
 export interface ScriptRequest extends OnNode {
@@ -111,17 +112,23 @@ async function remember(request: ScriptRequest): Promise<void> {
 const keptChars = 10_000;
 
 /**
- * Runs a script on one node with the cluster's account and gives prints and the first page of its result;
+ * Runs a script on one node with the user's query account and returns prints and the first page of its result;
  * the session stays open for the next script. Leaves an audit row.
  */
 export async function runClusterScript(
   request: ScriptRequest,
-  owner: string,
+  requester: Requester,
   actor: Actor,
 ): Promise<ScriptAnswer> {
-  const mask = makeRedactor(await clusterSecrets(request.clusterId));
   const { name } = await resolveCluster(request.clusterId);
-  const details = { node: request.alias, script: withoutSecrets(request.script.trim(), mask, keptChars) };
+  const account = await queryAccount(request.clusterId, requester);
+  const { own } = account;
+  const mask = makeRedactor([...(await clusterSecrets(request.clusterId)), ...(own ? [own.password] : [])]);
+  const details = {
+    node: request.alias,
+    ...(own && { account: own.user }),
+    script: withoutSecrets(request.script.trim(), mask, keptChars),
+  };
   // Before it runs: who was at work must be known also when Deck does not live to see the end.
   const id = await writeAudit(db(), actor, {
     action: 'cluster.script',
@@ -133,8 +140,8 @@ export async function runClusterScript(
     db().auditEntry.update({ where: { id }, data });
   try {
     const { shellId, script } = request;
-    const connect = () => signedIn(request.clusterId, request.alias);
-    const wanted = { shellId, owner, script, place: locationOf(request) };
+    const connect = () => connectTo(request, account);
+    const wanted = { shellId, owner: requester.id, script, place: locationOf(request), login: own?.id };
     const answer = await runInSomeShell(wanted, connect, { timeoutMs: scriptMs });
     await remember(request);
     await note({ outcome: 'ok' });
@@ -159,10 +166,10 @@ export async function scriptPage(
 
 /** Returns the databases and tables that one node sees. */
 export async function clusterDatabases(
-  clusterId: string,
-  alias: string,
+  node: OnNode,
+  requester: Requester,
 ): Promise<{ path: string; tables: string[] }[]> {
-  return askNode(clusterId, alias, (session) => databaseTree(session, { timeoutMs: treeMs }));
+  return askNode(node, requester, (session) => databaseTree(session, { timeoutMs: treeMs }));
 }
 
 export interface Variable {

@@ -1,7 +1,8 @@
 import 'server-only';
 import { type TableName, tableSchema } from '@/lib/dolphindb/tables';
 import { records } from '@/lib/dolphindb/values';
-import { askNode, treeMs } from './shell';
+import type { Requester } from './own-account';
+import { askNode, type OnNode, treeMs } from './shell';
 
 /** What an editor can complete. */
 export interface QueryWord {
@@ -12,8 +13,8 @@ export interface QueryWord {
 }
 
 /** Returns the functions that a node knows, with their parameters. */
-export const functionWords = (clusterId: string, alias: string): Promise<QueryWord[]> =>
-  askNode(clusterId, alias, async (session) => {
+export const functionWords = (node: OnNode, requester: Requester): Promise<QueryWord[]> =>
+  askNode(node, requester, async (session) => {
     const rows = records(await session.call('defs', [], { timeoutMs: treeMs }));
     return rows.map(({ name, syntax }) => ({
       label: String(name),
@@ -23,8 +24,8 @@ export const functionWords = (clusterId: string, alias: string): Promise<QueryWo
   });
 
 /** Returns the columns of a stored table, with their types. */
-export const columnWords = (clusterId: string, alias: string, table: TableName): Promise<QueryWord[]> =>
-  askNode(clusterId, alias, async (session) => {
+export const columnWords = (node: OnNode, requester: Requester, table: TableName): Promise<QueryWord[]> =>
+  askNode(node, requester, async (session) => {
     const { columns } = await tableSchema(session, table, { timeoutMs: treeMs });
     return columns.map(({ name, type }) => ({ label: name, detail: type, type: 'property' }));
   });

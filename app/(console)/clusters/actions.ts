@@ -11,6 +11,7 @@ import { deleteCluster } from '@/lib/operations/delete-cluster';
 import { createDraft } from '@/lib/operations/deploy/create-draft';
 import { auditPreCheck, fixForCluster, preCheckCluster } from '@/lib/operations/deploy/pre-check';
 import { updateDraft } from '@/lib/operations/deploy/update-draft';
+import { requireMayRenew } from '@/lib/query/own-account';
 import { asChange } from '../change';
 
 const Id = z.object({ id: z.string() });
@@ -33,6 +34,7 @@ export const confirmAccountAction = defineAction(
 );
 
 export const renewAccountAction = defineAction('operator', RenewAccountInput, async (input, { actor }) => {
+  await requireMayRenew(input.clusterId, actor);
   await renewAccount(input, actor);
   revalidatePath(`/clusters/new/${input.clusterId}`, 'layout');
 });

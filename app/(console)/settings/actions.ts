@@ -55,8 +55,7 @@ export const createUserAction = defineAction('administrator', CreateUserInput, a
 
 export const updateUserAction = defineAction('administrator', UpdateUserInput, async (input, { actor }) => {
   await updateUser(input, actor);
-  if (input.disabled || input.password || input.role === 'viewer')
-    await endScriptsOf(input.id, actor.userName);
+  if (input.disabled || input.password) await endScriptsOf(input.id, actor.userName);
   revalidatePath(page);
 });
 

@@ -40,6 +40,8 @@ export const TakeOverInput = z.object({
   name: ClusterName,
   user: z.string().min(1).max(30),
   password: z.string().min(1).max(100),
+  /** Users run scripts with their own DolphinDB accounts. */
+  ownAccounts: z.boolean().optional(),
 });
 export type TakeOverInput = z.infer<typeof TakeOverInput>;
 
@@ -68,7 +70,8 @@ const taken = ({ id, name }: { id: string; name: string }) =>
     seen: `/clusters/${id}`,
   });
 
-async function examine({ hostIds, found, name, ...account }: TakeOverInput): Promise<Examined> {
+async function examine({ hostIds, found, name, user, password }: TakeOverInput): Promise<Examined> {
+  const account = { user, password };
   const seen = await discoverClusters(hostIds);
   const first = seen.clusters.find(({ id }) => id === found);
   if (!first) throw gone();
@@ -110,7 +113,7 @@ export async function reviewTakeOver(input: TakeOverInput): Promise<TakeOverRevi
 
 async function store(
   { id, cluster }: Examined,
-  { name, user, password }: TakeOverInput,
+  { name, user, password, ownAccounts = false }: TakeOverInput,
   goods: { packageId: string | null; licenceId: string | null },
   actor: Actor,
 ): Promise<void> {
@@ -133,7 +136,7 @@ async function store(
       data: {
         ...{ id, name, spec: json(spec), installDir: stored[0]?.dir ?? '', deployedAt: now, ...goods },
         ...typedPassword(id, password, withAddresses('', addresses)),
-        ...{ consoleUser: user, createdBy: actor.userName },
+        ...{ consoleUser: user, ownAccounts, createdBy: actor.userName },
         hosts: { create: hosts.map((hostId, position) => ({ hostId, position })) },
       },
     });

@@ -5,6 +5,7 @@ import { pageUser } from '@/lib/auth/session';
 import { hasRole } from '@/lib/roles';
 import { clusterOr404 } from '../cluster';
 import { FeatureGate, isEnabled } from '../feature-gate';
+import { OwnAccountsSetting } from '../query/account-gate';
 import {
   changeRightAction,
   createAccountAction,
@@ -23,24 +24,27 @@ export default async function AccountsPage({ params }: { params: Promise<{ clust
   const { id } = await clusterOr404((await params).clusterId);
   const mayChange = hasRole(user.role, 'administrator') && (await isEnabled(id, 'changeAccounts'));
   return (
-    <FeatureGate clusterId={id} feature="accounts">
-      <FeatureGate clusterId={id} feature="changeAccounts" />
-      <QueriesProvider>
-        <AccountsView
-          clusterId={id}
-          mayChange={mayChange}
-          create={createAccountAction}
-          resetPassword={resetAccountPasswordAction}
-          disable={disableAccountAction}
-          remove={deleteAccountAction}
-          changeRight={changeRightAction}
-          groupActions={{
-            create: createGroupAction,
-            setMembers: setMembersAction,
-            remove: deleteGroupAction,
-          }}
-        />
-      </QueriesProvider>
-    </FeatureGate>
+    <>
+      <OwnAccountsSetting clusterId={id} />
+      <FeatureGate clusterId={id} feature="accounts">
+        <FeatureGate clusterId={id} feature="changeAccounts" />
+        <QueriesProvider>
+          <AccountsView
+            clusterId={id}
+            mayChange={mayChange}
+            create={createAccountAction}
+            resetPassword={resetAccountPasswordAction}
+            disable={disableAccountAction}
+            remove={deleteAccountAction}
+            changeRight={changeRightAction}
+            groupActions={{
+              create: createGroupAction,
+              setMembers: setMembersAction,
+              remove: deleteGroupAction,
+            }}
+          />
+        </QueriesProvider>
+      </FeatureGate>
+    </>
   );
 }

@@ -6,6 +6,7 @@ import { TableRef } from '@/lib/data/types';
 import type { ClusterPageProps, SearchProps } from '../../../page-props';
 import { clusterOr404 } from '../cluster';
 import { FeatureGate } from '../feature-gate';
+import { AccountGate } from './account-gate';
 
 export const metadata: Metadata = { title: 'Query · 查询' };
 
@@ -17,7 +18,14 @@ export default async function QueryPage({ params, searchParams }: ClusterPagePro
   return (
     <QueriesProvider>
       <FeatureGate clusterId={id} feature="editor" />
-      <Workspace clusterId={id} userId={user.id} nodes={nodes.map(({ alias }) => alias)} table={table.data} />
+      <AccountGate clusterId={id}>
+        <Workspace
+          clusterId={id}
+          userId={user.id}
+          nodes={nodes.map(({ alias }) => alias)}
+          table={table.data}
+        />
+      </AccountGate>
     </QueriesProvider>
   );
 }

@@ -20,10 +20,10 @@ const Page = z.object({
 
 /** Runs a script on one node. */
 export const POST = defineRoute('operator', Script, (script, { user, actor }) =>
-  runClusterScript(script, user.id, actor),
+  runClusterScript(script, user, actor),
 );
 
 /** Returns a page of a result (`shellId`, `offset`, `limit`), or the databases that a node sees (`alias`). */
 export const GET = defineRoute('operator', z.union([Databases, Page]), (wanted, { user }) =>
-  'alias' in wanted ? clusterDatabases(wanted.clusterId, wanted.alias) : scriptPage(wanted, user.id),
+  'alias' in wanted ? clusterDatabases(wanted, user) : scriptPage(wanted, user.id),
 );

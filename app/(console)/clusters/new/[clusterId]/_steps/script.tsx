@@ -6,6 +6,7 @@ import { ScriptConsole } from '@/components/wizard/script-console';
 import { WayOn } from '@/components/wizard/way-on';
 import { getT } from '@/lib/i18n/locale';
 import { nodesOf } from '@/lib/topology/nodes';
+import { AccountGate } from '../../../[clusterId]/query/account-gate';
 import type { StepData } from './data';
 
 async function NotStarted({ clusterId }: { clusterId: string }) {
@@ -38,13 +39,15 @@ export async function ScriptStep({ cluster, done, step, on, scripts, children }:
   return (
     <>
       {started ? null : <NotStarted clusterId={cluster.id} />}
-      <ScriptConsole
-        clusterId={cluster.id}
-        step={step}
-        nodes={nodesOf(cluster.spec, on).map(({ alias }) => alias)}
-        scripts={scripts}
-        started={started}
-      />
+      <AccountGate clusterId={cluster.id}>
+        <ScriptConsole
+          clusterId={cluster.id}
+          step={step}
+          nodes={nodesOf(cluster.spec, on).map(({ alias }) => alias)}
+          scripts={scripts}
+          started={started}
+        />
+      </AccountGate>
       {children}
       <WayOn
         about={t({

@@ -7,6 +7,7 @@ import { passwordRules } from '@/lib/clusters/password';
 import { nodeStates } from '@/lib/installations/sessions/node-states';
 import { hasRole } from '@/lib/roles';
 import type { ClusterPageProps } from '../../../../page-props';
+import { OwnAccountsSetting } from '../../../[clusterId]/query/account-gate';
 import { confirmAccountAction, fixAction, preCheckAction, updateDraftAction } from '../../../actions';
 import type { StepData } from '../_steps/data';
 import { WizardFrame } from '../_steps/frame';
@@ -33,6 +34,7 @@ async function StartStep({ cluster, done, settled, findings }: StepData) {
         save={updateDraftAction}
         confirm={hasRole(user.role, 'administrator') ? confirmAccountAction : undefined}
       />
+      <OwnAccountsSetting clusterId={cluster.id} />
       <RunStep
         clusterId={cluster.id}
         until="start"

@@ -6,4 +6,4 @@ import { openClusterShell } from '@/lib/query/shell';
 const Wanted = OfCluster.extend({ alias: z.string().min(1).max(200), shellId: z.string().optional() });
 
 /** Opens a session on a node that stays for the scripts of a page. */
-export const POST = defineRoute('operator', Wanted, (wanted, { user }) => openClusterShell(wanted, user.id));
+export const POST = defineRoute('operator', Wanted, (wanted, { user }) => openClusterShell(wanted, user));

@@ -7,6 +7,11 @@ const OfNode = OfCluster.extend({ alias: z.string().min(1).max(200) });
 const OfTable = OfNode.extend({ database: z.string().min(1).max(500), name: z.string().min(1).max(200) });
 
 /** What an editor can complete: the functions that a node knows, or the columns of a table. */
-export const GET = defineRoute('operator', z.union([OfTable, OfNode]), ({ clusterId, alias, ...table }) =>
-  'name' in table ? columnWords(clusterId, alias, table) : functionWords(clusterId, alias),
+export const GET = defineRoute(
+  'operator',
+  z.union([OfTable, OfNode]),
+  ({ clusterId, alias, ...table }, { user }) =>
+    'name' in table
+      ? columnWords({ clusterId, alias }, user, table)
+      : functionWords({ clusterId, alias }, user),
 );

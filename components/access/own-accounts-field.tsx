@@ -1,0 +1,38 @@
+'use client';
+
+import { SelectField } from '@/components/ui/field';
+import { useT } from '@/lib/i18n/client';
+
+interface Props {
+  on: boolean;
+  disabled?: boolean;
+  onChange: (on: boolean) => void;
+}
+
+/** Chooses which DolphinDB account runs users' scripts. */
+export function OwnAccountsField({ on, disabled, onChange }: Props) {
+  const t = useT();
+  const own = {
+    en: 'Each person logs in to DolphinDB before they run scripts or view rows. DolphinDB’s permissions and audit log apply. Only an administrator can turn this off.',
+    zh: '每个人须先登录 DolphinDB，才能执行脚本或查看数据，DolphinDB 的权限和审计日志随之生效。只有管理员可以关闭此设置。',
+  };
+  const shared = {
+    en: 'Every operator runs scripts as the cluster’s administrator.',
+    zh: '所有操作员都以集群管理员的身份执行脚本。',
+  };
+  return (
+    <SelectField
+      className="max-w-md"
+      label={t({ en: 'Run queries with', zh: '查询身份' })}
+      value={on ? 'own' : 'shared'}
+      disabled={disabled}
+      onChange={(event) => onChange(event.target.value === 'own')}
+      help={t(on ? own : shared)}
+    >
+      <option value="shared">{t({ en: 'Deck’s account', zh: 'Deck 的账户' })}</option>
+      <option value="own">
+        {t({ en: 'Each person’s own DolphinDB account', zh: '各自的 DolphinDB 账户' })}
+      </option>
+    </SelectField>
+  );
+}

@@ -1,0 +1,119 @@
+'use client';
+
+import { useRouter } from 'next/navigation';
+import { useState } from 'react';
+import { type Action, useAction } from '@/components/form/use-action';
+import { Button } from '@/components/ui/button';
+import { ErrorNotice } from '@/components/ui/error-notice';
+import { TextField } from '@/components/ui/field';
+import { Form } from '@/components/ui/form';
+import { Panel } from '@/components/ui/panel';
+import { useT } from '@/lib/i18n/client';
+import type { OwnAccountsInput, OwnLoginInput } from '@/lib/query/own-account';
+import { OwnAccountsField } from './own-accounts-field';
+
+/** Asks for the user's own DolphinDB account. */
+export function QueryLogin({ clusterId, logIn }: { clusterId: string; logIn: Action<OwnLoginInput, void> }) {
+  const t = useT();
+  const [user, setUser] = useState('');
+  const [password, setPassword] = useState('');
+  // The page reloads, because the query cache holds what the previous account could see.
+  const { run, busy, error } = useAction(logIn, {
+    done: () => location.reload(),
+    failed: () => setPassword(''),
+  });
+  return (
+    <Panel title={t({ en: 'Log in to DolphinDB', zh: '登录 DolphinDB' })}>
+      <Form className="flex max-w-md flex-col gap-3 p-4" onSubmit={() => run({ clusterId, user, password })}>
+        <p className="text-muted">
+          {t({
+            en: 'This cluster runs your scripts with your own DolphinDB account. Deck keeps the password in memory until you sign out.',
+            zh: '该集群使用您自己的 DolphinDB 账户执行脚本。Deck 仅在内存中保留密码，退出登录后即清除。',
+          })}
+        </p>
+        <TextField
+          label={t({ en: 'DolphinDB account', zh: 'DolphinDB 账户' })}
+          required
+          maxLength={100}
+          autoComplete="off"
+          value={user}
+          onChange={(event) => setUser(event.target.value)}
+        />
+        <TextField
+          label={t({ en: 'DolphinDB password', zh: 'DolphinDB 密码' })}
+          type="password"
+          required
+          maxLength={200}
+          autoComplete="new-password"
+          value={password}
+          onChange={(event) => setPassword(event.target.value)}
+        />
+        <ErrorNotice error={error} />
+        <Button type="submit" kind="primary" busy={busy} className="self-start">
+          {t({ en: 'Log in', zh: '登录' })}
+        </Button>
+      </Form>
+    </Panel>
+  );
+}
+
+interface LoggedInProps {
+  clusterId: string;
+  user: string;
+  logOut: Action<{ clusterId: string }, void>;
+}
+
+/** Names the DolphinDB account that runs the user's scripts. */
+export function LoggedInAs({ clusterId, user, logOut }: LoggedInProps) {
+  const t = useT();
+  const router = useRouter();
+  const { run, busy, error } = useAction(logOut, { done: () => router.refresh() });
+  return (
+    <div className="flex flex-wrap items-center gap-3">
+      <p className="text-muted">
+        {t({ en: `Your scripts run as ${user}.`, zh: `您的脚本以 ${user} 的身份执行。` })}
+      </p>
+      <Button small busy={busy} onClick={() => run({ clusterId })}>
+        {t({ en: 'Log out of DolphinDB', zh: '退出 DolphinDB' })}
+      </Button>
+      <ErrorNotice error={error} />
+    </div>
+  );
+}
+
+interface SettingProps extends OwnAccountsInput {
+  mayTurnOff: boolean;
+  save: Action<OwnAccountsInput, void>;
+}
+
+/** The cluster's setting for own accounts. */
+export function OwnAccountsPanel({ clusterId, on: saved, mayTurnOff, save }: SettingProps) {
+  const t = useT();
+  const router = useRouter();
+  const [on, setOn] = useState(saved);
+  const { run, busy, error } = useAction(save, {
+    success: { en: 'Saved.', zh: '已保存。' },
+    done: () => router.refresh(),
+  });
+  return (
+    <Panel title={t({ en: 'Query access', zh: '查询权限' })}>
+      <Form className="flex flex-col gap-3 p-4" onSubmit={() => run({ clusterId, on })}>
+        <OwnAccountsField on={on} disabled={saved && !mayTurnOff} onChange={setOn} />
+        <ErrorNotice error={error} />
+        {on === saved ? null : (
+          <div className="flex items-center gap-3">
+            <Button type="submit" kind="primary" busy={busy}>
+              {t({ en: 'Save', zh: '保存' })}
+            </Button>
+            <p className="text-muted">
+              {t({
+                en: 'Saving cancels the scripts that are running in Query on this cluster.',
+                zh: '保存后，该集群“查询”页中正在执行的脚本将被取消。',
+              })}
+            </p>
+          </div>
+        )}
+      </Form>
+    </Panel>
+  );
+}

@@ -1,0 +1,127 @@
+'use client';
+
+import { AlertTriangle } from 'lucide-react';
+import { useState } from 'react';
+import { ActionForm } from '@/components/form/action-form';
+import type { Action } from '@/components/form/use-action';
+import { Link } from '@/components/ui/link';
+import { WordOptions } from '@/components/ui/word-options';
+import type { UpdateUserInput } from '@/lib/auth/schemas';
+import type { GrantableCluster, UserRow } from '@/lib/auth/update-user';
+import { useT } from '@/lib/i18n/client';
+import { hasRole, type RoleName, roleNames, roles } from '@/lib/roles';
+
+type Grants = UserRow['clusters'];
+
+interface FieldsProps {
+  clusters: GrantableCluster[];
+  /** The user's role on all clusters. A role on one cluster can only be higher. */
+  base: string;
+  value: Grants;
+  onChange: (value: Grants) => void;
+}
+
+/** One role selector for each cluster. */
+export function ClusterRoleFields({ clusters, base, value, onChange }: FieldsProps) {
+  const t = useT();
+  const inherited = roles.find((role) => role === base);
+  const change = (id: string, role: string) => {
+    const { [id]: _before, ...others } = value;
+    onChange(role ? { ...others, [id]: role as RoleName } : others);
+  };
+  if (clusters.length === 0)
+    return <p className="text-muted">{t({ en: 'No cluster is deployed yet.', zh: '尚未部署任何集群。' })}</p>;
+  return (
+    <div className="flex max-h-80 flex-col gap-1 overflow-y-auto">
+      {clusters.map(({ id, name }) => (
+        <label key={id} className="flex items-center justify-between gap-3">
+          <span className="wrap-anywhere">{name}</span>
+          <select
+            className="h-8 w-44 shrink-0 rounded border border-line-strong bg-panel px-2"
+            value={value[id] && !hasRole(base, value[id]) ? value[id] : ''}
+            onChange={(event) => change(id, event.target.value)}
+          >
+            <option value="">
+              {t(inherited ? roleNames[inherited] : { en: 'No access', zh: '无权访问' })}
+            </option>
+            <WordOptions words={roleNames} of={roles.filter((role) => !hasRole(base, role))} />
+          </select>
+        </label>
+      ))}
+    </div>
+  );
+}
+
+interface FormProps {
+  user: UserRow;
+  clusters: GrantableCluster[];
+  update: Action<UpdateUserInput, void>;
+  done: () => void;
+}
+
+/** Edits a user's roles on single clusters. */
+export function ClusterRolesForm({ user, clusters, update, done }: FormProps) {
+  const t = useT();
+  const [value, setValue] = useState(user.clusters);
+  return (
+    <ActionForm
+      send={() => update({ id: user.id, clusters: value })}
+      done={done}
+      success={{ en: 'Saved.', zh: '已保存。' }}
+    >
+      <p className="text-muted">
+        {t({
+          en: 'A role on a cluster applies to that cluster only. It does not let the user manage hosts, packages or users.',
+          zh: '集群角色仅对该集群有效，不包含管理主机、安装包和用户的权限。',
+        })}
+      </p>
+      <ClusterRoleFields clusters={clusters} base={user.role} value={value} onChange={setValue} />
+    </ActionForm>
+  );
+}
+
+/** Lists the roles on single clusters that go beyond a user's role on all. */
+export function ClusterRoleList({ user, clusters }: Pick<FormProps, 'user' | 'clusters'>) {
+  const t = useT();
+  const lines = clusters.flatMap(({ id, name }) => {
+    const role = user.clusters[id];
+    return role && !hasRole(user.role, role)
+      ? [t({ en: `${name}: ${roleNames[role].en}`, zh: `${name}：${roleNames[role].zh}` })]
+      : [];
+  });
+  if (lines.length === 0 && hasRole(user.role, 'viewer')) return null;
+  return (
+    <p className="text-[13px] text-muted">
+      {lines.join(' · ') || t({ en: 'No access to any cluster', zh: '无权访问任何集群' })}
+    </p>
+  );
+}
+
+/** Warns about the clusters on which operators' scripts run with Deck's account. */
+export function SharedAccountWarning({ clusters }: { clusters: GrantableCluster[] }) {
+  const t = useT();
+  const shared = clusters.filter(({ deployed, ownAccounts }) => deployed && !ownAccounts);
+  if (shared.length === 0) return null;
+  return (
+    <div className="flex gap-2 border-line border-b bg-attention-ground px-4 py-2">
+      <AlertTriangle aria-hidden className="mt-0.5 size-4 shrink-0 text-attention" />
+      <div>
+        <p>
+          {t({
+            en: 'In Query, operators act as the administrator of the clusters below. To prevent this, open a cluster and require each person’s own DolphinDB account.',
+            zh: '在以下集群的“查询”页中，操作员以集群管理员的身份执行脚本。如需避免，请打开集群并要求使用各自的 DolphinDB 账户。',
+          })}
+        </p>
+        <ul className="flex flex-wrap gap-x-3">
+          {shared.map(({ id, name }) => (
+            <li key={id}>
+              <Link className="underline" href={`/clusters/${id}/accounts`}>
+                {name}
+              </Link>
+            </li>
+          ))}
+        </ul>
+      </div>
+    </div>
+  );
+}
