@@ -8,7 +8,7 @@ import { StatusPanel } from '@/components/settings/status-panel';
 import { UsersPanel } from '@/components/settings/users-panel';
 import { PageHeader } from '@/components/ui/panel';
 import { pageUser } from '@/lib/auth/session';
-import { listUsers } from '@/lib/auth/update-user';
+import { grantableClusters, listUsers } from '@/lib/auth/update-user';
 import { listCredentials } from '@/lib/hosts/credentials';
 import { getT } from '@/lib/i18n/locale';
 import { hasRole } from '@/lib/roles';
@@ -72,6 +72,7 @@ export default async function SettingsPage() {
         {mayManage ? (
           <UsersPanel
             rows={users}
+            clusters={await grantableClusters()}
             ownId={user.id}
             create={createUserAction}
             update={updateUserAction}
