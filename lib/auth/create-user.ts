@@ -1,9 +1,11 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
+import { asRole } from '@/lib/access';
 import { type Actor, about, writeAudit } from '@/lib/audit/write';
 import { db, type Tx } from '@/lib/db/client';
 import { AppError } from '@/lib/errors';
 import { auth } from './auth';
+import { storeAccess } from './grants';
 import { CreateUserInput } from './schemas';
 
 async function insertUser(tx: Tx, input: CreateUserInput, passwordHash: string): Promise<string> {
@@ -49,6 +51,8 @@ export async function createUser(raw: CreateUserInput, actor: Actor): Promise<st
       ...about('user', id, input.username),
       details: { role: input.role },
     });
+    if (input.clusters)
+      await storeAccess(tx, id, { deck: asRole(input.role), clusters: input.clusters }, actor);
     return id;
   });
 }
