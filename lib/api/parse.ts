@@ -1,0 +1,24 @@
+import { z } from 'zod';
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null;
+
+function droppedPaths(given: unknown, parsed: unknown, path: string[]): string[][] {
+  if (!isRecord(given) || !isRecord(parsed)) return [];
+  return Object.keys(given).flatMap((key) =>
+    Object.hasOwn(parsed, key) ? droppedPaths(given[key], parsed[key], [...path, key]) : [[...path, key]],
+  );
+}
+
+/** Parses like `schema.parse`, but also rejects unknown fields at any depth: a misspelt `aliases` would otherwise stop a whole cluster. */
+export function parseStrictly<S extends z.ZodType>(schema: S, given: unknown): z.output<S> {
+  const parsed = schema.parse(given);
+  const dropped = droppedPaths(given, parsed, []).slice(0, 20);
+  if (dropped.length === 0) return parsed;
+  throw new z.ZodRealError(dropped.map((path) => ({ code: 'custom', path, message: 'Unknown field' })));
+}
+
+/** Throws the same error as a schema would for one field. */
+export function invalidField(path: string[], message: string): never {
+  throw new z.ZodRealError([{ code: 'custom', path, message }]);
+}

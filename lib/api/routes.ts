@@ -1,0 +1,25 @@
+import type { ApiRoute } from './route';
+import { alertRoutes } from './routes/alerts';
+import { auditRoutes } from './routes/audit';
+import { backupRoutes } from './routes/backups';
+import { clusterRoutes } from './routes/clusters';
+import { configRoutes } from './routes/config';
+import { inventoryRoutes } from './routes/inventory';
+import { operationRoutes } from './routes/operations';
+import { requestRoutes } from './routes/requests';
+import { runRoutes } from './routes/runs';
+import { tokenRoutes } from './routes/token';
+
+/** Every route of /api/v1 except the public /openapi.json. */
+export const apiRoutes: readonly ApiRoute[] = [
+  ...tokenRoutes,
+  ...clusterRoutes,
+  ...configRoutes,
+  ...operationRoutes,
+  ...runRoutes,
+  ...requestRoutes,
+  ...backupRoutes,
+  ...inventoryRoutes,
+  ...alertRoutes,
+  ...auditRoutes,
+];

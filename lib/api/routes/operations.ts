@@ -1,0 +1,176 @@
+import 'server-only';
+import { z } from 'zod';
+import { Consent, StartOptions } from '@/lib/change-control/schemas';
+import { reviewOperation, startOperation } from '@/lib/change-control/start';
+import { forbids, keyOf } from '@/lib/finding';
+import { type Kind, operations } from '@/lib/operations/kinds';
+import { dryRun, type Operation } from '@/lib/operations/operation';
+import { requireReach } from '@/lib/operations/reach';
+import { jsonSchema } from '../json-schema';
+import { Paging, pageList, pageOf } from '../paging';
+import { parseStrictly } from '../parse';
+import { type ApiRoute, type Call, route } from '../route';
+import { DiffLine, Finding, named, Problem, Stage, Started, Text } from '../schemas';
+import { operationHelp } from './operation-help';
+
+const all: Record<Kind, Operation<{ clusterId: string }, unknown, unknown>> = operations;
+const kinds = Object.keys(all) as Kind[];
+
+type InputCall = Call<{ clusterId: string }, unknown, { input: object }>;
+
+const Review = named(
+  'Review',
+  z.object({
+    title: Text,
+    blocked: z.boolean().describe('A finding blocks the operation, and no confirmation can override it.'),
+    findings: z.array(
+      Finding.extend({
+        key: z.string().describe('To confirm the finding, list this in `consent.accepted`.'),
+      }),
+    ),
+    word: z.string().optional().describe('If present, you must send it as `consent.word`.'),
+    needsApproval: z.boolean().describe('A second user must approve the run before it starts.'),
+    stages: z.array(Stage).describe('The plan. It is empty if the operation cannot be planned.'),
+    details: z
+      .unknown()
+      .optional()
+      .describe('What the console shows for this operation. Its shape may change.'),
+  }),
+);
+export type Review = z.infer<typeof Review>;
+
+const DryRun = named(
+  'DryRun',
+  z.object({
+    steps: z.array(
+      z.object({
+        key: z.string(),
+        stageKey: z.string(),
+        title: Text,
+        host: z.string().optional(),
+        state: z.enum(['done', 'needed', 'refused', 'unknown']),
+        why: Problem.optional(),
+        commands: z.array(z.string()),
+        files: z.array(
+          z.object({
+            path: z.string(),
+            state: z.enum(['new', 'same', 'changed', 'unknown']),
+            lines: z.array(DiffLine),
+          }),
+        ),
+      }),
+    ),
+  }),
+);
+export type DryRun = z.infer<typeof DryRun>;
+
+const OperationInfo = z.object({
+  name: z.string(),
+  summary: z.string(),
+  input: z.record(z.string(), z.unknown()).describe('The JSON Schema of its input.'),
+});
+export type OperationInfo = z.infer<typeof OperationInfo>;
+
+/** The path names the cluster, and the role is checked on that one. So the input must not name another. */
+function inputOf(kind: Kind): z.ZodType<object> {
+  const { input } = all[kind];
+  if (!(input instanceof z.ZodObject)) return z.record(z.string(), z.unknown());
+  const { clusterId: _, ...shape } = input.shape;
+  const rest = z.object(shape);
+  return rest.safeParse({}).success ? rest.prefault({}) : rest;
+}
+
+/** Returns the operation's whole input. Throws if it reaches a cluster, host or path that the token cannot operate. */
+async function checkedInput(kind: Kind, { params, body, actor }: InputCall): Promise<{ clusterId: string }> {
+  const input = parseStrictly(all[kind].input, { ...body.input, clusterId: params.clusterId });
+  await requireReach(actor.access, input);
+  return input;
+}
+
+const summaryOf = (kind: Kind): string => operationHelp[kind]?.[0] ?? kind;
+
+function routesOf(kind: Kind): ApiRoute[] {
+  const name = kind.replace(/(?:^|-)(\w)/g, (_, letter: string) => letter.toUpperCase());
+  const common = { method: 'POST', tag: 'Operations', role: 'operator' } as const;
+  const described = (text: string) => [text, operationHelp[kind]?.[1]].filter(Boolean).join('\n\n');
+  const Asked = z.object({ input: inputOf(kind) });
+  return [
+    route({
+      ...common,
+      id: `review${name}`,
+      path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/review`,
+      summary: `${summaryOf(kind)}: review`,
+      description: described('Checks the cluster and returns the findings and the plan. It changes nothing.'),
+      body: Asked.extend({ startAt: StartOptions.shape.startAt }),
+      response: Review,
+      async handle(call) {
+        const input = await checkedInput(kind, call);
+        const review = await reviewOperation({ kind, input, startAt: call.body.startAt }, call.actor);
+        return {
+          ...review,
+          blocked: review.findings.some(forbids),
+          findings: review.findings.map((finding) => ({ ...finding, key: keyOf(finding) })),
+          needsApproval: review.control.approval,
+          details: review.shown,
+        };
+      },
+    }),
+    route({
+      ...common,
+      id: `dryRun${name}`,
+      path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/dry-run`,
+      summary: `${summaryOf(kind)}: dry run`,
+      description: described('Returns the commands and file changes of each step. It changes nothing.'),
+      body: Asked,
+      response: DryRun,
+      handle: async (call) => (await dryRun(all[kind], await checkedInput(kind, call))).dryRun,
+    }),
+    route({
+      ...common,
+      id: `start${name}`,
+      path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/start`,
+      summary: `${summaryOf(kind)}: start`,
+      description: described(
+        'Repeats the review and starts the run. `consent` must confirm every finding that has `accept`.',
+      ),
+      starts: true,
+      body: Asked.extend({ consent: Consent.default({ accepted: [] }), ...StartOptions.shape }),
+      response: Started,
+      handle(call) {
+        // The confirmations are not part of the request's identity: a client that reviews again gets other findings.
+        const { consent, ...request } = call.body;
+        return call.once(request, async (also) =>
+          startOperation(
+            { ...request, kind, consent, input: await checkedInput(kind, call) },
+            call.actor,
+            also,
+          ),
+        );
+      },
+    }),
+  ];
+}
+
+export const operationRoutes: ApiRoute[] = [
+  route({
+    id: 'listOperations',
+    method: 'GET',
+    path: '/operations',
+    tag: 'Operations',
+    summary: 'List the operations and their inputs',
+    role: 'viewer',
+    on: 'any',
+    query: Paging,
+    response: pageOf(OperationInfo),
+    handle({ query }) {
+      const { items, next } = pageList(kinds, query, (kind) => kind);
+      const info = (name: Kind) => ({
+        name,
+        summary: summaryOf(name),
+        input: jsonSchema(inputOf(name), 'input'),
+      });
+      return { items: items.map(info), next };
+    },
+  }),
+  ...kinds.flatMap(routesOf),
+];

@@ -1,0 +1,84 @@
+import { z } from 'zod';
+
+/** The schemas that the OpenAPI document lists by name. */
+export const components = new Map<object, string>();
+
+export function named<S extends z.ZodType>(id: string, schema: S): S {
+  components.set(schema, id);
+  return schema;
+}
+
+export const Time = z.string().meta({ format: 'date-time' });
+
+/** A query parameter that is `true` or `false`. */
+export const Flag = z.enum(['true', 'false']);
+
+export const Text = named(
+  'Text',
+  z.object({ en: z.string(), zh: z.string() }).describe('A message in English and Chinese.'),
+);
+
+export const Problem = named(
+  'Problem',
+  z.object({
+    code: z.string().describe('Stable. The manual page "Error codes" lists them.'),
+    text: Text,
+    remedy: Text.optional(),
+    seen: z.string().optional().describe('What Deck observed, and any further reasons.'),
+    fields: z.record(z.string(), Text).optional().describe('For INVALID: the problem with each field.'),
+  }),
+);
+export type Problem = z.infer<typeof Problem>;
+
+export const ErrorResponse = named('Error', z.object({ error: Problem }));
+
+export const Finding = named(
+  'Finding',
+  z.object({
+    rule: z.string(),
+    severity: z.enum(['error', 'warning', 'info']),
+    message: Text,
+    why: Text.optional(),
+    remedy: Text.optional(),
+    seen: z.string().optional(),
+    file: z.string().optional(),
+    line: z.number().optional(),
+    host: z.string().optional(),
+    alias: z.string().optional(),
+    accept: z
+      .enum(['read', 'word', 'answer'])
+      .optional()
+      .describe(
+        'Present if you must confirm the finding. `word` also needs the typed word. With `answer`, you confirm a fact that Deck cannot check.',
+      ),
+  }),
+);
+
+export const DiffLine = named(
+  'DiffLine',
+  z.object({
+    op: z.enum(['same', 'add', 'remove', 'skip']),
+    text: z.string().describe('The line. For `skip`, the number of unchanged lines left out.'),
+  }),
+);
+
+export const FileDiff = named('FileDiff', z.object({ key: z.string(), lines: z.array(DiffLine) }));
+
+export const Stage = named(
+  'Stage',
+  z.object({
+    key: z.string(),
+    title: Text,
+    steps: z.array(z.object({ key: z.string(), title: Text, host: z.string().optional() })),
+  }),
+);
+
+export const Started = named(
+  'Started',
+  z.discriminatedUnion('state', [
+    z.object({ state: z.literal('started'), runId: z.string() }),
+    z
+      .object({ state: z.literal('waiting'), requestId: z.string() })
+      .describe('A request is waiting for approval or for its start time. It gets a `runId` when it starts.'),
+  ]),
+);
