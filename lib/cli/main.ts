@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util';
 import { show } from '@/lib/config/show';
 import { isAppError } from '@/lib/errors';
 import { deckVersion } from '@/lib/version';
+import { clientCommands, refuseClientFlags } from './client-commands';
 import type { Options } from './options';
 import { refuseServerFlags, runServerCommand, serverCommands } from './server-commands';
 import { FLAGS, USAGE } from './usage';
@@ -33,7 +34,12 @@ async function run(argv: string[]): Promise<number> {
       process.stderr.write(`deck: ${error.text[lang]}\n`);
       return 1;
     });
-  if (name === 'explain' || Object.hasOwn(commands, name)) refuseServerFlags(name, values);
+  if (clientCommands.includes(name))
+    return (await import('./client/main')).runClient(positionals, values, lang);
+  if (name === 'explain' || Object.hasOwn(commands, name)) {
+    refuseServerFlags(name, values);
+    refuseClientFlags(name, values);
+  }
   const { runtime, image, dir } = values;
   const forContainers = [runtime, image, dir].some((value) => value !== undefined);
   const options: Options = {
@@ -44,7 +50,7 @@ async function run(argv: string[]): Promise<number> {
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (!command)
     throw new UsageError(
-      `${name === '' ? 'no command' : `unknown command ${show(name)}`}: ${Object.keys(serverCommands).join(', ')}, lint, render, parse or explain (see --help)`,
+      `${name === '' ? 'no command' : `unknown command ${show(name)}`}: ${[...Object.keys(serverCommands), ...clientCommands].join(', ')}, lint, render, parse or explain (see --help)`,
     );
   if (argument === undefined)
     throw new UsageError(`${name} needs a ${name === 'render' ? 'file' : 'directory'} (see --help)`);

@@ -2,7 +2,7 @@ import { show } from '@/lib/config/show';
 import type { Finding, Severity } from '@/lib/finding';
 import { counted, type Locale, pick } from '@/lib/text';
 
-const WORDS: Record<Locale, Record<Severity, string>> = {
+export const severityWords: Record<Locale, Record<Severity, string>> = {
   en: { error: 'error', warning: 'warning', info: 'info' },
   zh: { error: '错误', warning: '警告', info: '提示' },
 };
@@ -26,7 +26,7 @@ export function asJson(findings: readonly Finding[], locale: Locale): string {
 /** Returns findings as aligned lines `severity rule file:line message` with a summary as the last line. */
 export function asText(findings: readonly Finding[], locale: Locale): string {
   const rows = findings.map(({ rule, severity, file = '', line, message }) => ({
-    severity: WORDS[locale][severity],
+    severity: severityWords[locale][severity],
     rule,
     place: show(file) + (line === undefined ? '' : `:${line}`),
     message: pick(message, locale),

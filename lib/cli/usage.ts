@@ -6,6 +6,19 @@ export const USAGE = `usage: deck serve [--data DIR] [--host ADDRESS] [--port PO
        deck rotate-key [--data DIR] [--force]   encrypt all secrets with a new key (stop Deck first)
        deck reset-password USER [--data DIR]    read a new password from standard input (stop Deck first)
 
+       deck status [CLUSTER]                    show the health of all clusters, or the nodes of one
+       deck run                                 list the operations and their inputs
+       deck run OPERATION --cluster NAME [--set FIELD=VALUE]... [--input FILE] [--dry-run] [--wait]
+       deck runs wait|resume|pause|cancel RUN   follow or control a run
+       deck config pull DIR [--cluster NAME] [--force]   save the config files, with secrets masked
+       deck config diff DIR                     compare DIR with the cluster
+       deck config apply DIR [--restart later|rolling] [--online] [--base DIR] [--dry-run] [--wait]
+           to connect: DECK_URL or --url URL; DECK_TOKEN, DECK_TOKEN_FILE or --token-file FILE;
+                       DECK_CA_FILE or --ca FILE for a private certificate authority
+           to start:   [--accept RULE]... [--confirm WORD] [--note TEXT] [--start-at TIME]
+                       [--override-freeze REASON] [--idempotency-key KEY] [--timeout SECONDS]
+           these commands also take --json and --lang en|zh (docs/api.md)
+
        deck lint DIR [--json] [--lang en|zh]    check the configuration files below DIR
        deck render SPEC.json --out DIR          write the files of a cluster (docs/cluster-spec.md)
                    [--runtime compose [--image IMAGE] [--dir DIR-ON-HOSTS]]   with projects for Docker Compose
@@ -14,7 +27,8 @@ export const USAGE = `usage: deck serve [--data DIR] [--host ADDRESS] [--port PO
 
        deck --version | --help
 environment: DECK_DATA, HOST, PORT, DECK_URL, DECK_TLS_CERT, DECK_TLS_KEY and more (docs/reference.md)
-exit code: 0 success, 1 errors or problems found, 2 invalid usage or input`;
+exit code: 0 success, 1 errors or problems found, 2 invalid usage or input,
+           3 rejected by Deck, 4 not finished yet, 5 cannot connect or sign in`;
 
 export const FLAGS = {
   json: { type: 'boolean' },
@@ -30,10 +44,32 @@ export const FLAGS = {
   force: { type: 'boolean' },
   'no-key': { type: 'boolean' },
   'no-packages': { type: 'boolean' },
+  url: { type: 'string' },
+  'token-file': { type: 'string' },
+  ca: { type: 'string' },
+  cluster: { type: 'string' },
+  set: { type: 'string', multiple: true },
+  input: { type: 'string' },
+  accept: { type: 'string', multiple: true },
+  confirm: { type: 'string' },
+  note: { type: 'string' },
+  'start-at': { type: 'string' },
+  'override-freeze': { type: 'string' },
+  'idempotency-key': { type: 'string' },
+  timeout: { type: 'string' },
+  restart: { type: 'string' },
+  base: { type: 'string' },
+  online: { type: 'boolean' },
+  'dry-run': { type: 'boolean' },
+  wait: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean', short: 'v' },
 } as const;
 
-export type Flags = {
-  [F in keyof typeof FLAGS]?: (typeof FLAGS)[F]['type'] extends 'string' ? string : boolean;
-};
+type Value<Flag> = Flag extends { multiple: true }
+  ? string[]
+  : Flag extends { type: 'string' }
+    ? string
+    : boolean;
+
+export type Flags = { [F in keyof typeof FLAGS]?: Value<(typeof FLAGS)[F]> };

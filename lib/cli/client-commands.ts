@@ -1,0 +1,29 @@
+import type { Flags } from './usage';
+import { UsageError } from './usage-error';
+
+type Flag = keyof Flags;
+
+export const connectionFlags: Flag[] = ['url', 'token-file', 'ca'];
+const start: Flag[] = ['note', 'start-at', 'override-freeze', 'idempotency-key', 'wait', 'timeout'];
+const review: Flag[] = [...start, 'accept', 'confirm', 'dry-run'];
+
+/** The commands that call a running Deck, with their flags. Their code is loaded on demand. */
+export const clientFlags = {
+  status: ['cluster'],
+  run: ['cluster', 'set', 'input', ...review],
+  'runs wait': ['timeout'],
+  'runs resume': start,
+  'runs pause': [],
+  'runs cancel': [],
+  'config pull': ['cluster', 'force'],
+  'config diff': ['cluster'],
+  'config apply': ['cluster', 'restart', 'online', 'base', ...review],
+} satisfies Record<string, Flag[]>;
+
+export const clientCommands: string[] = ['status', 'run', 'runs', 'config'];
+
+/** Throws when a command that works on local files is given a flag of these commands. */
+export function refuseClientFlags(name: string, flags: Flags): void {
+  const given = [connectionFlags, ...Object.values(clientFlags)].flat().find((flag) => flag in flags);
+  if (given) throw new UsageError(`${name} does not take --${given} (see --help)`);
+}

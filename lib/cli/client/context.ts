@@ -1,0 +1,13 @@
+import type { Flags } from '../usage';
+import type { Api } from './api';
+import type { Output } from './output';
+
+/** What every client command works with. */
+export interface Context {
+  api: Api;
+  out: Output;
+  flags: Flags;
+}
+
+/** Returns the exit code. `argument` is empty if none was given. */
+export type ClientCommand = (argument: string, context: Context) => Promise<number>;
