@@ -56,6 +56,7 @@ export function tour({ clusterId, hostId, runId }: InstallPaths): string[] {
     `/runs/${runId}`,
     '/audit',
     '/settings',
+    '/settings/tokens',
     '/manual/upgrade',
     '/forbidden?needs=administrator',
     '/no-such-page',

@@ -53,6 +53,7 @@ export async function getRunView(runId: string): Promise<RunView> {
 }
 
 export interface RunFilter {
+  ids?: string[];
   clusterId?: string | { in: string[] } | undefined;
   status?: RunStatus[];
   /** Made before this time (ISO 8601), for paging. */
@@ -62,12 +63,14 @@ export interface RunFilter {
 
 /** Returns runs, newest first, at most `limit` (default 50). */
 export async function listRuns({
+  ids,
   clusterId,
   status,
   before,
   limit = 50,
 }: RunFilter = {}): Promise<RunSummary[]> {
   const where = {
+    ...(ids ? { id: { in: ids } } : {}),
     ...(clusterId ? { clusterId } : {}),
     ...(status ? { status: { in: status } } : {}),
     ...(before ? { createdAt: { lt: new Date(before) } } : {}),
