@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { currentLease } from '@/lib/lease';
 import { untilAborted } from '@/lib/until-aborted';
 import { cancelled, commandFailed, noSudo, notBegun, sudoPassword, timedOut } from './errors';
 import type { Ending, ExecChannel } from './exec-channel';
@@ -23,7 +24,12 @@ export async function runRemote(link: Link, command: string, options: FeedOption
     const how = link.becoming(options.root);
     const { as } = how;
     const nonce = `deck-${randomBytes(6).toString('hex')}`;
-    const line = wrap(command, { nonce, ...how, watch: options.timeoutMs > WATCH_FROM_MS });
+    const line = wrap(command, {
+      nonce,
+      ...how,
+      watch: options.timeoutMs > WATCH_FROM_MS,
+      lease: currentLease(),
+    });
     const open = () => unlessStopped(link.openExec(line, options.terminal !== undefined), stop);
     const { run, release } = await inSlot(link, stop, () =>
       startRun(link, open, { nonce, as }, options, stop.signal),

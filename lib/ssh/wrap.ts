@@ -1,4 +1,6 @@
 import { quote } from '@/lib/commands/quote';
+import type { Lease } from '@/lib/lease';
+import { fenceLines } from './fence';
 
 /** A remote command's pid, process group and start time (`/proc/<pid>/stat` field 22). The start time detects a reused pid. */
 export interface RemoteProcess {
@@ -16,6 +18,8 @@ export interface WrapOptions {
   user?: string;
   /** End the group when the SSH session behind it is gone: for commands that run longer than a moment. */
   watch: boolean;
+  /** Given when a standby may take over. */
+  lease?: Lease | undefined;
 }
 
 const READ_STAT = `read -r _d _d _d _d _g ${'_d '.repeat(16)}_s _d 2>/dev/null`;
@@ -53,12 +57,13 @@ function becoming({ as, user, nonce }: Pick<WrapOptions, 'as' | 'user' | 'nonce'
  * shell prints before is noise), then runs the command by /bin/sh. sshd makes each session leader of a new process group, and has
  * the line read by the user's login shell, which may be csh or fish.
  */
-export function wrap(command: string, { nonce, as, user, watch }: WrapOptions): string {
+export function wrap(command: string, { nonce, as, user, watch, lease }: WrapOptions): string {
   const announce = `printf '%s %s %s %s\\n' ${quote(nonce)} "$$" "\${_g:-$$}" "\${_s:-0}"`;
   const run = watch ? WATCH : ['shift "$#"; eval "$_c"'];
   // The directory of who signed in may be closed to the other one, which `find` does not like.
   const home = user ? ['cd "$HOME" 2>/dev/null || cd /'] : [];
-  const script = [`_c=${quote(command)}`, ...home, ...ANNOUNCE, announce, ...run].join('\n');
+  const fence = lease ? fenceLines(lease, READ_STAT) : [];
+  const script = [`_c=${quote(command)}`, ...home, ...ANNOUNCE, announce, ...fence, ...run].join('\n');
   const other = becoming({ as, user, nonce });
   // Reuse the shell for the login user, which saves a process on every command.
   const start = other

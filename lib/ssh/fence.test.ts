@@ -1,0 +1,62 @@
+import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import { dirForTest } from '@/lib/testing/temp-dir';
+import { wrap } from './wrap';
+
+let id: string;
+let cwd: string;
+const markers = (of = id) => `/tmp/.deck-${of}-${process.getuid?.()}`;
+beforeEach(() => {
+  [id, cwd] = [randomUUID(), dirForTest('deck-fence-')];
+});
+
+/** Starts a command as sshd does: as the leader of a new process group. */
+function run(command: string, epoch: number, of = id) {
+  const line = wrap(command, { nonce: 'deck', as: 'plain', watch: false, lease: { id: of, epoch } });
+  const child = spawn('sh', ['-c', line], { cwd, detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
+  onTestFinished(() => {
+    child.stdin.end();
+    rmSync(markers(of), { recursive: true, force: true });
+  });
+  return once(child, 'exit').then(([code, signal]) => code ?? signal);
+}
+const hold = async (trap = '') => {
+  const ended = run(`${trap} flock lock sh -c 'touch held; cat'`, 7);
+  await expect.poll(() => existsSync(`${cwd}/held`)).toBe(true);
+  return { ended };
+};
+
+test.each([
+  ['', 'SIGTERM'],
+  ['trap "" TERM;', 'SIGKILL'],
+])('a command of the new active Deck first ends those of the old one (%s)', async (trap, signal) => {
+  const { ended } = await hold(trap);
+  expect(await run('flock -w 1 lock true', 8)).toBe(0);
+  expect(await ended).toBe(signal);
+});
+
+test('a late command of the old Deck does not run', async () => {
+  expect(await run('true', 8)).toBe(0);
+  expect(await run('touch late', 7)).toBe(75);
+  expect(existsSync(`${cwd}/late`)).toBe(false);
+});
+
+test('commands of the same Deck and of unrelated Decks run side by side', async () => {
+  await hold();
+  expect(await run('flock -n lock true', 7)).toBe(1);
+  expect(await run('flock -n lock true', 9, randomUUID())).toBe(1);
+});
+
+test('finished commands leave no growing trace, and keep their exit codes', async () => {
+  for (const epoch of [7, 7, 8, 8, 8]) expect(await run('exit 3', epoch)).toBe(3);
+  expect(readdirSync(markers())).toHaveLength(2);
+});
+
+test('a command still runs when the directory cannot be used', async () => {
+  writeFileSync(markers(), '');
+  expect(await run('touch ran', 7)).toBe(0);
+  expect(existsSync(`${cwd}/ran`)).toBe(true);
+});
