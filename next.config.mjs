@@ -33,6 +33,8 @@ const config = {
     'libsql',
     '@libsql/client',
     '@prisma/adapter-libsql',
+    'pg',
+    '@prisma/adapter-pg',
     'pino',
   ],
   experimental: {

@@ -56,6 +56,20 @@ export const diskFull = {
   },
 };
 
+/** What Deck says while PostgreSQL does not answer. */
+export const databaseUnreachable = {
+  code: 'DATABASE-UNREACHABLE',
+  text: { en: 'Deck cannot reach its own database.', zh: 'Deck 无法连接自身的数据库。' },
+  remedy: {
+    en: 'Check PostgreSQL and the network. Deck’s log gives the cause. Your clusters keep running, and Deck continues when the database is back.',
+    zh: '请检查 PostgreSQL 和网络，具体原因见 Deck 的日志。集群不受影响，数据库恢复后 Deck 会自动继续。',
+  },
+};
+
+export function isDatabaseUnreachable(error: unknown): boolean {
+  return (error as { code?: unknown } | null)?.code === databaseUnreachable.code;
+}
+
 /** Returns whether something failed because Deck's disk is full; the database says so in words only, from several layers. */
 export function isDiskFull(error: unknown): boolean {
   return error instanceof Error && /database or disk is full|^ENOSPC/.test(error.message);
@@ -65,6 +79,12 @@ export function isDiskFull(error: unknown): boolean {
 export function toAppError(error: unknown): AppError {
   if (isAppError(error)) return error;
   if (lateCodes.includes((error as { code?: unknown } | null)?.code)) return databaseBusy(error);
+  if (isDatabaseUnreachable(error))
+    return new AppError(databaseUnreachable.code, {
+      ...databaseUnreachable.text,
+      remedy: databaseUnreachable.remedy,
+      cause: error,
+    });
   if (isDiskFull(error))
     return new AppError(diskFull.code, { ...diskFull.text, remedy: diskFull.remedy, cause: error });
   const id = Math.random().toString(36).slice(2, 8);

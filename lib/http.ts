@@ -10,6 +10,7 @@ const statusOf: Record<string, number> = {
   INVALID: 400,
   'RUN-ACTIVE': 409,
   'TOO-LARGE': 413,
+  'DATABASE-UNREACHABLE': 503,
 };
 
 /** Returns an error's public form: code, sentences, remedy; never a stack or an internal message. */

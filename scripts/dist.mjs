@@ -20,6 +20,7 @@ await bundleCommandLine(dist);
 const scratch = path.join(dist, 'scratch');
 run(process.execPath, [path.join(dist, 'prisma/engine/migrate.mjs'), path.join(scratch, 'deck.db')], {
   stdio: ['ignore', 'ignore', 'inherit'],
+  env: { ...process.env, DECK_DATABASE_URL: '' },
 });
 renameSync(path.join(scratch, 'deck.db'), path.join(dist, 'prisma/empty.db'));
 rmSync(scratch, { recursive: true });

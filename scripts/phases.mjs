@@ -33,6 +33,13 @@ const SUITES = [
     command: (files) => [...sandbox, ...vitest('integration', files)],
   },
   {
+    suite: 'postgresql',
+    has: /^lib\/(runs\/(active|engine|log|pause-request)|auth\/sign-in|alerts\/alerts|audit\/export|status\/history)\.int\.test\.ts$/,
+    needs: ['client', 'debian'],
+    part: 'integration',
+    command: (files) => ['env', 'DECK_TEST_DATABASE=postgresql', ...sandbox, ...vitest('integration', files)],
+  },
+  {
     suite: 'containers',
     has: /\.engine\.int\.test\.ts$/,
     needs: ['client', 'debian'],
@@ -62,7 +69,7 @@ const SUITES = [
 
 /** Seconds that files take beside the other workers, where it is twenty or more; the reports of every check have them. */
 const SECONDS = JSON.parse(readFileSync(new URL('test-seconds.json', import.meta.url), 'utf8'));
-const USUAL = { unit: 0.6, integration: 5, containers: 20, e2e: 20, 'e2e containers': 20 };
+const USUAL = { unit: 0.6, integration: 5, postgresql: 5, containers: 20, e2e: 20, 'e2e containers': 20 };
 /** Every part with hosts boots its own. */
 const PART_SECONDS = 420;
 

@@ -10,6 +10,7 @@ import { getCluster, listClusters } from '@/lib/clusters/queries';
 import { resolveCluster } from '@/lib/clusters/resolve-cluster';
 import { refuseOtherKey } from '@/lib/db/check-key';
 import { db } from '@/lib/db/client';
+import { copyToPostgresql } from '@/lib/db/copy-to-postgresql';
 import { backUpWhenDue, dailyBackupState } from '@/lib/db/daily-backup';
 import { rotateKey } from '@/lib/db/rotate-key';
 import { sealStored } from '@/lib/db/seal-stored';
@@ -24,7 +25,9 @@ import { getRunView } from '@/lib/runs/queries';
 import { reconcileRuns } from '@/lib/runs/reconcile';
 import { bindStep, registerAction } from '@/lib/runs/registry';
 import { resumeRun } from '@/lib/runs/resume';
+import { type Postgresql, startPostgresql } from '@/lib/testing/postgresql';
 import { dirForFile } from '@/lib/testing/temp-dir';
+import { writeBackup } from '@/prisma/engine/backup.mjs';
 import { query, RELEASES, unpackRelease } from './fixtures.ts';
 
 const work = dirForFile('deck-released-');
@@ -38,8 +41,17 @@ async function restart(dataDir: string) {
   for (const action of allActions) registerAction(action);
 }
 
-describe.each(RELEASES)('the data directory of %s', (commit) => {
-  const [dir, original] = [path.join(work, commit), path.join(work, `${commit}-original`)];
+let server: Postgresql;
+beforeAll(async () => {
+  server = await startPostgresql();
+});
+afterAll(() => server.remove());
+
+const cases = ['SQLite', 'PostgreSQL'].flatMap((database) => RELEASES.map((commit) => [commit, database]));
+
+describe.each(cases)('the data directory of %s on %s', (commit, database) => {
+  const dir = path.join(work, `${commit}-${database}`);
+  const original = `${dir}-original`;
   const cluster = () => db().cluster.findFirstOrThrow({ where: { name: 'market-data' } });
 
   async function secrets() {
@@ -57,19 +69,23 @@ describe.each(RELEASES)('the data directory of %s', (commit) => {
 
   beforeAll(async () => {
     cpSync(unpackRelease(commit, dir), original, { recursive: true });
-    execFileSync(process.execPath, ['prisma/engine/migrate.mjs', path.join(dir, 'deck.db')]);
+    process.env.DECK_DATABASE_URL = database === 'PostgreSQL' ? await server.newDatabase() : '';
     await restart(dir);
+    if (database === 'PostgreSQL') await copyToPostgresql(dir, { root: '.' });
+    else execFileSync(process.execPath, ['prisma/engine/migrate.mjs', path.join(dir, 'deck.db')]);
     await refuseOtherKey();
     await sealStored();
   });
   afterAll(() => db().$disconnect());
 
-  test('keeps every row', () => {
-    const tables = query(original, "SELECT name FROM sqlite_master WHERE type = 'table'");
-    for (const { name } of tables) {
-      const count = (of: string) =>
-        query<{ n: number }>(of, `SELECT count(*) AS n FROM "${name}"`)[0]?.n ?? 0;
-      expect(count(dir), name).toBeGreaterThanOrEqual(count(original));
+  test('keeps every row', async () => {
+    for (const { name } of query(
+      original,
+      "SELECT name FROM sqlite_master WHERE type = 'table' AND name GLOB '[A-Z]*'",
+    )) {
+      const count = `SELECT count(*) AS n FROM "${name}"`;
+      const [now] = await db().$queryRawUnsafe(count);
+      expect(Number(now.n), name).toBeGreaterThanOrEqual(query<{ n: number }>(original, count)[0].n);
     }
     expect(query(dir, 'PRAGMA foreign_key_check')).toEqual([]);
   });
@@ -104,7 +120,12 @@ describe.each(RELEASES)('the data directory of %s', (commit) => {
       channel: { secret: 'Fixture-hook-secret' },
       revision: expect.stringContaining('s3SecretAccessKey=Fixture-s3-secret'),
     });
-    expect(readFileSync(path.join(dir, 'deck.db'), 'latin1')).not.toContain('Fixture-s3-secret');
+    await writeBackup(dir, `${dir}/all.zip`);
+    const stored =
+      database === 'SQLite'
+        ? readFileSync(`${dir}/deck.db`)
+        : execFileSync('unzip', ['-p', `${dir}/all.zip`, 'deck.db'], { maxBuffer: 1e8 });
+    expect(stored.toString('latin1')).not.toContain('Fixture-s3-secret');
   });
 
   test('accepts the interrupted run and the paused upgrade for resuming, with every stored step', async () => {

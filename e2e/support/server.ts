@@ -3,6 +3,7 @@ import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { newDataDir } from '../../lib/testing/empty-database.ts';
+import { databaseEnv } from '../../lib/testing/test-database.ts';
 import { freePort } from './free-port.ts';
 import { until } from './poll.ts';
 
@@ -45,6 +46,7 @@ export async function startDeck(
   options: { dataDir?: string; env?: Record<string, string> } = {},
 ): Promise<Deck> {
   const dataDir = options.dataDir ?? newDataDir();
+  const database = await databaseEnv(dataDir);
   const port = await freePort();
   const url = `http://127.0.0.1:${port}`;
   let env = options.env ?? {};
@@ -75,6 +77,7 @@ export async function startDeck(
         NODE_ENV: 'production',
         NEXT_TELEMETRY_DISABLED: '1',
         NEXT_MANUAL_SIG_HANDLE: 'true',
+        ...database,
         ...env,
       },
     });

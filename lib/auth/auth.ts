@@ -4,7 +4,7 @@ import { prismaAdapter } from 'better-auth/adapters/prisma';
 import { hashPassword, verifyPassword } from 'better-auth/crypto';
 import { nextCookies } from 'better-auth/next-js';
 import { username } from 'better-auth/plugins/username';
-import { db } from '@/lib/db/client';
+import { databaseProvider, db } from '@/lib/db/client';
 import { env } from '@/lib/env';
 import { turns } from '@/lib/keyed-mutex';
 import { derivedKey } from '@/lib/secrets/seal';
@@ -24,7 +24,7 @@ function build() {
     appName: 'DolphinDB Deck',
     baseURL: env().DECK_URL,
     secret: derivedKey('sign-in'),
-    database: prismaAdapter(db(), { provider: 'sqlite', transaction: false }),
+    database: prismaAdapter(db(), { provider: databaseProvider(), transaction: false }),
     emailAndPassword: {
       enabled: true,
       disableSignUp: true,

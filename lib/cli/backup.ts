@@ -1,10 +1,12 @@
 import { accessSync, constants, existsSync, mkdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { show } from '@/lib/config/show';
+import { fetchPackages } from '@/lib/db/shared-files';
 import { AppError } from '@/lib/errors';
 import { keyFileOf } from '@/lib/secrets/key-file';
 import { backupDirectory, timestamp, writeBackup } from '@/prisma/engine/backup.mjs';
 import { existingDataDirectory, keepOwner } from './data-directory';
+import { appDir } from './installation';
 import type { Invocation } from './invocation';
 import { UsageError } from './usage-error';
 
@@ -23,7 +25,8 @@ export async function backup({ argument, flags, locale }: Invocation): Promise<n
   const dataDir = existingDataDirectory(flags);
   keepOwner(dataDir);
   const target = targetOf(argument, dataDir);
-  const include = { key: !flags['no-key'], packages: !flags['no-packages'] };
+  const include = { key: !flags['no-key'], packages: !flags['no-packages'], root: appDir };
+  if (include.packages) await fetchPackages(dataDir);
   const names = await writeBackup(dataDir, target, include).catch((cause: Error) => {
     throw new AppError('DECK-BACKUP-FAILED', {
       en: `No backup was written to ${target}: ${cause.message}.`,

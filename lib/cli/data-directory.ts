@@ -28,8 +28,14 @@ export function dataDirectory({ data }: Flags): string {
   return directory;
 }
 
-/** Returns the data directory; throws when it holds no database. */
+/** Returns the data directory of a Deck that has been set up. With PostgreSQL, the directory holds no database. */
 export function existingDataDirectory(flags: Flags): string {
+  const directory = dataDirectory(flags);
+  return process.env.DECK_DATABASE_URL && existsSync(directory) ? directory : directoryWithFile(flags);
+}
+
+/** Returns the data directory; throws when it holds no database file. */
+export function directoryWithFile(flags: Flags): string {
   const directory = dataDirectory(flags);
   if (statSync(path.join(directory, 'deck.db'), { throwIfNoEntry: false })) return directory;
   const hint = directory !== SERVICE_DATA && existsSync(SERVICE_DATA) ? ` ${SERVICE_DATA}` : ' DIR';

@@ -1,5 +1,6 @@
-import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
+import { accessSync, constants, existsSync } from 'node:fs';
 import path from 'node:path';
+import { isSharedDatabase } from '@/lib/db/postgresql/lease-store';
 import { restoreBackup } from '@/lib/db/restore-backup';
 import { AppError } from '@/lib/errors';
 import { openDirectory } from '@/prisma/engine/examine.mjs';
@@ -18,17 +19,20 @@ export async function restore({ argument, flags, locale }: Invocation): Promise<
   keepOwner(dataDir);
   openDirectory(dataDir, database);
   lockDirectory(dataDir);
-  if (existsSync(database) && !flags.force)
+  if (!isSharedDatabase() && existsSync(database) && !flags.force)
     throw new AppError('DECK-RESTORE-EXISTS', {
       en: `${dataDir} already has a database. Add --force to replace the database. Deck keeps the old database in a subfolder of that directory.`,
       zh: `${dataDir} 中已有数据库。如需替换请加 --force，原数据库会保留在该目录的子目录中。`,
     });
-  const migrations = readdirSync(path.join(appDir, 'prisma/migrations'));
-  const { createdAt, replaced, missingPackages } = await restoreBackup(argument, dataDir, migrations);
+  const { createdAt, replaced, missingPackages } = await restoreBackup(argument, dataDir, {
+    root: appDir,
+    force: flags.force,
+  });
+  const target = isSharedDatabase() ? 'PostgreSQL' : dataDir;
   const notes = [
     {
-      en: `Restored the backup of ${createdAt} into ${dataDir}.`,
-      zh: `已将 ${createdAt} 的备份恢复到 ${dataDir}。`,
+      en: `Restored the backup of ${createdAt} into ${target}.`,
+      zh: `已将 ${createdAt} 的备份恢复到 ${target}。`,
     },
     ...(replaced ? [{ en: `The previous data is in ${replaced}.`, zh: `原有数据保存在 ${replaced}。` }] : []),
     ...missingPackages.map((name) => ({

@@ -11,7 +11,10 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
   keepOwner(dataDir);
   if (!migrate(appDir, { ...process.env, DECK_DATA: dataDir })) return 1;
   lockDirectory(dataDir);
-  const { values, unreadable, retried, backup, oldKeyFile } = await rotateKey(dataDir, flags);
+  const { values, unreadable, retried, backup, oldKeyFile } = await rotateKey(dataDir, {
+    force: flags.force,
+    root: appDir,
+  });
   const notes = [
     {
       en: `Secrets encrypted with the new key: ${values}. All users are signed out.`,

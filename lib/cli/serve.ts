@@ -2,6 +2,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { deckVersion } from '@/lib/version';
 import { migrate, type Settings, serverSettings, startMessage } from '@/scripts/server-start.mjs';
+import { supervise } from '@/scripts/supervise.mjs';
 import { dataDirectory } from './data-directory';
 import { appDir, isBuilt } from './installation';
 import type { Invocation } from './invocation';
@@ -34,6 +35,12 @@ export async function serve({ flags }: Invocation): Promise<number> {
   console.log(startMessage(deckVersion, settings));
   // Next's standalone server listens on HOSTNAME.
   Object.assign(process.env, { HOSTNAME: settings.HOST, NODE_ENV: 'production' });
+  if (settings.DECK_DATABASE_URL) {
+    // A Deck that loses its lease ends and needs something to start it again.
+    const preload = pathToFileURL(path.join(appDir, 'scripts/server-preload.mjs')).href;
+    supervise(['--import', preload, 'server.js'], { cwd: appDir, env: process.env });
+    return 0;
+  }
   await load('scripts/server-preload.mjs');
   await load('server.js');
   return 0;

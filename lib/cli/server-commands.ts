@@ -26,6 +26,10 @@ export const serverCommands: Record<string, Command> = {
     takesArgument: true,
     load: async () => (await import('./restore')).restore,
   },
+  'copy-database': {
+    flags: ['data', 'force'],
+    load: async () => (await import('./copy-database')).copyDatabase,
+  },
   'rotate-key': { flags: ['data', 'force'], load: async () => (await import('./rotate-key')).rotate },
   'reset-password': {
     flags: ['data'],

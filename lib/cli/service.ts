@@ -7,7 +7,11 @@ import { settingsFrom } from './serve';
 import { UsageError } from './usage-error';
 
 /** Variables of the caller that the service gets. DECK_NEW_KEY is for one start only. */
-const PASSED_ON = /^(DECK_(?!NEW_KEY$|LAUNCHER$)\w+|NODE_EXTRA_CA_CERTS)$/;
+const PASSED_ON = /^(DECK_(?!NEW_KEY$|LAUNCHER$|TOKEN$)\w+|NODE_EXTRA_CA_CERTS)$/;
+
+/** Any user can read a unit file, so these go into a file that only root can read. */
+const SECRET = /^DECK_(DATABASE_URL|HEARTBEAT_URL)$/;
+const SECRETS_FILE = '/etc/deck.env';
 
 /** Quotes one word for a unit file, where `%` starts a specifier. */
 function quote(word: string): string {
@@ -30,12 +34,14 @@ export async function service({ flags }: Invocation): Promise<number> {
   const data = dataDirectory({ data: flags.data || process.env.DECK_DATA || SERVICE_DATA });
   const settings = settingsFrom({ ...flags, data });
   const given = Object.keys(process.env).filter((name) => PASSED_ON.test(name) && process.env[name]);
-  const names = new Set(['DECK_DATA', 'HOST', 'PORT', ...given.sort()]);
+  const names = new Set(['DECK_DATA', 'HOST', 'PORT', ...given.filter((name) => !SECRET.test(name)).sort()]);
+  const secrets = given.filter((name) => SECRET.test(name));
   const isState = /^\/var\/lib\/[\w.-]+$/.test(data);
   const lines = [
     '# Save as /etc/systemd/system/deck.service, then run:',
     `#   id ${user} || useradd --system --user-group --shell /usr/sbin/nologin ${user}`,
     ...(isState ? [] : [`#   install -d -m 700 -o ${user} ${quote(data)}`]),
+    ...secrets.map((name) => `#   add the line ${name}=... to ${SECRETS_FILE} (owner root, mode 600)`),
     '#   systemctl daemon-reload && systemctl enable --now deck',
     '[Unit]',
     'Description=DolphinDB Deck',
@@ -45,6 +51,7 @@ export async function service({ flags }: Invocation): Promise<number> {
     '[Service]',
     `User=${user}`,
     ...[...names].map((name) => `Environment=${quote(`${name}=${settings[name]}`)}`),
+    ...(secrets.length > 0 ? [`EnvironmentFile=${SECRETS_FILE}`] : []),
     `ExecStart=${command().map(quote).join(' ')}`,
     // Without HTTPS there is nothing to reload, and SIGHUP would stop Deck.
     ...(settings.DECK_TLS_CERT ? ['ExecReload=/bin/sh -c "kill -HUP $MAINPID"'] : []),

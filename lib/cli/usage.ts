@@ -3,6 +3,7 @@ export const USAGE = `usage: deck serve [--data DIR] [--host ADDRESS] [--port PO
        deck health [--host ADDRESS] [--port PORT]   check a running Deck
        deck backup [FILE] [--data DIR] [--no-key] [--no-packages]   back up Deck, even while it runs
        deck restore FILE [--data DIR] [--force]   restore a backup (stop Deck first)
+       deck copy-database [--data DIR] [--force]   copy Deck's data into DECK_DATABASE_URL (stop Deck first)
        deck rotate-key [--data DIR] [--force]   encrypt all secrets with a new key (stop Deck first)
        deck reset-password USER [--data DIR]    read a new password from standard input (stop Deck first)
 

@@ -3,8 +3,12 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { chmodSync, existsSync } from 'node:fs';
 import { dataPath } from '@/lib/env';
 import { singleton } from '@/lib/singleton';
+import { postgresqlUrl } from '@/prisma/engine/postgresql.mjs';
 import { PrismaClient } from './generated/client';
+import { getPrismaClientClass } from './generated/internal/class-postgresql';
 import { oneWriter } from './one-writer';
+import { postgresqlAdapter } from './postgresql/adapter';
+import { defaultOrder } from './postgresql/default-order';
 import { sealing } from './sealing';
 
 /** The client inside a transaction: await nothing but queries there. */
@@ -38,14 +42,22 @@ function watchTransactions(client: PrismaClient): () => boolean {
   return () => callback.getStore()?.running === true;
 }
 
-function open() {
+function connect(): PrismaClient {
+  const transactionOptions = { maxWait: waitMs.transaction, timeout: waitMs.transaction };
+  const url = postgresqlUrl();
+  if (url) {
+    const PostgresqlClient = getPrismaClientClass() as unknown as typeof PrismaClient;
+    const client = new PostgresqlClient({ adapter: postgresqlAdapter(url, waitMs.lock), transactionOptions });
+    return client.$extends(defaultOrder) as unknown as PrismaClient;
+  }
   const file = dataPath('deck.db');
   keepFromOthers(file);
+  return new PrismaClient({ adapter: oneWriter(file, waitMs.lock), transactionOptions });
+}
+
+function open() {
   // Sealing changes no type.
-  const client = new PrismaClient({
-    adapter: oneWriter(file, waitMs.lock),
-    transactionOptions: { maxWait: waitMs.transaction, timeout: waitMs.transaction },
-  }).$extends(sealing) as unknown as PrismaClient;
+  const client = connect().$extends(sealing) as unknown as PrismaClient;
   return { client, isInside: watchTransactions(client) };
 }
 
@@ -55,3 +67,6 @@ export function db(): PrismaClient {
   if (isInside()) throw new Error('Inside a transaction, use its own client.');
   return client;
 }
+
+/** Returns the provider's name, for libraries that need it. */
+export const databaseProvider = (): 'postgresql' | 'sqlite' => (postgresqlUrl() ? 'postgresql' : 'sqlite');

@@ -1,11 +1,14 @@
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import Database from 'libsql';
 import { AppError } from '@/lib/errors';
 import { keyFileOf, markOf, readKey } from '@/lib/secrets/key-file';
-import { timestamp } from '@/prisma/engine/backup.mjs';
+import { timestamp, writeAutomaticBackup } from '@/prisma/engine/backup.mjs';
 import { missingMigrations } from '@/prisma/engine/examine.mjs';
+import { postgresqlUrl } from '@/prisma/engine/postgresql.mjs';
+import { migrationsIn } from '@/prisma/engine/postgresql-migrate.mjs';
+import { loadScratchFile } from './copy-to-postgresql';
 import { recordCommand, storedKeyMark } from './offline';
+import { beginSqlite } from './plain-sql';
 import { unpackBackup } from './unpack-backup';
 
 export interface Restored {
@@ -16,20 +19,31 @@ export interface Restored {
   missingPackages: string[];
 }
 
+interface Upload {
+  fileName: string;
+  sha256: string;
+}
+
+interface RestoreOptions {
+  /** The checkout, or the built `dist`. */
+  root: string;
+  /** Allows replacing the data in PostgreSQL. */
+  force?: boolean | undefined;
+}
+
 /** Prepares the unpacked database; returns its key mark and its uploaded packages. */
-function prepare(file: string): {
-  mark: string | undefined;
-  uploads: { fileName: string; sha256: string }[];
-} {
-  const database = new Database(file);
+async function prepare(file: string): Promise<{ mark: string | undefined; uploads: Upload[] }> {
+  const sql = beginSqlite(file);
   try {
-    database.exec('PRAGMA journal_mode=DELETE');
     // Sessions that were ended after the backup must not come back.
-    recordCommand(database, 'restore');
-    const uploads = database.prepare("SELECT fileName, sha256 FROM Package WHERE source = 'upload'").all();
-    return { mark: storedKeyMark(database), uploads: uploads as { fileName: string; sha256: string }[] };
+    await recordCommand(sql, 'restore');
+    const uploads = await sql.all<Upload>("SELECT fileName, sha256 FROM Package WHERE source = 'upload'");
+    const mark = await storedKeyMark(sql);
+    await sql.commit();
+    await sql.all('PRAGMA journal_mode=DELETE');
+    return { mark, uploads };
   } finally {
-    database.close();
+    await sql.close();
   }
 }
 
@@ -57,19 +71,50 @@ function moveAside(dataDir: string, names: string[]): string | undefined {
   return aside;
 }
 
+/** The key is replaced last, so that a refused restore leaves it alone. */
+async function intoPostgresql(
+  scratch: string,
+  dataDir: string,
+  ownKey: boolean,
+  { root, force }: RestoreOptions,
+): Promise<Omit<Restored, 'createdAt'>> {
+  let replaced: string | undefined;
+  const beforeReplacing = async (): Promise<void> => {
+    replaced = await writeAutomaticBackup(dataDir, 'before-restore', new Date(), root);
+  };
+  const keyFile = ownKey ? path.join(scratch, 'key') : keyFileOf(dataDir);
+  const { missingPackages } = await loadScratchFile(
+    path.join(scratch, 'deck.db'),
+    { dataDir, keyFile },
+    { root, ...(force && { beforeReplacing }) },
+  );
+  if (ownKey) {
+    moveAside(dataDir, ['key']);
+    renameSync(keyFile, keyFileOf(dataDir));
+  }
+  return { replaced, missingPackages };
+}
+
 /**
  * Restores a backup into a data directory whose lock the caller holds. Everything is verified first, and nothing is deleted.
- * `migrations` are those this version knows. Throws DECK-BACKUP-DAMAGED, SECRET-KEY-OTHER and DATA-DIRECTORY.
+ * With PostgreSQL, the data goes there. Throws DECK-BACKUP-DAMAGED, SECRET-KEY-OTHER and DATA-DIRECTORY.
  */
-export async function restoreBackup(file: string, dataDir: string, migrations: string[]): Promise<Restored> {
+export async function restoreBackup(
+  file: string,
+  dataDir: string,
+  options: RestoreOptions,
+): Promise<Restored> {
   const scratch = path.join(dataDir, '.restoring');
   rmSync(scratch, { recursive: true, force: true });
   mkdirSync(scratch, { mode: 0o700 });
   try {
     const createdAt = await unpackBackup(file, scratch);
     const [database, key] = [path.join(scratch, 'deck.db'), path.join(scratch, 'key')];
-    missingMigrations(database, migrations);
-    const { mark, uploads } = prepare(database);
+    missingMigrations(
+      database,
+      migrationsIn(path.join(options.root, 'prisma/migrations')).map(({ name }) => name),
+    );
+    const { mark, uploads } = await prepare(database);
     const withKey = needsBackupKey(keyFileOf(dataDir), readKey(key), mark);
     if (withKey && process.env.DECK_KEY_FILE) copyFileSync(key, keyFileOf(dataDir));
     const ownKey = withKey && !process.env.DECK_KEY_FILE;
@@ -78,6 +123,7 @@ export async function restoreBackup(file: string, dataDir: string, migrations: s
     mkdirSync(packages, { recursive: true, mode: 0o700 });
     for (const name of readdirSync(path.join(scratch, 'packages')))
       renameSync(path.join(scratch, 'packages', name), path.join(packages, name));
+    if (postgresqlUrl()) return { createdAt, ...(await intoPostgresql(scratch, dataDir, ownKey, options)) };
     const old = ['deck.db', 'deck.db-wal', 'deck.db-shm', 'deck.db-journal', ...(ownKey ? ['key'] : [])];
     const replaced = moveAside(dataDir, old);
     // The key first: Deck refuses to start on a key without a database, so an interrupted restore is noticed.

@@ -1,12 +1,12 @@
 import { chownSync, closeSync, fsyncSync, openSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import Database from 'libsql';
 import { AppError } from '@/lib/errors';
 import { newKeyText } from '@/lib/secrets/cipher';
 import { finishRotation, KEY_MARK, keyFileOf, markOf, nextKeyFile, readKey } from '@/lib/secrets/key-file';
 import { reencrypt } from '@/lib/secrets/reencrypt';
 import { timestamp, writeAutomaticBackup } from '@/prisma/engine/backup.mjs';
 import { recordCommand, storedKeyMark, storedNow } from './offline';
+import { beginPlainSql, type PlainSql } from './plain-sql';
 
 export interface Rotation {
   values: number;
@@ -20,30 +20,25 @@ export interface Rotation {
 }
 
 /** Searches every column of every table, so that a new encrypted column is either rotated or reported. */
-function reencryptAll(
-  database: Database.Database,
+async function reencryptAll(
+  sql: PlainSql,
   from: Buffer,
   to: Buffer,
-): Pick<Rotation, 'values' | 'unreadable'> {
-  const columns = database
-    .prepare(`SELECT m.name AS "table", c.name AS "column" FROM sqlite_master m, pragma_table_info(m.name) c
-      WHERE m.type = 'table' AND m.name NOT LIKE 'sqlite%' AND c.type NOT IN ('INTEGER', 'BIGINT', 'REAL', 'BOOLEAN', 'DATETIME')`)
-    .all() as { table: string; column: string }[];
+): Promise<Pick<Rotation, 'values' | 'unreadable'>> {
+  const rowId = sql.rowId.name;
   let values = 0;
   const unreadable = new Set<string>();
-  for (const { table, column } of columns) {
-    const rows = database
-      .prepare(`SELECT *, rowid AS _position, CAST("${column}" AS TEXT) AS _text FROM "${table}"
-        WHERE CAST("${column}" AS TEXT) GLOB '*v1.*==.*'`)
-      .all() as { _position: number; _text: string }[];
+  for (const { table, column } of await sql.textColumns()) {
+    const rows = await sql.all<{ _position: unknown; _text: string }>(
+      `SELECT *, ${rowId} AS _position, CAST("${column}" AS TEXT) AS _text FROM "${table}"
+        WHERE CAST("${column}" AS TEXT) LIKE '%v1.%==.%'`,
+    );
     for (const { _position: position, _text: text, ...row } of rows) {
       const result = reencrypt({ table, column, row, text }, from, to);
       if (result.unreadable > 0) unreadable.add(`${table}.${column}`);
       values += result.done;
       if (result.done > 0)
-        database
-          .prepare(`UPDATE "${table}" SET "${column}" = ? WHERE rowid = ?`)
-          .run([result.text, position]);
+        await sql.run(`UPDATE "${table}" SET "${column}" = ? WHERE ${rowId} = ?`, [result.text, position]);
     }
   }
   return { values, unreadable: [...unreadable] };
@@ -58,8 +53,8 @@ function writeKey(file: string, text: string, like: string): void {
   closeSync(directory);
 }
 
-function currentKey(database: Database.Database, file: string): Buffer {
-  const mark = storedKeyMark(database);
+async function currentKey(sql: PlainSql, file: string): Promise<Buffer> {
+  const mark = await storedKeyMark(sql);
   finishRotation(file, mark);
   const key = readKey(file);
   if (key && (mark === undefined || mark === markOf(key))) return key;
@@ -79,34 +74,38 @@ const unreadableError = (locations: string[]) =>
  * Encrypts every secret with a new key, in one transaction, after a backup. The caller holds the directory's lock.
  * The new key is on disk before the commit, so the next start finishes an interrupted rotation. Throws SECRET-KEY-OTHER and SECRET-UNREADABLE.
  */
-export async function rotateKey(dataDir: string, { force = false } = {}): Promise<Rotation> {
+export async function rotateKey(
+  dataDir: string,
+  { force = false, root = process.cwd() } = {},
+): Promise<Rotation> {
   const file = keyFileOf(dataDir);
-  const database = new Database(path.join(dataDir, 'deck.db'), { timeout: 15_000 });
+  const sql = await beginPlainSql(dataDir);
   try {
-    const from = currentKey(database, file);
-    const backup = await writeAutomaticBackup(dataDir, 'before-rotate-key');
+    const from = await currentKey(sql, file);
+    const backup = await writeAutomaticBackup(dataDir, 'before-rotate-key', new Date(), root);
     const text = newKeyText();
     const to = Buffer.from(text, 'base64');
-    database.exec('PRAGMA synchronous=FULL; PRAGMA secure_delete=ON; BEGIN IMMEDIATE');
-    const result = reencryptAll(database, from, to);
+    const result = await reencryptAll(sql, from, to);
     if (result.unreadable.length > 0 && !force) throw unreadableError(result.unreadable);
-    database
-      .prepare('INSERT OR REPLACE INTO Setting (key, value, updatedAt) VALUES (?, ?, ?)')
-      .run([KEY_MARK, JSON.stringify(markOf(to)), storedNow()]);
+    await sql.run('DELETE FROM "Setting" WHERE key = ?', [KEY_MARK]);
+    await sql.run('INSERT INTO "Setting" (key, value, "updatedAt") VALUES (?, ?, ?)', [
+      KEY_MARK,
+      JSON.stringify(markOf(to)),
+      storedNow(),
+    ]);
     // These rows are found by a hash under the old key.
-    const { changes: retried } = database.prepare('DELETE FROM RejectedLogin').run([]);
-    recordCommand(database, 'rotate-key');
+    const retried = await sql.run('DELETE FROM "RejectedLogin"');
+    await recordCommand(sql, 'rotate-key');
     const oldKeyFile = process.env.DECK_KEY_FILE ? `${file}.before-${timestamp()}` : undefined;
     if (oldKeyFile) writeKey(oldKeyFile, `${from.toString('base64')}\n`, file);
     rmSync(nextKeyFile(file), { force: true });
     writeKey(nextKeyFile(file), text, file);
-    database.exec('COMMIT');
+    await sql.commit();
     finishRotation(file, markOf(to));
     // Free pages still hold values under the old key.
-    database.exec('VACUUM; PRAGMA wal_checkpoint(TRUNCATE)');
+    await sql.scrub();
     return { ...result, retried, backup, oldKeyFile };
   } finally {
-    if (database.inTransaction) database.exec('ROLLBACK');
-    database.close();
+    await sql.close();
   }
 }

@@ -25,8 +25,9 @@ export function steadyNow(): Date {
   return new Date(boot().at + sinceBoot());
 }
 
-/** Continues the monotonic time of the previous Deck process on this machine, even if the clock has changed. Call once at boot. */
-export async function keepSteadyTime(): Promise<void> {
+/** Continues the monotonic time of the previous Deck process on this machine, even if the clock has changed. `sharedNow` is the time that all Decks on one database agree on. Call once at boot. */
+export async function keepSteadyTime(sharedNow?: number): Promise<void> {
+  if (sharedNow) boot().at = sharedNow - sinceBoot();
   const id = bootId();
   const known = (await db().setting.findUnique({ where: { key: KEY } }))?.value as
     | { id: string; at: number }

@@ -4,7 +4,7 @@ import { consoleAccount } from '@/lib/clusters/console-account';
 import { setSources } from '@/lib/clusters/sources';
 import { db } from '@/lib/db/client';
 import { AppError } from '@/lib/errors';
-import { packagePath } from '@/lib/packages/receive';
+import { uploadedFile } from '@/lib/packages/receive';
 import { setBackupStore } from './backup/backup-store';
 import { backupRecords } from './backup/store';
 import { setupRecords } from './nodes/record';
@@ -12,7 +12,7 @@ import { setSetupStore } from './nodes/setup-store';
 
 async function packageFile(packageId: string) {
   const found = await db().package.findUnique({ where: { id: packageId } });
-  const path = found?.sha256 ? packagePath(`${found.sha256}.zip`) : undefined;
+  const path = found?.sha256 ? await uploadedFile(found.sha256) : undefined;
   const info = path ? await stat(path).catch(() => undefined) : undefined;
   if (!path || !info || !found?.sha256) {
     throw new AppError('PACKAGE-GONE', {

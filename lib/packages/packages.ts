@@ -4,6 +4,7 @@ import { rm } from 'node:fs/promises';
 import { type Access, fullAccess, visibleClusters } from '@/lib/access';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/audit/write';
 import { db } from '@/lib/db/client';
+import { unshareFile } from '@/lib/db/shared-files';
 import { overStates } from '@/lib/db/upgrade-states';
 import { AppError } from '@/lib/errors';
 import { turns } from '@/lib/keyed-mutex';
@@ -12,7 +13,7 @@ import { singleton } from '@/lib/singleton';
 import { imageIn, parseImageName } from './image-name';
 import { inspectPackage } from './inspect';
 import { type PackageArch, type PackageVariant, packageFileName, packageUrl, parsePackageName } from './name';
-import { keepFile, packagePath, type Received } from './receive';
+import { keepFile, packagePath, type Received, uploadedFile } from './receive';
 import { inspectImage, isSavedImage } from './saved-image';
 import { type PackageRow, RegisterDownloadInput, RegisterImageInput } from './schemas';
 
@@ -28,6 +29,7 @@ const inTurn = singleton('package-files', turns);
 async function dropUnusedFile(sha256: string): Promise<void> {
   if (await db().package.findFirst({ where: { sha256, source: 'upload' }, select: { id: true } })) return;
   await rm(packagePath(`${sha256}.zip`), { force: true });
+  await unshareFile(sha256);
 }
 
 async function refuseDuplicate({ fileName, source }: { fileName: string; source: string }): Promise<void> {
@@ -60,7 +62,7 @@ export async function acceptUpload(received: Received, givenName: string, actor:
     const lost = await db().package.findFirst({
       where: { sha256, source: 'upload', fileName: row.fileName },
     });
-    if (lost && !existsSync(packagePath(`${sha256}.zip`))) {
+    if (lost && !existsSync(await uploadedFile(sha256))) {
       await inTurn(sha256, () => keepFile(received));
       const record = { ...about('package', lost.id, row.fileName), details: { sha256 } };
       await writeAudit(db(), actor, { action: 'package.upload', ...record });

@@ -5,6 +5,7 @@ import { mkdir, readdir, rename, rm, statfs } from 'node:fs/promises';
 import { Readable, Transform } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { limited } from '@/lib/body';
+import { fetchFile, shareFile } from '@/lib/db/shared-files';
 import { dataPath } from '@/lib/env';
 import { AppError } from '@/lib/errors';
 
@@ -81,6 +82,14 @@ export async function clearHalfUploads(): Promise<void> {
 /** Moves a received file to its place, named by its hash. */
 export async function keepFile(received: Received): Promise<string> {
   const path = packagePath(`${received.sha256}.zip`);
+  await shareFile(received.sha256, received.path);
   await rename(received.path, path);
+  return path;
+}
+
+/** Returns the path of an uploaded package. After a failover, it first fetches the file from the database. */
+export async function uploadedFile(sha256: string): Promise<string> {
+  const path = packagePath(`${sha256}.zip`);
+  await fetchFile(sha256, path);
   return path;
 }

@@ -1,16 +1,16 @@
 import 'server-only';
-import { isDiskFull } from '@/lib/errors';
+import { isDatabaseUnreachable, isDiskFull } from '@/lib/errors';
 
 const TRIES = 5;
 const LONGEST_WAIT_MS = 2000;
 
-/** Writes a run's progress. Retries a few times while the database is busy, and waits while the disk is full, because a run with no stored end blocks its cluster. */
+/** Writes a run's progress. Retries a few times while the database is busy, and waits while it is full or unreachable, because a run with no stored end blocks its cluster. */
 export async function stored<T>(write: () => Promise<T>): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     try {
       return await write();
     } catch (error) {
-      if (attempt >= TRIES && !isDiskFull(error)) throw error;
+      if (attempt >= TRIES && !isDiskFull(error) && !isDatabaseUnreachable(error)) throw error;
       await new Promise((resolve) => setTimeout(resolve, Math.min(100 * 2 ** attempt, LONGEST_WAIT_MS)));
     }
   }

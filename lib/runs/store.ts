@@ -95,9 +95,13 @@ async function reach(tx: Tx, runId: string, end: RunEnd, data: RunData): Promise
 
 /** Runs of the wizard's first steps leave a draft. */
 async function noteDeployed(tx: Tx, runId: string): Promise<void> {
-  const complete = { id: runId, plan: { path: '$.complete', equals: true } };
+  const { clusterId, plan } = await tx.run.findUniqueOrThrow({
+    where: { id: runId },
+    select: { clusterId: true, plan: true },
+  });
+  if (!(plan as { complete?: boolean }).complete) return;
   await tx.cluster.updateMany({
-    where: { deployedAt: null, runs: { some: complete } },
+    where: { id: clusterId, deployedAt: null },
     data: { deployedAt: new Date() },
   });
 }
@@ -130,14 +134,11 @@ export async function auditRun(tx: Tx, runId: string, record: AuditRecord, actor
   const run = await tx.run.findUniqueOrThrow({
     where: { id: runId },
     include: { cluster: { select: { name: true } } },
-    omit: { plan: true },
   });
-  // Plans are long, and their other parts do not matter here.
-  const [named] = await tx.$queryRaw<{ title: string }[]>`
-    SELECT json_extract("plan", '$.title') AS "title" FROM "Run" WHERE "id" = ${runId}`;
+  const { title = null } = run.plan as { title?: unknown };
   await writeAudit(tx, actor ?? requesterOf(run), {
     ...about('cluster', run.clusterId, run.cluster.name),
     ...record,
-    details: { runId, kind: run.kind, title: JSON.parse(named?.title ?? 'null'), ...record.details },
+    details: { runId, kind: run.kind, title, ...record.details },
   });
 }

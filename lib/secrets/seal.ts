@@ -1,4 +1,5 @@
 import 'server-only';
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dataPath } from '@/lib/env';
 import { AppError } from '@/lib/errors';
@@ -13,23 +14,31 @@ export function keyExists(): boolean {
   return existsSync(keyFile());
 }
 
+const otherKey = () => singleton('other-seal-key', () => new AsyncLocalStorage<Buffer>());
+
+/** Runs `work` with a key that is not in its place yet, such as that of a backup. */
+export const withKey = <T>(bytes: Buffer, work: () => T): T => otherKey().run(bytes, work);
+
 /** Returns the 32-byte key that seals secrets: `DECK_KEY_FILE`, or `key` in the data directory, made at first use with mode 0600. */
 function key(): Buffer {
-  return singleton('seal-key', () => {
-    const file = keyFile();
-    if (!existsSync(file)) {
-      writeFileSync(file, newKeyText(), { mode: 0o600, flag: 'wx' });
-      chmodSync(file, 0o600);
-    }
-    const bytes = parseKey(readFileSync(file, 'utf8'));
-    if (!bytes) {
-      throw new AppError('SECRET-KEY', {
-        en: `The key file ${file} does not contain 32 bytes in base64. Restore the key file that belongs to Deck’s own database.`,
-        zh: `密钥文件 ${file} 的内容不是 32 字节的 base64。请恢复与该数据库对应的密钥文件。`,
-      });
-    }
-    return bytes;
-  });
+  return (
+    otherKey().getStore() ??
+    singleton('seal-key', () => {
+      const file = keyFile();
+      if (!existsSync(file)) {
+        writeFileSync(file, newKeyText(), { mode: 0o600, flag: 'wx' });
+        chmodSync(file, 0o600);
+      }
+      const bytes = parseKey(readFileSync(file, 'utf8'));
+      if (!bytes) {
+        throw new AppError('SECRET-KEY', {
+          en: `The key file ${file} does not contain 32 bytes in base64. Restore the key file that belongs to Deck’s own database.`,
+          zh: `密钥文件 ${file} 的内容不是 32 字节的 base64。请恢复与该数据库对应的密钥文件。`,
+        });
+      }
+      return bytes;
+    })
+  );
 }
 
 /** Encrypts a secret (AES-256-GCM) for storage; `context` binds it to its place, so that a sealed value cannot be moved to another row. */

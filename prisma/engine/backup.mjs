@@ -6,6 +6,8 @@ import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import Database from 'libsql/promise';
 import { ZipFile } from 'yazl';
+import { postgresqlUrl } from './postgresql.mjs';
+import { exportToSqlite } from './postgresql-export.mjs';
 import { refusal } from './refusal.mjs';
 
 export const BACKUP_FORMAT = 1;
@@ -14,7 +16,7 @@ export const PACKAGE_ENTRY = /^packages\/[0-9a-f]{64}\.zip$/;
 const PARTIAL = '.deck-partial-';
 const DAY_MS = 86_400_000;
 
-/** @typedef {'daily' | 'before-migration' | 'before-rotate-key' | 'manual'} BackupKind */
+/** @typedef {'daily' | 'before-migration' | 'before-rotate-key' | 'before-restore' | 'manual'} BackupKind */
 
 /** Without the marks, Next's build would take the whole project for files that the server reads. */
 const namesIn = (/** @type {string} */ directory) =>
@@ -84,9 +86,13 @@ async function writeZip(files, target) {
  * A key in DECK_KEY_FILE is never included: the administrator keeps it apart on purpose.
  * @param {string} dataDir
  * @param {string} target
- * @param {{ key?: boolean, packages?: boolean }} [include]
+ * @param {{ key?: boolean, packages?: boolean, root?: string }} [options] `root` is the checkout or the built `dist`, where the server runs
  */
-export async function writeBackup(dataDir, target, { key = true, packages = false } = {}) {
+export async function writeBackup(
+  dataDir,
+  target,
+  { key = true, packages = false, root = process.cwd() } = {},
+) {
   const inData = (/** @type {string} */ name) => path.join(/* turbopackIgnore: true */ dataDir, name);
   const uploads = packages ? namesIn(inData('packages')) : [];
   const others = [
@@ -96,7 +102,8 @@ export async function writeBackup(dataDir, target, { key = true, packages = fals
   const scratch = await mkdtemp(path.join(path.dirname(target), PARTIAL));
   try {
     const [copy, zip] = [path.join(scratch, 'deck.db'), path.join(scratch, 'backup.zip')];
-    await snapshot(inData('deck.db'), copy);
+    const url = postgresqlUrl();
+    await (url ? exportToSqlite(url, root, copy) : snapshot(inData('deck.db'), copy));
     await writeZip(
       { 'deck.db': copy, ...Object.fromEntries(others.map((name) => [name, inData(name)])) },
       zip,
@@ -132,12 +139,12 @@ export function listBackups(dataDir, kind) {
  * @param {string} dataDir
  * @param {Exclude<BackupKind, 'manual'>} kind
  */
-export async function writeAutomaticBackup(dataDir, kind, now = new Date()) {
+export async function writeAutomaticBackup(dataDir, kind, now = new Date(), root = process.cwd()) {
   const keep = Math.max(backupsToKeep(), 1);
   const directory = backupDirectory(dataDir);
   await mkdir(directory, { recursive: true, mode: 0o700 });
   const target = path.join(/* turbopackIgnore: true */ directory, `deck-${kind}-${timestamp(now)}.zip`);
-  await writeBackup(dataDir, target);
+  await writeBackup(dataDir, target, { root });
   // After the clock was set back, the new backup does not sort first.
   const older = listBackups(dataDir, kind).filter(({ file }) => file !== target);
   const abandoned = namesIn(directory)

@@ -6,6 +6,7 @@ import path from 'node:path';
 import Database from 'libsql';
 import { missingMigrations, openDirectory } from './examine.mjs';
 import { lockDirectory } from './lock.mjs';
+import { postgresqlUrl } from './postgresql.mjs';
 import { refusal } from './refusal.mjs';
 import { applyMigrations, migrationNames } from './schema-engine.mjs';
 
@@ -78,6 +79,8 @@ try {
   const directory = path.dirname(file);
   openDirectory(directory, file);
   lockDirectory(directory);
+  // PostgreSQL is migrated by the Deck that becomes active, never under another one that still runs.
+  if (postgresqlUrl()) process.exit(0);
   const missing = missingMigrations(file, migrationNames());
   const isUpgrade = missing.length < migrationNames().length;
   if (missing.length > 0) for (const name of await migrate(file, isUpgrade)) console.log(`applied ${name}`);

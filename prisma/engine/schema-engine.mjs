@@ -13,7 +13,10 @@ const migrationsDir = path.join(here, '..', 'migrations');
 const foreignLockMs = 15_000;
 const filters = { externalTables: [], externalEnums: [] };
 
-async function loadEngine(databaseUrl) {
+const readSchema = () => readFileSync(schemaFile, 'utf8');
+const sqlite = (url) => new PrismaLibSql({ url, timeout: foreignLockMs });
+
+async function loadEngine(adapter, schema = readSchema()) {
   const wasm = fileURLToPath(
     new URL('schema_engine_bg.wasm', import.meta.resolve('@prisma/schema-engine-wasm/schema_engine_bg')),
   );
@@ -22,12 +25,8 @@ async function loadEngine(databaseUrl) {
   });
   bindings.__wbg_set_wasm(instance.exports);
   instance.exports.__wbindgen_start?.();
-  const datamodels = [['schema.prisma', readFileSync(schemaFile, 'utf8')]];
-  return bindings.SchemaEngine.new(
-    { datamodels },
-    () => {},
-    bindMigrationAwareSqlAdapterFactory(new PrismaLibSql({ url: databaseUrl, timeout: foreignLockMs })),
-  );
+  const datamodels = [['schema.prisma', schema]];
+  return bindings.SchemaEngine.new({ datamodels }, () => {}, bindMigrationAwareSqlAdapterFactory(adapter));
 }
 
 /** Returns the names of this version's migrations, in their order. */
@@ -53,14 +52,9 @@ function migrationsList() {
   };
 }
 
-const schemaFiles = () => ({
-  files: [{ path: 'schema.prisma', content: readFileSync(schemaFile, 'utf8') }],
-  configDir: '.',
-});
-
 /** Applies the migrations that the database does not have yet; returns their names. */
 export async function applyMigrations(databaseUrl) {
-  const engine = await loadEngine(databaseUrl);
+  const engine = await loadEngine(sqlite(databaseUrl));
   const { appliedMigrationNames } = await engine.applyMigrations({
     migrationsList: migrationsList(),
     filters,
@@ -68,10 +62,11 @@ export async function applyMigrations(databaseUrl) {
   return appliedMigrationNames;
 }
 
-/** Returns the SQL that makes an empty database what schema.prisma says. */
-export async function sqlFromSchema() {
-  const engine = await loadEngine('file::memory:');
-  const to = { tag: 'schemaDatamodel', ...schemaFiles() };
+/** Returns the SQL that makes an empty database what schema.prisma says. `convert` adapts the schema to the adapter's provider. */
+export async function sqlFromSchema(adapter = sqlite('file::memory:'), convert = (schema) => schema) {
+  const content = convert(readSchema());
+  const engine = await loadEngine(adapter, content);
+  const to = { tag: 'schemaDatamodel', files: [{ path: 'schema.prisma', content }], configDir: '.' };
   const result = await engine.diff({
     from: { tag: 'empty' },
     to,

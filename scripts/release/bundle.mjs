@@ -16,7 +16,7 @@ const shared = {
   conditions: ['react-server'],
   outExtension: { '.js': '.mjs' },
   // libsql is native, and the engine loads its WebAssembly by path. No command handles a request of Next.
-  external: ['libsql', ENGINE, 'next'],
+  external: ['libsql', ENGINE, 'next', 'pg-native'],
   banner: {
     js: "import { createRequire as deckRequire } from 'node:module'; const require = deckRequire(import.meta.url);",
   },
@@ -33,6 +33,11 @@ export async function bundleCommandLine(dist) {
       outdir: dist,
     }),
   ]);
-  for (const name of ['prisma/schema.prisma', 'prisma/migrations', `node_modules/${ENGINE}`])
+  for (const name of [
+    'prisma/schema.prisma',
+    'prisma/migrations',
+    'prisma/postgresql',
+    `node_modules/${ENGINE}`,
+  ])
     cpSync(path.join(root, name), path.join(dist, name), { recursive: true });
 }

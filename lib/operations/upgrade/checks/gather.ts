@@ -3,7 +3,7 @@ import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
 import { db } from '@/lib/db/client';
 import { AppError, isAppError } from '@/lib/errors';
 import type { BackupPaths } from '@/lib/operations/backup/items';
-import { packagePath } from '@/lib/packages/receive';
+import { uploadedFile } from '@/lib/packages/receive';
 import { type PlannedPackage, plannedPackage } from '@/lib/packages/to-plan-package';
 import { withZip } from '@/lib/packages/zip-entries';
 import { configurationChecks } from './config';
@@ -35,7 +35,7 @@ const PLUGIN = /^server\/plugins\/([^/]+)\//;
 /** Names of the plugins in an uploaded package; undefined for one that hosts download themselves. */
 async function pluginsOf({ source, sha256 }: PlannedPackage): Promise<string[] | undefined> {
   if (source !== 'upload' || !sha256) return undefined;
-  const names = await withZip(packagePath(`${sha256}.zip`), async ({ entries }) =>
+  const names = await withZip(await uploadedFile(sha256), async ({ entries }) =>
     [...entries.keys()].flatMap((path) => PLUGIN.exec(path)?.[1] ?? []),
   ).catch((error: unknown) => {
     // A damaged zip blocks the review. A missing one fails the step that sends it, before anything stops.

@@ -1,0 +1,41 @@
+import { statSync } from 'node:fs';
+import path from 'node:path';
+import { copyToPostgresql } from '@/lib/db/copy-to-postgresql';
+import { keyFileOf } from '@/lib/secrets/key-file';
+import { writeAutomaticBackup } from '@/prisma/engine/backup.mjs';
+import { lockDirectory } from '@/prisma/engine/lock.mjs';
+import { directoryWithFile, keepOwner } from './data-directory';
+import { appDir } from './installation';
+import type { Invocation } from './invocation';
+
+/** Copies a data directory into the PostgreSQL database that DECK_DATABASE_URL names. */
+export async function copyDatabase({ flags, locale }: Invocation): Promise<number> {
+  const dataDir = directoryWithFile(flags);
+  process.env.DECK_DATA = dataDir;
+  // Without this file no Deck is running, and taking the lock would add it to the source.
+  if (statSync(path.join(dataDir, 'deck.lock'), { throwIfNoEntry: false })?.size === 0)
+    lockDirectory(dataDir);
+  const beforeReplacing = async (): Promise<void> => {
+    keepOwner(dataDir);
+    const file = await writeAutomaticBackup(dataDir, 'before-restore', new Date(), appDir);
+    console.log({ en: `The previous data is in ${file}.`, zh: `原有数据保存在 ${file}。` }[locale]);
+  };
+  const { tables, missingPackages } = await copyToPostgresql(dataDir, {
+    root: appDir,
+    ...(flags.force && { beforeReplacing }),
+  });
+  for (const { table, rows } of tables) console.log(`${table.padEnd(24)}${String(rows).padStart(10)}`);
+  const notes = [
+    { en: `Copied and verified ${tables.length} tables.`, zh: `已复制并校验 ${tables.length} 张表。` },
+    ...missingPackages.map((name) => ({
+      en: `The file of ${name} is missing. Upload it again on the Packages page.`,
+      zh: `找不到 ${name} 的文件，请在“安装包”页重新上传。`,
+    })),
+    {
+      en: `Start Deck with the same DECK_DATABASE_URL. Every Deck needs a copy of the key file ${keyFileOf(dataDir)}.`,
+      zh: `请使用相同的 DECK_DATABASE_URL 启动 Deck。每个 Deck 都需要密钥文件 ${keyFileOf(dataDir)} 的副本。`,
+    },
+  ];
+  for (const note of notes) console.log(note[locale]);
+  return 0;
+}

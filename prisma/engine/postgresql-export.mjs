@@ -1,0 +1,104 @@
+// Copies Deck's data from PostgreSQL into an SQLite file, so that backups have one format and need no pg_dump.
+import { createHash, randomUUID } from 'node:crypto';
+import path from 'node:path';
+import Database from 'libsql';
+import { withConnection } from './postgresql.mjs';
+import { appliedMigrations, migrationsIn } from './postgresql-migrate.mjs';
+
+const BATCH = 200;
+
+/** @typedef {{ name: string, type: string }} Column */
+
+const MIGRATIONS_TABLE = `CREATE TABLE "_prisma_migrations" (
+  "id" TEXT PRIMARY KEY NOT NULL, "checksum" TEXT NOT NULL, "finished_at" DATETIME, "migration_name" TEXT NOT NULL,
+  "logs" TEXT, "rolled_back_at" DATETIME, "started_at" DATETIME NOT NULL DEFAULT current_timestamp,
+  "applied_steps_count" INTEGER UNSIGNED NOT NULL DEFAULT 0)`;
+
+/**
+ * Returns Deck's tables in an SQLite database, with their columns and declared types.
+ * @param {import('libsql').Database} database
+ * @returns {{ table: string, columns: Column[] }[]}
+ */
+export const tablesOf = (database) =>
+  database
+    .prepare("SELECT name FROM sqlite_master WHERE type = 'table' AND name GLOB '[A-Z]*' ORDER BY name")
+    .all()
+    .map(({ name }) => ({
+      table: name,
+      columns: database.prepare('SELECT name, type FROM pragma_table_info(?)').all([name]),
+    }));
+
+/**
+ * Returns the expression that reads a column of PostgreSQL in the form that SQLite stores.
+ * @param {Column} column
+ */
+function asStored({ name, type }) {
+  if (type === 'DATETIME') return `to_char("${name}", 'YYYY-MM-DD"T"HH24:MI:SS.MS"+00:00"')`;
+  if (type === 'BOOLEAN') return `"${name}"::int`;
+  return type === 'JSONB' ? `"${name}"::text` : `"${name}"`;
+}
+
+/**
+ * Yields a table's rows in batches, inside the caller's transaction.
+ * @param {import('pg').Client} client
+ * @param {string} table
+ * @param {Column[]} columns
+ * @returns {AsyncGenerator<unknown[][]>}
+ */
+export async function* readRows(client, table, columns) {
+  await client.query(`DECLARE batch NO SCROLL CURSOR FOR SELECT ${columns.map(asStored)} FROM "${table}"`);
+  for (;;) {
+    const { rows } = await client.query({ text: `FETCH ${BATCH} FROM batch`, rowMode: 'array' });
+    if (rows.length === 0) break;
+    yield rows;
+  }
+  await client.query('CLOSE batch');
+}
+
+/**
+ * @param {import('libsql').Database} database
+ * @param {string} root
+ * @param {string} last name of the last migration to apply
+ */
+function createSchema(database, root, last) {
+  const all = migrationsIn(path.join(/* turbopackIgnore: true */ root, 'prisma/migrations'));
+  if (!all.some(({ name }) => name === last))
+    throw new Error(`this version does not know the migration ${last}`);
+  database.exec(MIGRATIONS_TABLE);
+  const record = database.prepare(`INSERT INTO _prisma_migrations
+    (id, checksum, migration_name, started_at, finished_at, applied_steps_count) VALUES (?, ?, ?, ?, ?, 1)`);
+  for (const { name, sql } of all.filter((each) => each.name <= last)) {
+    database.exec(sql);
+    const now = new Date().toISOString().replace('Z', '+00:00');
+    record.run([randomUUID(), createHash('sha256').update(sql).digest('hex'), name, now, now]);
+  }
+}
+
+/**
+ * Writes one consistent snapshot into a new SQLite file, while Deck may be running.
+ * @param {string} url
+ * @param {string} root the checkout, or the built `dist`
+ * @param {string} file
+ */
+export function exportToSqlite(url, root, file) {
+  return withConnection(url, async (client) => {
+    await client.query('BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY');
+    const last = (await appliedMigrations(client)).at(-1);
+    if (!last) throw new Error('PostgreSQL holds no Deck database');
+    const database = new Database(file);
+    try {
+      database.exec('PRAGMA synchronous=OFF; PRAGMA journal_mode=MEMORY');
+      createSchema(database, root, last);
+      database.exec('PRAGMA foreign_keys=OFF; BEGIN');
+      for (const { table, columns } of tablesOf(database)) {
+        const names = columns.map(({ name }) => `"${name}"`);
+        const insert = database.prepare(`INSERT INTO "${table}" (${names}) VALUES (${names.map(() => '?')})`);
+        database.exec(`DELETE FROM "${table}"`);
+        for await (const rows of readRows(client, table, columns)) for (const row of rows) insert.run(row);
+      }
+      database.exec('COMMIT');
+    } finally {
+      database.close();
+    }
+  });
+}

@@ -1,0 +1,104 @@
+// Applies the migrations in prisma/postgresql. Each has the name of the SQLite migration that leads to the same schema.
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describeUrl, WRITE_LOCK } from './postgresql.mjs';
+import { refusal } from './refusal.mjs';
+
+/** Tables that only PostgreSQL needs. They are not part of backups. */
+const OWN_TABLES = `
+  CREATE TABLE IF NOT EXISTS _deck_migrations (name TEXT PRIMARY KEY, applied_at TIMESTAMPTZ NOT NULL DEFAULT now());
+  CREATE TABLE IF NOT EXISTS _deck_tables (name TEXT PRIMARY KEY);
+  CREATE TABLE IF NOT EXISTS _deck_files (
+    sha256 TEXT NOT NULL, position INTEGER NOT NULL, content BYTEA NOT NULL, PRIMARY KEY (sha256, position));
+  CREATE TABLE IF NOT EXISTS _deck_lease (
+    single BOOLEAN PRIMARY KEY DEFAULT true CHECK (single),
+    id TEXT NOT NULL DEFAULT left(md5(random()::text), 12),
+    epoch BIGINT NOT NULL DEFAULT 0,
+    holder TEXT,
+    url TEXT,
+    expires_at TIMESTAMPTZ NOT NULL DEFAULT '-infinity');
+  INSERT INTO _deck_lease DEFAULT VALUES ON CONFLICT DO NOTHING`;
+const TABLES = 'SELECT tablename::text AS name FROM pg_tables WHERE schemaname = current_schema()';
+
+/**
+ * Returns the migrations in a directory, in their order.
+ * @param {string} directory
+ * @returns {{ name: string, sql: string }[]}
+ */
+export const migrationsIn = (directory) =>
+  readdirSync(/* turbopackIgnore: true */ directory)
+    .filter((name) => /^\d/.test(name))
+    .sort()
+    .map((name) => ({
+      name,
+      sql: readFileSync(path.join(/* turbopackIgnore: true */ directory, name, 'migration.sql'), 'utf8'),
+    }));
+
+/** @param {string} root the checkout, or the built `dist` */
+const known = (root) => migrationsIn(path.join(/* turbopackIgnore: true */ root, 'prisma/postgresql'));
+
+/**
+ * Returns the names of the applied migrations, in their order.
+ * @param {import('pg').Client} client
+ * @returns {Promise<string[]>}
+ */
+export async function appliedMigrations(client) {
+  const { rows } = await client.query("SELECT to_regclass('_deck_lease') AS found");
+  if (!rows[0].found) return [];
+  return (await client.query('SELECT name FROM _deck_migrations')).rows.map(({ name }) => name).sort();
+}
+
+/**
+ * Returns the migrations that the database lacks. Throws if a newer Deck has migrated it.
+ * @param {import('pg').Client} client
+ * @param {string} url
+ * @param {string} root
+ */
+export async function pendingMigrations(client, url, root) {
+  const [applied, all] = [await appliedMigrations(client), known(root)];
+  const newer = applied.find((name) => !all.some((each) => each.name === name));
+  if (newer)
+    throw refusal(
+      `the database ${describeUrl(url)} was made by a newer Deck (${newer}). Start that version, or restore the before-migration backup with \`deck restore --force\`.`,
+      `数据库 ${describeUrl(url)} 由更新版本的 Deck 创建（${newer}）。请启动该版本，或用 \`deck restore --force\` 恢复 before-migration 备份。`,
+    );
+  return all.filter(({ name }) => !applied.includes(name));
+}
+
+/**
+ * Applies what is pending, inside the caller's transaction, which holds the write lock.
+ * @param {import('pg').Client} client
+ * @param {string} url
+ * @param {string} root
+ */
+export async function applyPending(client, url, root) {
+  const { rows } = await client.query('SHOW server_encoding');
+  if (rows[0].server_encoding !== 'UTF8')
+    throw refusal(
+      `the database ${describeUrl(url)} uses the encoding ${rows[0].server_encoding}. Create the database with ENCODING 'UTF8'.`,
+      `数据库 ${describeUrl(url)} 的编码是 ${rows[0].server_encoding}。请使用 ENCODING 'UTF8' 创建数据库。`,
+    );
+  await client.query(OWN_TABLES);
+  // Others may keep tables in the same schema. A restore must replace only those that the migrations created.
+  const foreign = (await client.query(`${TABLES} EXCEPT SELECT name FROM _deck_tables`)).rows.map(
+    ({ name }) => name,
+  );
+  for (const { name, sql } of await pendingMigrations(client, url, root)) {
+    await client.query(sql);
+    await client.query('INSERT INTO _deck_migrations (name) VALUES ($1)', [name]);
+  }
+  await client.query('DELETE FROM _deck_tables');
+  await client.query(`INSERT INTO _deck_tables ${TABLES} EXCEPT SELECT unnest($1::text[])`, [foreign]);
+}
+
+/**
+ * Applies what is pending in one transaction.
+ * @param {import('pg').Client} client
+ * @param {string} url
+ * @param {string} root
+ */
+export async function migrate(client, url, root) {
+  await client.query(`BEGIN ISOLATION LEVEL READ COMMITTED; SELECT pg_advisory_xact_lock(${WRITE_LOCK})`);
+  await applyPending(client, url, root);
+  await client.query('COMMIT');
+}
