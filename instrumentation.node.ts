@@ -6,10 +6,11 @@ import { startNodePolicies } from '@/lib/clusters/session-policies';
 import { startCompatibilityJob } from '@/lib/compatibility/job';
 import { refuseOtherKey } from '@/lib/db/check-key';
 import { startDailyBackup } from '@/lib/db/daily-backup';
+import { isSharedDatabase } from '@/lib/db/postgresql/lease-store';
 import { sealStored } from '@/lib/db/seal-stored';
 import { keepSteadyTime } from '@/lib/db/steady-clock';
 import { dataPath } from '@/lib/env';
-import { isAppError } from '@/lib/errors';
+import { isAppError, isDatabaseUnreachable } from '@/lib/errors';
 import { startNodePorts } from '@/lib/hosts/node-ports';
 import { startPortVerifier } from '@/lib/installations/sessions/verify-port-owner';
 import { logger } from '@/lib/logger';
@@ -20,20 +21,25 @@ import { clearHalfUploads } from '@/lib/packages/receive';
 import { startConfigurationJob } from '@/lib/revisions/job';
 import { startEngine } from '@/lib/runs/boot';
 import { stopEngine } from '@/lib/runs/shutdown';
+import { announceFailover } from '@/lib/standby/announce-failover';
+import { becomeActive, type Term } from '@/lib/standby/election';
+import { startHeartbeat } from '@/lib/standby/heartbeat';
 import { startStatus } from '@/lib/status/manager';
 import { glances, onStatusChange, statusOf } from '@/lib/status/status';
 import { deckVersion } from '@/lib/version';
 import { lockDirectory } from '@/prisma/engine/lock.mjs';
+import { RESTART_CODE } from '@/scripts/supervise.mjs';
 
 const graceMs = 8000;
 
-function endOnSignals(): void {
+function endOnSignals(term: Term | undefined): void {
   for (const signal of ['SIGTERM', 'SIGINT'] as const) {
     process.once(signal, async () => {
       logger().info({ signal }, 'stopping');
       await stopEngine({ graceMs }).catch((err: unknown) =>
         logger().error({ err }, 'stopping the engine failed'),
       );
+      await term?.release();
       process.exit(0);
     });
   }
@@ -48,8 +54,9 @@ function requireFront(): void {
 async function bringUp(): Promise<void> {
   requireFront();
   lockDirectory(dataPath());
+  const term = isSharedDatabase() ? await becomeActive() : undefined;
   await refuseOtherKey();
-  await keepSteadyTime();
+  await keepSteadyTime(await term?.now());
   await sealStored();
   await clearHalfUploads();
   wireSources();
@@ -58,7 +65,8 @@ async function bringUp(): Promise<void> {
   startNodePorts();
   startPortVerifier();
   registerOperations();
-  await startEngine();
+  const interrupted = await startEngine();
+  if (term) await announceFailover(term, interrupted.length);
   startChangeControl();
   await startStatus();
   const clusterIds = () => glances().map(({ clusterId }) => clusterId);
@@ -68,7 +76,9 @@ async function bringUp(): Promise<void> {
   startBackupJob();
   startDailyBackup();
   await announceSetupToken();
-  endOnSignals();
+  endOnSignals(term);
+  term?.open();
+  startHeartbeat();
 }
 
 /** Brings the process up: what actions read, then the run engine with its clean-up of cut-off runs; ends the process when that fails. */
@@ -80,6 +90,6 @@ export async function boot(): Promise<void> {
     if (isAppError(err))
       logger().fatal({ code: err.code }, `Deck cannot start: ${err.text.en} / ${err.text.zh}`);
     else logger().fatal({ err }, 'Deck cannot start');
-    process.exit(1);
+    process.exit(isDatabaseUnreachable(err) ? RESTART_CODE : 1);
   }
 }

@@ -13,6 +13,11 @@ const Env = z.object({
   DECK_URL: z.url().default('http://localhost:3000'),
   /** `1` accepts a key file that the database does not know. */
   DECK_NEW_KEY: z.string().optional(),
+  /** How other Decks on the same database name this one, and its own address behind a load balancer. */
+  DECK_INSTANCE_NAME: z.string().optional(),
+  DECK_INSTANCE_URL: z.string().optional(),
+  DECK_HEARTBEAT_URL: z.string().optional(),
+  DECK_HEARTBEAT_SECONDS: z.coerce.number().min(1).max(86_400).default(60),
   DECK_SESSION_HOURS: z.coerce.number().positive().default(12),
   DECK_LOG_LEVEL: z.enum(['debug', 'info', 'warn', 'error']).default('info'),
   DECK_DOWNLOAD_BASE: z.url().default('https://www.dolphindb.cn/downloads/'),

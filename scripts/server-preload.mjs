@@ -8,9 +8,14 @@ const options = {
   deckUrl: process.env.DECK_URL ?? 'http://localhost:3000',
   behindProxy: process.env.DECK_TRUST_PROXY === '1',
 };
+/** A Deck that is not the active one answers by itself (lib/standby/notice.ts). */
+const unlessNotice = (listener) => (request, response) =>
+  (globalThis.deckNotice ?? listener)(request, response);
 const create = http.createServer;
 http.createServer = (...args) => {
-  const server = create(...args.map((each) => (typeof each === 'function' ? guarded(each, options) : each)));
+  const server = create(
+    ...args.map((each) => (typeof each === 'function' ? guarded(unlessNotice(each), options) : each)),
+  );
   server.requestTimeout = 0;
   server.on('error', (error) => {
     if (!['listen', 'getaddrinfo'].includes(error.syscall)) return;
@@ -22,5 +27,13 @@ http.createServer = (...args) => {
   if (cert && key) process.on('SIGHUP', serveTls(server, { cert, key }));
   return server;
 };
+if (process.env.DECK_SUPERVISED === '1') {
+  // Not for the processes that this one starts.
+  process.env.DECK_SUPERVISED = '';
+  process.stdin
+    .on('end', () => process.kill(process.pid, 'SIGTERM'))
+    .resume()
+    .unref();
+}
 // Deck does not start without it (instrumentation.node.ts).
 globalThis.deckFront = true;

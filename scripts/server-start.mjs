@@ -1,6 +1,7 @@
 // What `npm start` and `deck serve` both do before the server runs.
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
+import { postgresqlUrl } from '../prisma/engine/postgresql.mjs';
 import { readCertificate } from './tls.mjs';
 
 /** @typedef {Record<string, string | undefined>} Environment */
@@ -45,6 +46,10 @@ export function serverSettings(given, base) {
     throw new Error(`DECK_URL must be an http:// or https:// address, not "${url}".`);
   if (cert && !url.startsWith('https:'))
     throw new Error('DECK_URL must start with https:// when DECK_TLS_CERT is set.');
+  postgresqlUrl(env);
+  for (const name of ['DECK_HEARTBEAT_URL', 'DECK_INSTANCE_URL'])
+    if (env[name] && !(/^https?:\/\//.test(env[name]) && URL.canParse(env[name])))
+      throw new Error(`${name} must be an http:// or https:// address.`);
   return {
     ...env,
     DECK_URL: url,

@@ -1,10 +1,10 @@
 // npm start: prepares what is missing or stale, migrates the database and serves Deck on one port.
-import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { buildWhenStale, checkNode, fail, generateClient, installPackages, root } from './prepare.mjs';
 import { migrate, serverSettings, startMessage } from './server-start.mjs';
+import { supervise } from './supervise.mjs';
 
 const dev = process.argv.includes('--dev');
 
@@ -37,11 +37,7 @@ const next = [
   '-H',
   settings.HOST,
 ];
-const server = spawn(process.execPath, ['--import', preload, ...next], {
+supervise(['--import', preload, ...next], {
   cwd: root,
-  stdio: 'inherit',
   env: { ...settings, NODE_ENV: dev ? 'development' : 'production' },
 });
-if (settings.DECK_TLS_CERT) process.on('SIGHUP', () => server.kill('SIGHUP'));
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => server.kill('SIGTERM'));
-server.on('exit', (code, signal) => process.exit(code ?? (signal === 'SIGTERM' ? 0 : 1)));

@@ -87,6 +87,7 @@ const sentences = {
     zh: '录入 {account} 在 {name} 上的新密码',
   },
   'login.retry': { en: 'Retry the login of {account} on {name}', zh: '重试 {account} 在 {name} 上的登录' },
+  'deck.failover': { en: '{name} became the active Deck', zh: '{name} 成为主 Deck' },
   'deck.restore': { en: 'Restore Deck from a backup', zh: '从备份恢复 Deck' },
   'deck.rotate-key': { en: 'Rotate Deck’s encryption key', zh: '轮换 Deck 的加密密钥' },
   'host.accept-key': { en: 'Accept the host key of {name}', zh: '接受 {name} 的主机密钥' },

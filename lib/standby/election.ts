@@ -1,0 +1,135 @@
+import 'server-only';
+import { hostname } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Instance, LeaseStore, type LeaseView } from '@/lib/db/postgresql/lease-store';
+import { dataPath, env } from '@/lib/env';
+import { AppError, isAppError } from '@/lib/errors';
+import { type Lease, setLease } from '@/lib/lease';
+import { logger } from '@/lib/logger';
+import { markOf, readKey } from '@/lib/secrets/key-file';
+import { keyFile } from '@/lib/secrets/seal';
+import { type Notice, showNotice } from './notice';
+import { elapsedMs, installSelfFence } from './self-fence';
+import { LEASE_MS, POLL_MS, RENEW_MS, WORK_MS } from './timing';
+
+/** This process as the active Deck. */
+export interface Term {
+  self: Instance;
+  /** The Deck that was active before. */
+  previous?: Instance;
+  /** The database's time, which all Decks share. */
+  now(): Promise<number>;
+  /** Begins to serve the console. */
+  open(): void;
+  /** Lets a standby take over at once. Call it last before exiting. */
+  release(): Promise<void>;
+}
+
+function thisInstance(): Instance {
+  const { DECK_INSTANCE_NAME, DECK_INSTANCE_URL, DECK_URL } = env();
+  return { name: DECK_INSTANCE_NAME || hostname(), url: DECK_INSTANCE_URL || DECK_URL };
+}
+
+/** A standby with the wrong key must fail now, not at the failover. */
+function requireSameKey({ keyMark }: LeaseView): void {
+  if (keyMark === undefined || env().DECK_NEW_KEY === '1') return;
+  // An interrupted rotation is finished when this Deck becomes active.
+  const keys = [keyFile(), `${keyFile()}.next`].map(readKey);
+  if (keys.some((key) => key && markOf(key) === keyMark)) return;
+  throw new AppError('SECRET-KEY-OTHER', {
+    en: `${keyFile()} is missing or is not the key of this database. Copy the key file from the other Deck, then start again.`,
+    zh: `${keyFile()} 不存在，或不是该数据库的密钥。请从另一个 Deck 复制密钥文件，然后重新启动。`,
+  });
+}
+
+/** Returns a function that shows a notice and logs each change once. */
+function reporter(): (notice: Notice, line: string) => void {
+  let last = '';
+  return (notice, line) => {
+    showNotice(notice);
+    if (line !== last) logger()[notice.state === 'no-database' ? 'error' : 'info'](line);
+    last = line;
+  };
+}
+
+async function awaitLease(store: LeaseStore, self: Instance) {
+  const report = reporter();
+  for (; ; await sleep(POLL_MS)) {
+    try {
+      const view = await store.read();
+      requireSameKey(view);
+      const askedAt = elapsedMs();
+      const lease = view.isHeld ? undefined : await store.acquire(self, LEASE_MS);
+      if (lease) return { lease, askedAt, previous: view.holder };
+      // After a crash, the lease may still be that of this Deck's earlier process.
+      if (view.holder && JSON.stringify(view.holder) !== JSON.stringify(self))
+        report({ state: 'standby', active: view.holder }, `standby; the active Deck is ${view.holder.name}`);
+      else report({ state: 'starting' }, 'waiting for the lease of an earlier process to end');
+    } catch (error) {
+      if (!isAppError(error) || !error.cause) throw error;
+      report({ state: 'no-database' }, error.text.en);
+    }
+  }
+}
+
+/** Renews the lease until `stop` is called. The process ends if the lease runs out. */
+function keepLease(
+  store: LeaseStore,
+  lease: Lease,
+  askedAt: number,
+  onChange: (isReachable: boolean) => void,
+) {
+  const fence = installSelfFence(askedAt + WORK_MS);
+  let isStopped = false;
+  let renewing = Promise.resolve();
+  const renew = async (): Promise<void> => {
+    const sentAt = elapsedMs();
+    const isHeld = await store
+      .extend(lease, LEASE_MS)
+      .catch((error: Error) => void logger().error(error.message));
+    if (isHeld === false) fence.trip('another Deck has become active');
+    if (isHeld) fence.allowUntil(sentAt + WORK_MS);
+    onChange(isHeld === true);
+    schedule(isHeld ? RENEW_MS : POLL_MS);
+  };
+  const schedule = (inMs: number) =>
+    setTimeout(() => {
+      if (!isStopped) renewing = renew();
+    }, inMs).unref();
+  schedule(RENEW_MS);
+  return {
+    stop: () => {
+      isStopped = true;
+      return renewing;
+    },
+  };
+}
+
+/** Serves the standby page until this process is the active Deck, then migrates the database. Throws if waiting cannot help. */
+export async function becomeActive(): Promise<Term> {
+  const [store, self] = [new LeaseStore(process.cwd()), thisInstance()];
+  showNotice({ state: 'starting' });
+  const { lease, askedAt, previous } = await awaitLease(store, self);
+  showNotice({ state: 'starting' });
+  setLease(lease);
+  let isOpen = false;
+  const show = (isReachable: boolean): void => {
+    if (!isReachable) showNotice({ state: 'no-database' });
+    else showNotice(isOpen ? undefined : { state: 'starting' });
+  };
+  const keeper = keepLease(store, lease, askedAt, show);
+  await store.migrate(dataPath());
+  return {
+    self,
+    ...(previous && { previous }),
+    now: () => store.now(),
+    open: () => {
+      isOpen = true;
+      show(true);
+    },
+    release: async () => {
+      await keeper.stop();
+      await store.extend(lease, 0).catch(() => {});
+    },
+  };
+}
