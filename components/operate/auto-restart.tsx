@@ -1,7 +1,6 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
-import { type Action, useAction } from '@/components/form/use-action';
+import { type StartAction, useStart } from '@/components/operation/use-start';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/i18n/client';
@@ -14,15 +13,13 @@ interface Props {
   /** Controllers on which `seconds` takes effect only after a restart. */
   toRestart?: string[] | undefined;
   mayOperate: boolean;
-  /** Returns the run's id. */
-  letComeBack: Action<{ clusterId: string; on: boolean }, string>;
+  letComeBack: StartAction<{ clusterId: string; on: boolean }>;
 }
 
 /** Says what becomes of data and compute nodes when a host has booted, and lets it be changed. */
 export function ComeBack({ clusterId, seconds, toRestart = [], mayOperate, letComeBack }: Props) {
   const t = useT();
-  const router = useRouter();
-  const change = useAction(letComeBack, { done: (runId) => router.push(`/runs/${runId}`) });
+  const change = useStart(letComeBack);
   if (seconds === undefined) return null;
   const on = seconds > 0;
   return (
@@ -35,6 +32,7 @@ export function ComeBack({ clusterId, seconds, toRestart = [], mayOperate, letCo
             : t({ en: 'Restart them automatically', zh: '设为自动恢复' })}
         </Button>
       ) : null}
+      {change.dialog}
       <ErrorNotice error={change.error} />
     </div>
   );

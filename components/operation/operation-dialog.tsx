@@ -9,15 +9,17 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
 import { Spinner } from '@/components/ui/spinner';
+import type { ControlledReview } from '@/lib/change-control/start';
 import { forbids, keyOf } from '@/lib/finding';
-import { useT } from '@/lib/i18n/client';
+import { useT, useZone } from '@/lib/i18n/client';
 import type { InputOf, Kind, ShownOf } from '@/lib/operations/kinds';
-import type { Review } from '@/lib/operations/operation';
 import type { Text } from '@/lib/text';
 import { ConsentFields, nothingSaid, whyNotYet } from './consent-fields';
 import { DryRun } from './dry-run';
 import { type Asked, useBegin, useOperations } from './operations-provider';
 import { PlanOutline } from './plan-outline';
+import { StartFields } from './start-fields';
+import { checkTerms, noTerms, waitingVerb } from './start-terms';
 
 interface Props<K extends Kind> {
   kind: K;
@@ -55,11 +57,13 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
   const { frame: Frame = Dialog } = props;
   const t = useT();
   const actions = useOperations();
-  const [found, setFound] = useState<Review<unknown>>();
+  const [found, setFound] = useState<ControlledReview>();
   const [said, setSaid] = useState(nothingSaid);
+  const [terms, setTerms] = useState(noTerms);
+  const zone = useZone();
   const checking = useAction(actions.review, { done: setFound });
   const asked = useRef('');
-  const request: Asked = { kind, input };
+  const request = { kind, input } as Asked;
   const requested = JSON.stringify(request);
   const refresh = () => {
     setSaid(nothingSaid);
@@ -79,13 +83,19 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
   const shown = known?.shown as ShownOf<K> | undefined;
   const forbidden = !seen || seen.findings.some(forbids);
   const accepted = seen?.findings.filter(({ accept }) => accept).map(keyOf) ?? [];
-  const notes = seen?.findings.filter(({ accept }) => accept !== 'answer') ?? [];
-  const why = seen ? whyNotYet(seen, said) : whyUnseen(input, checking.error);
+  // StartFields shows change control's findings itself, for the start time that the user chooses.
+  const notes =
+    seen?.findings.filter(({ accept, rule }) => accept !== 'answer' && !rule.startsWith('CHANGE-')) ?? [];
+  const verdict = seen && checkTerms(seen.control, terms, zone);
+  const why = seen ? (whyNotYet(seen, said) ?? verdict?.why) : whyUnseen(input, checking.error);
+  const label =
+    (known && waitingVerb(known.control, terms)) ?? (typeof verb === 'function' ? verb(shown) : verb);
   return (
     <Frame open wide onClose={onClose} title={title}>
       <Form
         onSubmit={() => {
-          if (input && !why) beginning.begin(kind, { ...input, ...aside }, { accepted, word: said.word });
+          if (input && !why)
+            beginning.begin(kind, { ...input, ...aside }, { accepted, word: said.word }, verdict?.options);
         }}
       >
         {form}
@@ -95,10 +105,11 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
         ) : null}
         {shown ? children?.(shown) : null}
         {notes.length > 0 ? <FindingList findings={notes} onFix={fix?.onFix} fixText={fix?.text} /> : null}
-        {!forbidden ? (
+        {!forbidden && verdict ? (
           <>
             <PlanOutline stages={seen.stages} />
             <DryRun key={requested} request={request} look={actions.dryRun} />
+            <StartFields control={seen.control} terms={terms} verdict={verdict} onChange={setTerms} />
             <ConsentFields review={seen} said={said} onChange={setSaid} />
           </>
         ) : null}
@@ -109,7 +120,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
             busy={beginning.busy}
             blocked={why && t(why)}
           >
-            {t(typeof verb === 'function' ? verb(shown) : verb)}
+            {t(label)}
           </Button>
         </DialogFooter>
       </Form>

@@ -1,27 +1,30 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
-import { createContext, type ReactNode, useContext } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
+import { createContext, type ReactNode, useContext, useMemo, useState } from 'react';
+import type { Action } from '@/components/form/use-action';
+import type { StartOptions } from '@/lib/change-control/schemas';
+import type { ControlledReview } from '@/lib/change-control/start';
 import type { InputOf, Kind } from '@/lib/operations/kinds';
-import type { Consent, Review } from '@/lib/operations/operation';
+import type { Consent } from '@/lib/operations/operation';
 import type { PlanPreview } from '@/lib/runs/outline-view';
+import { type StartAction, useStart } from './use-start';
 
 export interface Asked {
   kind: Kind;
   /** `InputOf` the kind; the server parses it. */
-  input: unknown;
+  input: { clusterId: string };
 }
 
 /** The server actions behind all operations; the layout hands them in. */
 export interface OperationActions {
-  review: Action<Asked, Review<unknown>>;
+  review: Action<Asked, ControlledReview>;
   dryRun: Action<Asked, PlanPreview>;
-  /** Returns the run's id. */
-  begin: Action<Asked & { consent: Consent }, string>;
+  begin: StartAction<Asked & { consent: Consent }>;
 }
 
-const OperationsContext = createContext<OperationActions | undefined>(undefined);
+type Operations = OperationActions & { show: (dialog: ReactNode) => void };
+
+const OperationsContext = createContext<Operations | undefined>(undefined);
 
 interface Props {
   actions: OperationActions;
@@ -29,33 +32,32 @@ interface Props {
 }
 
 export function OperationsProvider({ actions, children }: Props) {
-  return <OperationsContext value={actions}>{children}</OperationsContext>;
+  const [dialog, show] = useState<ReactNode>();
+  const value = useMemo(() => ({ ...actions, show }), [actions]);
+  return (
+    <OperationsContext value={value}>
+      {children}
+      {dialog}
+    </OperationsContext>
+  );
 }
 
 /** Returns the server actions that operate the cluster whose pages are open. */
-export function useOperations(): OperationActions {
+export function useOperations(): Operations {
   const value = useContext(OperationsContext);
   if (!value) throw new Error('outside of OperationsProvider');
   return value;
 }
 
-/** Begins operations and opens their runs, after `begun`; without consent, those that need none. */
-export function useBegin({
-  begun,
-  refused,
-}: {
-  begun?: (() => void) | undefined;
-  refused?: () => void;
-} = {}) {
-  const router = useRouter();
-  const { run, ...state } = useAction(useOperations().begin, {
-    done: (runId) => {
-      begun?.();
-      router.push(`/runs/${runId}`);
-    },
-    ...(refused && { failed: refused }),
-  });
-  const begin = <K extends Kind>(kind: K, input: InputOf<K>, consent: Consent = { accepted: [] }) =>
-    run({ kind, input, consent });
-  return { begin, ...state };
+/** Starts operations and opens their runs, after `begun`; without consent, those that need none. */
+export function useBegin(handlers: { begun?: (() => void) | undefined; refused?: () => void } = {}) {
+  const { begin: action, show } = useOperations();
+  const { run, busy, error, clear } = useStart(action, { ...handlers, show });
+  const begin = <K extends Kind>(
+    kind: K,
+    input: InputOf<K>,
+    consent: Consent = { accepted: [] },
+    options?: StartOptions,
+  ) => run({ kind, input, consent }, options);
+  return { begin, busy, error, clear };
 }

@@ -2,6 +2,7 @@
 
 import { useState } from 'react';
 import { useAction } from '@/components/form/use-action';
+import { useStart } from '@/components/operation/use-start';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -19,7 +20,7 @@ interface Props {
 export function RunActions({ run, mayOperate, deeds }: Props) {
   const t = useT();
   const [asking, setAsking] = useState(false);
-  const resuming = useAction(deeds.resume);
+  const resuming = useStart(deeds.resume);
   const pausing = useAction(deeds.wish);
   if (!mayOperate) return null;
   const error = resuming.error ?? pausing.error;
@@ -44,6 +45,7 @@ export function RunActions({ run, mayOperate, deeds }: Props) {
           {t({ en: 'Cancel run', zh: '取消任务' })}
         </Button>
       ) : null}
+      {resuming.dialog}
       {asking ? <CancelDialog run={run} deeds={deeds} onClose={() => setAsking(false)} /> : null}
     </>
   );

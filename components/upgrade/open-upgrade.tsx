@@ -1,9 +1,8 @@
 'use client';
 
-import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import { type Action, useAction } from '@/components/form/use-action';
 import { OperationDialog } from '@/components/operation/operation-dialog';
+import { type StartAction, useStart } from '@/components/operation/use-start';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -23,23 +22,23 @@ interface Props {
   upgrade: UpgradeView;
   mayOperate: boolean;
   mayAdminister: boolean;
-  resume: Action<{ runId: string }, void>;
+  resume: StartAction<{ runId: string }>;
 }
 
 /** The upgrade that holds the cluster: how it stands, what every host is left with, and the ways on. */
 export function OpenUpgrade({ view, upgrade, mayOperate, mayAdminister, resume }: Props) {
   const t = useT();
-  const router = useRouter();
   const [dialog, setDialog] = useState<'continue' | 'rollback' | 'finalize' | 'end'>();
   const which = { clusterId: view.clusterId, upgradeId: upgrade.id };
   const runId = (upgrade.state === 'rollback-failed' && upgrade.rollbackRunId) || upgrade.runId;
-  const resuming = useAction(resume, { done: () => router.push(`/runs/${runId}`) });
+  const resuming = useStart(resume);
   const words = stateWords[upgrade.state];
   const offers = mayOperate ? upgrade.offers : [];
   const mayEnd = offers.includes('end') && (upgrade.untouched || mayAdminister);
   const close = () => setDialog(undefined);
   return (
     <>
+      {resuming.dialog}
       <Panel
         title={
           <span className="flex items-center gap-3">

@@ -1,5 +1,6 @@
 import 'server-only';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/audit/write';
+import { changeLock } from '@/lib/change-lock';
 import { madePassword, passwordRules } from '@/lib/clusters/password';
 import { resolveCluster } from '@/lib/clusters/resolve-cluster';
 import { requireFeature } from '@/lib/compatibility/check';
@@ -83,6 +84,7 @@ async function change(
     details: { account: name, ...details },
   };
   try {
+    await changeLock()?.beforeChange(clusterId);
     await requireFeature(clusterId, 'changeAccounts');
     await onLeader(clusterId, (session, own) => {
       requireOther([name], own);

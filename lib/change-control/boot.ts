@@ -1,8 +1,10 @@
 import 'server-only';
+import { registerChangeLock } from '@/lib/change-lock';
 import { logger } from '@/lib/logger';
 import { registerGuard } from '@/lib/runs/guards';
 import { onShutdown } from '@/lib/shutdown';
 import { singleton } from '@/lib/singleton';
+import { directChangeLock } from './direct-changes';
 import { changeGuard } from './guard';
 import { processRequests } from './scheduler';
 
@@ -11,6 +13,7 @@ const TICK_MS = 5000;
 /** Enforces change control and starts scheduled runs. Call once at boot, before anything can create a run. */
 export function startChangeControl(): void {
   registerGuard(changeGuard);
+  registerChangeLock(directChangeLock);
   singleton('change-control-job', () => {
     const tick = () =>
       processRequests().catch((err: unknown) =>

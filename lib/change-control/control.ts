@@ -16,7 +16,7 @@ import type { Control } from './schemas';
 import type { Subject } from './subject';
 
 /** A minute per stage, or the longest of the cluster's last three such runs if that is longer. */
-async function estimateMs(clusterId: string, { kind, stages }: Plan): Promise<number> {
+export async function estimateMs(clusterId: string, { kind, stages }: Plan): Promise<number> {
   const runs = await db().run.findMany({
     where: { clusterId, kind, status: 'succeeded', attempt: 1 },
     select: { startedAt: true, endedAt: true },

@@ -8,6 +8,7 @@ import type { PlanPreview } from '@/lib/runs/outline-view';
 import { json } from '@/lib/runs/store';
 import { badStartTime, frozen, notOpen, planChanged, selfApproval } from './errors';
 import { recordEvent } from './events';
+import { identityOf } from './rights';
 import { rulesOf } from './rules';
 import { startDue } from './scheduler';
 import type { RequestRef, Started, StartOptions } from './schemas';
@@ -25,9 +26,9 @@ const findRequest = ({ clusterId, id }: RequestRef) =>
 const isRequester = (row: ChangeRequest, actor: Actor) => partiesOf(row).requester.userId === actor.userId;
 
 /** Plans the request again. If the plan has changed, voids the request and throws CHANGE-PLAN-CHANGED. */
-async function samePlan(row: ChangeRequest): Promise<Subject> {
+async function samePlan(row: ChangeRequest, actor: Actor): Promise<Subject> {
   const { intent, fingerprint } = payloadOf(row);
-  const subject = await examineIntent(intent);
+  const subject = await examineIntent(intent, actor);
   if (subject.fingerprint() === fingerprint) return subject;
   const error = planChanged();
   await closeRequest(row, { state: 'void', error });
@@ -61,7 +62,7 @@ export async function approveRequest(input: RequestRef & StartOptions, actor: Ac
     throw error;
   }
   const later = approvedTime(row, input.startAt);
-  const { plan } = await samePlan(row);
+  const { plan } = await samePlan(row, actor);
   const rules = await rulesOf(clusterId);
   const startAt = later ?? new Date();
   const freeze = blockingFreeze(rules, plan, startAt);
@@ -73,7 +74,7 @@ export async function approveRequest(input: RequestRef & StartOptions, actor: Ac
       where: { id, state: 'pending', expiresAt: { gt: new Date() } },
       data: {
         state: 'scheduled',
-        approver: json(actor),
+        approver: json(identityOf(actor)),
         approvedAt: new Date(),
         comment: input.note ?? '',
         ...(override && { override: json(override) }),
@@ -113,6 +114,6 @@ export async function withdrawRequest(input: RequestRef, actor: Actor): Promise<
 }
 
 /** Returns the commands and file differences of an open request, compared with the hosts now. Throws as `samePlan`. */
-export async function dryRunRequest(input: RequestRef): Promise<PlanPreview> {
-  return previewOf(input.clusterId, (await samePlan(await findRequest(input))).plan);
+export async function dryRunRequest(input: RequestRef, actor: Actor): Promise<PlanPreview> {
+  return previewOf(input.clusterId, (await samePlan(await findRequest(input), actor)).plan);
 }

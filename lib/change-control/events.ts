@@ -1,8 +1,20 @@
 import 'server-only';
+import { announce } from '@/lib/announcements/announce';
+import { auditPairs, auditSentence } from '@/lib/audit/sentences';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/audit/write';
 import type { Tx } from '@/lib/db/client';
+import type { Locale } from '@/lib/text';
+import { requestPath, rulesPath } from './words';
 
 type Event = Pick<AuditRecord, 'action' | 'outcome' | 'details'> & { clusterId: string; requestId?: string };
+
+/** Events that need nobody's attention. They reach only the channels that take notes. */
+const minor: AuditRecord['action'][] = [
+  'change.schedule',
+  'change.started',
+  'change.withdrawn',
+  'change.lock',
+];
 
 /** Writes a change control event to the audit log and to the alert channels. */
 export async function recordEvent(
@@ -11,6 +23,21 @@ export async function recordEvent(
   { clusterId, requestId, ...event }: Event,
 ): Promise<void> {
   const { name } = await tx.cluster.findUniqueOrThrow({ where: { id: clusterId }, select: { name: true } });
-  const details = { ...event.details, requestId };
-  await writeAudit(tx, actor, { ...event, ...about('cluster', clusterId, name), details });
+  // Through JSON, so that times read the same in the message as in the audit log.
+  const details = JSON.parse(JSON.stringify({ ...event.details, requestId }));
+  const entry = { ...event, ...about('cluster', clusterId, name), details };
+  await writeAudit(tx, actor, entry);
+  const lines = (locale: Locale, colon: string) =>
+    auditPairs({ ...entry, details: { user: actor.userName, ...details } }, locale)
+      .map((pair) => pair.join(colon))
+      .join('\n');
+  const otherPath = details.runId ? `/runs/${details.runId}` : rulesPath(clusterId);
+  await announce(tx, {
+    event: event.action,
+    title: { en: auditSentence(entry, 'en'), zh: auditSentence(entry, 'zh') },
+    message: { en: lines('en', ': '), zh: lines('zh', '：') },
+    severity: minor.includes(event.action) ? 'info' : 'warning',
+    cluster: { id: clusterId, name },
+    path: requestId ? requestPath(requestId) : otherPath,
+  });
 }

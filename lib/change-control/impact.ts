@@ -6,7 +6,7 @@ import { effectsOf } from '@/lib/runs/registry';
 export type Impact = 'routine' | 'change' | 'disruptive';
 
 /** Actions that do not disturb clients. Every other action is disruptive, so a new one is safe until it is listed here. */
-export const harmlessActions: Record<Exclude<Impact, 'disruptive'>, string[]> = {
+const harmlessActions: Record<Exclude<Impact, 'disruptive'>, string[]> = {
   routine: [
     // Start nodes.
     'start-controller',
@@ -22,15 +22,27 @@ export const harmlessActions: Record<Exclude<Impact, 'disruptive'>, string[]> = 
     'rolling-settle',
     'read-back',
     'inspect-licence',
+    'verify-base',
     'verify-backup',
     'verify-cluster',
     'verify-licences',
     'verify-upgrade',
+    'verify-replicas',
+    'report-chunks',
+    'table-backup-check',
     // Copy metadata.
     'take-backup',
     'record-backup',
     'copy-backup',
     'record-launch',
+    'save-replicas',
+    // Table backups, apart from the copy, which blocks writers.
+    'table-backup-prepare',
+    'table-backup-settings',
+    'table-backup-seal',
+    // Copy existing backups.
+    'offsite-upload',
+    'offsite-download',
   ],
   change: [
     // Write files that running nodes do not read.
@@ -44,6 +56,9 @@ export const harmlessActions: Record<Exclude<Impact, 'disruptive'>, string[]> = 
     'delete-backup',
     'forget-backup',
     'delete-moved',
+    'offsite-prune',
+    'table-backup-retention',
+    'delete-restore-point',
     // Update Deck's records.
     'record-revision',
     'record-licence',

@@ -3,8 +3,10 @@ import { hideSecrets } from '@/lib/config/secret-values';
 import { db } from '@/lib/db/client';
 import type { ChangeRequest } from '@/lib/db/generated/client';
 import { hasRole, type RoleName } from '@/lib/roles';
-import type { RequestRef, RequestState, RequestSummary, RequestView, StoredReview } from './schemas';
-import { partiesOf } from './store';
+import { freezesFrom } from './calendar';
+import { rulesOf } from './rules';
+import type { Control, RequestRef, RequestState, RequestSummary, RequestView, StoredReview } from './schemas';
+import { openStates, partiesOf } from './store';
 
 const include = { cluster: { select: { name: true } } } as const;
 
@@ -72,4 +74,21 @@ export async function getRequest({ clusterId, id }: RequestRef, reader: RoleName
   const row = await db().changeRequest.findFirstOrThrow({ where: { id, clusterId }, include });
   const review = row.reviewed as unknown as StoredReview;
   return { ...summaryOf(row), review: hasRole(reader, 'operator') ? review : hideSecrets(review) };
+}
+
+export async function clusterOfRequest(id: string): Promise<string | undefined> {
+  return (await db().changeRequest.findUnique({ where: { id }, select: { clusterId: true } }))?.clusterId;
+}
+
+export const countOpenRequests = (clusterId: string): Promise<number> =>
+  db().changeRequest.count({ where: { clusterId, state: { in: openStates } } });
+
+/** Returns the freezes that an approver must plan around. Leaves out one that the requester has overridden. */
+export async function approverControl({ clusterId, id }: RequestRef, reader: RoleName): Promise<Control> {
+  const row = await db().changeRequest.findFirstOrThrow({ where: { id, clusterId } });
+  const { disruptive, estimateMs } = row.reviewed as unknown as StoredReview;
+  const { override } = partiesOf(row);
+  const all = disruptive ? freezesFrom(await rulesOf(clusterId), Date.now()) : [];
+  const freezes = all.filter(({ to }) => to !== override?.until);
+  return { approval: false, freezes, estimateMs, mayOverride: hasRole(reader, 'administrator') };
 }

@@ -1,15 +1,26 @@
 import 'server-only';
+import { can, roleOn } from '@/lib/access';
 import type { Actor } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
-import { hasRole, type RoleName } from '@/lib/roles';
+import { accessOf } from '@/lib/auth/grants';
+import type { RoleName } from '@/lib/roles';
+import { tokenActor } from '@/lib/tokens/authenticate';
 
-/** Returns the actor with the role it has on the cluster now, if that is at least `needed`. */
+/** Returns who an actor is, without permissions: those are looked up again when they matter. */
+export const identityOf = ({ userId, userName, token, address }: Actor): Actor => ({
+  userId,
+  userName,
+  token,
+  address,
+});
+
+/** Returns the actor with the permissions that its user or token has now, if they include `needed` on the cluster. */
 export async function withRole(
   actor: Actor,
-  _clusterId: string,
+  clusterId: string,
   needed: RoleName,
 ): Promise<Actor | undefined> {
-  const user = actor.userId ? await db().user.findUnique({ where: { id: actor.userId } }) : null;
-  if (!user || user.disabledAt || !hasRole(user.role, needed)) return undefined;
-  return { ...actor, role: user.role as RoleName };
+  if (!actor.userId) return undefined;
+  const access = actor.token ? (await tokenActor(actor.token.id))?.access : await accessOf(actor.userId);
+  if (!access || !can(access, needed, clusterId)) return undefined;
+  return { ...actor, access, role: roleOn(access, clusterId) };
 }

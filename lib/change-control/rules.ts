@@ -28,3 +28,7 @@ export async function rulesOf(clusterId: string, client: Tx = db()): Promise<Sto
 
 /** Returns the freeze in force at a moment, if any. */
 export const freezeOf = (rules: ChangeRules, at = Date.now()) => freezeAt(freezesFrom(rules, at), at);
+
+/** Returns whether the rules hold anything back, now or later. */
+export const isInUse = ({ approval, windows, exceptions }: ChangeRules): boolean =>
+  approval || windows.length > 0 || exceptions.some(({ kind }) => kind === 'frozen');

@@ -42,7 +42,7 @@ async function startRequest(row: ChangeRequest): Promise<void> {
   if (approver) await requireRights(approver, row.clusterId, 'operator');
   if (override) await requireRights(override.by, row.clusterId, 'administrator');
   const { intent, consent, fingerprint } = payloadOf(row);
-  const subject = await examineIntent(intent);
+  const subject = await examineIntent(intent, actor);
   if (subject.fingerprint() !== fingerprint) throw planChanged();
   await subject.requireConsent(consent, actor);
   await subject.start(actor, { approved: approver !== null, override }, (tx, runId) => claim(tx, row, runId));

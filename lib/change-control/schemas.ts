@@ -25,6 +25,10 @@ export const StartOptions = z.object({
 });
 export type StartOptions = z.infer<typeof StartOptions>;
 
+/** With `ask`, a page gets the review back instead of a refusal or a request, and can ask the user how to go on. */
+export const PageOptions = StartOptions.extend({ ask: z.boolean().optional() });
+export type PageOptions = z.infer<typeof PageOptions>;
+
 /** A run has started, or a request is waiting for its approval or its start time. */
 export type Started = { state: 'started'; runId: string } | { state: 'waiting'; requestId: string };
 
@@ -75,6 +79,8 @@ export interface StoredReview {
   diffs: DocumentDiff[];
   /** The operation's input without secrets, as pairs of name and value. */
   parameters: [string, string][];
+  disruptive: boolean;
+  estimateMs: number;
 }
 
 /** How change control applies to one plan and one user. */

@@ -7,10 +7,11 @@ import type { Consent, Review } from '@/lib/operations/operation';
 import type { RunKind } from '@/lib/run-kind';
 import { auditRefused } from '@/lib/runs/create';
 import type { Text } from '@/lib/text';
-import { controlFindings, controlOf, needsApproval } from './control';
+import { freezeAt } from './calendar';
+import { controlFindings, controlOf, estimateMs, needsApproval } from './control';
 import { frozen } from './errors';
 import { rulesOf } from './rules';
-import type { Control, Started, StartOptions } from './schemas';
+import type { Control, PageOptions, Started, StartOptions } from './schemas';
 import { insertRequest } from './store';
 import { examineIntent, type Intent, type Subject } from './subject';
 import { blockingFreeze, overrideOf, startTimeOf } from './timing';
@@ -20,18 +21,23 @@ type Also = (tx: Tx, started: Started) => Promise<void>;
 
 export type ControlledReview = Review<unknown> & { title: Text; control: Control };
 
+export type PageOutcome = Started | { state: 'held'; review: ControlledReview };
+
+async function reviewSubject(subject: Subject, actor: Actor, at = new Date()): Promise<ControlledReview> {
+  const rules = await rulesOf(subject.clusterId);
+  const control = await controlOf(rules, subject, actor);
+  const more = controlFindings(control, at.getTime(), rules.timeZone);
+  const { review, plan } = subject;
+  return { ...review, findings: [...review.findings, ...more], title: plan.title, control };
+}
+
 /** Reviews an operation or a resume, including freezes and approval at `startAt` (default: now). Changes nothing. */
 export async function reviewOperation(
   { startAt, ...intent }: Intent & Pick<StartOptions, 'startAt'>,
   actor: Actor,
 ): Promise<ControlledReview> {
   const at = startTimeOf(startAt);
-  const subject = await examineIntent(intent);
-  const rules = await rulesOf(subject.clusterId);
-  const control = await controlOf(rules, subject, actor);
-  const more = controlFindings(control, at?.getTime() ?? Date.now(), rules.timeZone);
-  const { review, plan } = subject;
-  return { ...review, findings: [...review.findings, ...more], title: plan.title, control };
+  return reviewSubject(await examineIntent(intent, actor), actor, at);
 }
 
 /** Decides whether a run must wait, and rejects early what a freeze would block. `changeGuard` has the last word. */
@@ -57,44 +63,72 @@ async function termsOf(subject: Subject, options: StartOptions, actor: Actor) {
   }
 }
 
-async function start(
-  intent: Intent,
-  consent: Consent,
-  options: StartOptions,
-  actor: Actor,
-  also?: Also,
-): Promise<Started> {
-  const subject = await examineIntent(intent);
+interface Confirmed {
+  intent: Intent;
+  consent: Consent;
+  subject: Subject;
+}
+
+async function confirmed(intent: Intent, consent: Consent, actor: Actor): Promise<Confirmed> {
+  const subject = await examineIntent(intent, actor);
   await subject.requireConsent(consent, actor);
+  return { intent, consent, subject };
+}
+
+async function start(it: Confirmed, options: StartOptions, actor: Actor, also?: Also): Promise<Started> {
+  const { subject } = it;
   const terms = await termsOf(subject, options, actor);
   if (!terms.needsApproval && !terms.startAt) {
-    const started = (runId: string): Started => ({ state: 'started', runId });
+    const started = (runId: string): Started => ({ runId, state: 'started' });
     return started(
       await subject.start(actor, { override: terms.override }, async (tx, id) => also?.(tx, started(id))),
     );
   }
+  const request = {
+    ...it,
+    ...terms,
+    note: options.note ?? '',
+    estimateMs: await estimateMs(subject.clusterId, subject.plan),
+  };
   return db().$transaction(async (tx) => {
-    const request = { intent, consent, subject, ...terms, note: options.note ?? '' };
-    const waiting: Started = { state: 'waiting', requestId: await insertRequest(tx, request, actor) };
+    const waiting: Started = { requestId: await insertRequest(tx, request, actor), state: 'waiting' };
     await also?.(tx, waiting);
     return waiting;
   });
 }
 
-/** The one way for users to start an operation: starts its run, or stores a request that waits for approval or its start time. The caller checks the operator role. */
-export function startOperation(
+/** Starts an operation's run, or stores a request that waits for approval or its start time. The caller checks the operator role. */
+export async function startOperation(
   { kind, input, consent, ...options }: { kind: Kind; input: unknown; consent: Consent } & StartOptions,
   actor: Actor,
   also?: Also,
 ): Promise<Started> {
-  return start({ kind, input }, consent, options, actor, also);
+  return start(await confirmed({ kind, input }, consent, actor), options, actor, also);
 }
 
 /** As `startOperation`, for resuming a run. Only the remaining steps count. */
-export function resumeOperation(
+export async function resumeOperation(
   { runId, ...options }: { runId: string } & StartOptions,
   actor: Actor,
   also?: Also,
 ): Promise<Started> {
-  return start({ kind: 'resume', input: { runId } }, { accepted: [] }, options, actor, also);
+  return start(
+    await confirmed({ kind: 'resume', input: { runId } }, { accepted: [] }, actor),
+    options,
+    actor,
+    also,
+  );
+}
+
+/** As `startOperation` and `resumeOperation`, for pages. See `PageOptions`. */
+export async function startFromPage(
+  intent: Intent,
+  { ask, consent = { accepted: [] }, ...options }: PageOptions & { consent?: Consent },
+  actor: Actor,
+): Promise<PageOutcome> {
+  const it = await confirmed(intent, consent, actor);
+  const review = ask && (await reviewSubject(it.subject, actor));
+  if (review && (review.control.approval || freezeAt(review.control.freezes, Date.now())))
+    return { state: 'held', review };
+  return start(it, options, actor);
 }

@@ -10,6 +10,7 @@ import { json } from '@/lib/runs/store';
 import { seal, unseal } from '@/lib/secrets/seal';
 import { notOpen } from './errors';
 import { recordEvent } from './events';
+import { identityOf } from './rights';
 import type { RequestState } from './schemas';
 import { type Intent, type Subject, storedReview } from './subject';
 
@@ -53,6 +54,7 @@ interface NewRequest extends Omit<Payload, 'fingerprint'> {
   startAt: Date | undefined;
   override: Override | undefined;
   note: string;
+  estimateMs: number;
 }
 
 /** Stores a request that waits for approval or for its start time, and returns its id. */
@@ -75,9 +77,9 @@ export async function insertRequest(tx: Tx, request: NewRequest, actor: Actor): 
       title: json(plan.title),
       state: needsApproval ? 'pending' : 'scheduled',
       payloadSealed: seal(JSON.stringify(payload), contextOf(id)),
-      reviewed: json(storedReview(intent, subject)),
+      reviewed: json(storedReview(intent, subject, request.estimateMs)),
       note,
-      requester: json(actor),
+      requester: json(identityOf(actor)),
       ...(override && { override: json(override) }),
       startAt: startAt ?? null,
       expiresAt: new Date(startAt ? startAt.getTime() + GRACE_MS : Date.now() + PENDING_MS),

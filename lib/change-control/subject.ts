@@ -1,4 +1,5 @@
 import 'server-only';
+import { fullAccess } from '@/lib/access';
 import type { Actor } from '@/lib/audit/write';
 import { allowRunRetry } from '@/lib/clusters/rejected-logins';
 import { hideSecrets } from '@/lib/config/secret-values';
@@ -16,6 +17,7 @@ import {
   reviewOf,
   startExamined,
 } from '@/lib/operations/operation';
+import { requireReach } from '@/lib/operations/reach';
 import type { ConfigReview } from '@/lib/revisions/types';
 import type { Clearance } from '@/lib/runs/guards';
 import { outlineOf } from '@/lib/runs/outline';
@@ -23,6 +25,7 @@ import type { Plan } from '@/lib/runs/plan';
 import { remainingWork, resumeRun } from '@/lib/runs/resume';
 import { sha256 } from '@/lib/sha256';
 import { stillApproved } from './guard';
+import { impactOf } from './impact';
 import type { StoredReview } from './schemas';
 
 /** What a user asks for: an operation, or resuming a run. */
@@ -52,9 +55,10 @@ const MEASURED = /^(timeoutMs|bytes|rows)$|Bytes$|Rows$/;
 const hashOf = (value: unknown) =>
   sha256(JSON.stringify(value, (key, item) => (typeof item === 'number' && MEASURED.test(key) ? 0 : item)));
 
-async function operationSubject(kind: Kind, given: unknown): Promise<Subject> {
+async function operationSubject(kind: Kind, given: unknown, actor: Actor): Promise<Subject> {
   const operation = all[kind];
   const input = operation.input.parse(given);
+  await requireReach(actor.access ?? fullAccess, input);
   const examined = await examineWhole(operation, input);
   return {
     clusterId: input.clusterId,
@@ -89,15 +93,15 @@ async function resumeSubject(runId: string): Promise<Subject> {
   };
 }
 
-/** Checks and plans an intent. Changes nothing. */
-export function examineIntent(intent: Intent): Promise<Subject> {
+/** Checks and plans an intent within the actor's permissions. Changes nothing. */
+export function examineIntent(intent: Intent, actor: Actor): Promise<Subject> {
   return intent.kind === 'resume'
     ? resumeSubject(intent.input.runId)
-    : operationSubject(intent.kind, intent.input);
+    : operationSubject(intent.kind, intent.input, actor);
 }
 
 /** Returns what the approver needs to see. */
-export function storedReview({ input }: Intent, { review }: Subject): StoredReview {
+export function storedReview({ input }: Intent, { review, plan }: Subject, estimateMs: number): StoredReview {
   const diffs = (review.shown as Partial<ConfigReview> | undefined)?.diffs ?? [];
   const parameters = Object.entries(hideSecrets(input as Record<string, unknown>))
     .filter(([name, value]) => name !== 'clusterId' && name !== 'documents' && (value ?? '') !== '')
@@ -105,5 +109,12 @@ export function storedReview({ input }: Intent, { review }: Subject): StoredRevi
       name,
       typeof value === 'string' ? value : JSON.stringify(value),
     ]);
-  return { findings: review.findings, stages: review.stages, diffs, parameters };
+  return {
+    findings: review.findings,
+    stages: review.stages,
+    diffs,
+    parameters,
+    disruptive: impactOf(plan) === 'disruptive',
+    estimateMs,
+  };
 }

@@ -5,7 +5,7 @@ import type { Freeze } from './calendar';
 import { badStartTime, overrideForbidden } from './errors';
 import { impactOf } from './impact';
 import type { ChangeRules } from './policy-schema';
-import { withRole } from './rights';
+import { identityOf, withRole } from './rights';
 import { freezeOf } from './rules';
 import type { Override } from './store';
 
@@ -36,7 +36,7 @@ export async function overrideOf(
 ): Promise<Override | undefined> {
   if (!freeze || !reason?.trim()) return undefined;
   if (!(await withRole(actor, clusterId, 'administrator'))) throw overrideForbidden();
-  return { by: actor, reason, until: freeze.to };
+  return { by: identityOf(actor), reason, until: freeze.to };
 }
 
 /** Returns the override if the freeze it was given for still lasts at that moment. */

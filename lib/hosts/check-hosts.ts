@@ -1,5 +1,6 @@
 import 'server-only';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/audit/write';
+import { changeLock } from '@/lib/change-lock';
 import { closeAfter } from '@/lib/closing';
 import { db } from '@/lib/db/client';
 import { Prisma } from '@/lib/db/generated/client';
@@ -121,6 +122,7 @@ export async function fixHost(
     ...about('host', host.id, host.name),
   };
   try {
+    await changeLock()?.beforeHostChange(host.id);
     await withHost(host.id, (conn) =>
       applyFix(conn, input.fix, {
         installDir: input.planned?.installDir,

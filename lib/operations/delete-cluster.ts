@@ -1,5 +1,6 @@
 import 'server-only';
 import { type Actor, about, writeAudit } from '@/lib/audit/write';
+import { changeLock } from '@/lib/change-lock';
 import { requireName } from '@/lib/clusters/typed-name';
 import { db } from '@/lib/db/client';
 import { AppError } from '@/lib/errors';
@@ -11,6 +12,7 @@ export async function deleteCluster(
   { id, typed }: { id: string; typed?: string | undefined },
   actor: Actor,
 ): Promise<void> {
+  await changeLock()?.beforeRemove(id);
   await db().$transaction(async (tx) => {
     const cluster = await tx.cluster.findUniqueOrThrow({ where: { id } });
     requireName('CLUSTER-CONFIRM', cluster.name, typed);

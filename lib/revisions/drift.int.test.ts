@@ -12,7 +12,11 @@ import { adoptDrift, reviewAdoption } from '@/lib/operations/configure/adopt-dri
 import { readBack } from '@/lib/operations/configure/read-back';
 import { restoreDrift } from '@/lib/operations/configure/restore-drift';
 import { operate } from '@/lib/operations/operate/operation';
-import { comeBackAfter, controllersToRestart, letComeBack } from '@/lib/operations/services/auto-restart';
+import {
+  autoRestartChange,
+  comeBackAfter,
+  controllersToRestart,
+} from '@/lib/operations/services/auto-restart';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeRun } from '@/lib/runs/resume';
 import {
@@ -146,7 +150,7 @@ describe('a configuration', () => {
       await checkDrift(id);
       return (await restartMarks(id)).map(({ alias }) => alias);
     };
-    const run = await ended(await letComeBack({ clusterId: id, on: true }, anna));
+    const run = await ended(await applyChange(await autoRestartChange(id, true), anna));
     expect(run.error).toBeUndefined();
     expect(await comeBackAfter(id)).toBe(100);
     expect(await marked()).toEqual(expect.arrayContaining(['controller1', 'controller2', 'controller3']));
@@ -156,7 +160,7 @@ describe('a configuration', () => {
       'controller2',
       'controller3',
     ]);
-    expect((await ended(await letComeBack({ clusterId: id, on: false }, anna))).error).toBeUndefined();
+    expect((await ended(await applyChange(await autoRestartChange(id, false), anna))).error).toBeUndefined();
     expect(await controllersToRestart(id, 0)).toEqual([]);
   });
 

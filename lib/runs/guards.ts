@@ -34,8 +34,6 @@ export interface RunGuard {
   beforeResume?(tx: Tx, runId: string): Promise<void>;
   /** Checked in the same transaction, once the run is queued. Decides who may start it now. */
   admit?(tx: Tx, admission: Admission): Promise<void>;
-  /** Checked before a change that is not a run, such as a script. */
-  beforeDirectChange?(clusterId: string, actor: Actor): Promise<void>;
 }
 
 const guards = () => singleton('run-guards', () => new Map<string, RunGuard>());
@@ -54,10 +52,6 @@ export async function guardQueue(tx: Tx, clusterId: string, plan: Plan): Promise
 
 export async function guardAdmission(tx: Tx, admission: Admission): Promise<void> {
   for (const guard of guards().values()) await guard.admit?.(tx, admission);
-}
-
-export async function guardDirectChange(clusterId: string, actor: Actor): Promise<void> {
-  for (const guard of guards().values()) await guard.beforeDirectChange?.(clusterId, actor);
 }
 
 export async function guardResume(tx: Tx, runId: string): Promise<void> {

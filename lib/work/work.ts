@@ -1,6 +1,7 @@
 import 'server-only';
 import pMap from 'p-map';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/audit/write';
+import { changeLock } from '@/lib/change-lock';
 import { consoleAccount } from '@/lib/clusters/console-account';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { resolveCluster } from '@/lib/clusters/resolve-cluster';
@@ -87,6 +88,8 @@ export async function endWork(
   const details: Record<string, string> = { node: alias, ...(kind === 'job' && { job: id }) };
   const record: AuditRecord = { action: verbs[kind], ...about('cluster', clusterId, name), details };
   try {
+    // Stopping a runaway query or job is first aid, like starting a node.
+    if (kind === 'session') await changeLock()?.beforeChange(clusterId);
     const account = await consoleAccount(clusterId, node ? [node] : []);
     const clean = await lineCleaner(clusterId);
     if (node)

@@ -2,29 +2,43 @@
 
 import { z } from 'zod';
 import { defineAction } from '@/lib/auth/action';
+import { Consent, PageOptions } from '@/lib/change-control/schemas';
+import { reviewOperation, startFromPage } from '@/lib/change-control/start';
 import { type Kind, operations } from '@/lib/operations/kinds';
-import { begin, dryRun, type Operation, review } from '@/lib/operations/operation';
+import { dryRun, type Operation } from '@/lib/operations/operation';
+import { requireReach } from '@/lib/operations/reach';
 
 const all: Record<Kind, Operation<{ clusterId: string }, unknown, unknown>> = operations;
-const Asked = z.object({ kind: z.enum(Object.keys(all) as Kind[]), input: z.unknown() });
-const Consent = z.object({
-  accepted: z.array(z.string().max(100_000)).max(1000),
-  word: z.string().max(1000).optional(),
+const Asked = z.object({
+  kind: z.enum(Object.keys(all) as Kind[]),
+  input: z.looseObject({ clusterId: z.string() }),
 });
+const onCluster = { on: ({ input }: z.infer<typeof Asked>) => input.clusterId };
 
 /** What an operation would do, or why not; changes nothing. */
-export const reviewOperationAction = defineAction('operator', Asked, ({ kind, input }) =>
-  review(all[kind], all[kind].input.parse(input)),
+export const reviewOperationAction = defineAction(
+  'operator',
+  Asked,
+  (asked, { actor }) => reviewOperation(asked, actor),
+  onCluster,
 );
 
 /** Dry-runs an operation. Inspects the hosts and changes nothing. */
-export const dryRunOperationAction = defineAction('operator', Asked, ({ kind, input }) =>
-  dryRun(all[kind], all[kind].input.parse(input)),
+export const dryRunOperationAction = defineAction(
+  'operator',
+  Asked,
+  async ({ kind, input }, { user }) => {
+    const parsed = all[kind].input.parse(input);
+    await requireReach(user.access, parsed);
+    return dryRun(all[kind], parsed);
+  },
+  onCluster,
 );
 
-/** Begins an operation as a run; returns its id. */
+/** Starts an operation's run, or stores a request for it. */
 export const beginOperationAction = defineAction(
   'operator',
-  Asked.extend({ consent: Consent }),
-  ({ kind, input, consent }, { actor }) => begin(all[kind], all[kind].input.parse(input), consent, actor),
+  Asked.extend({ consent: Consent, ...PageOptions.shape }),
+  ({ kind, input, ...options }, { actor }) => startFromPage({ kind, input }, options, actor),
+  onCluster,
 );

@@ -2,10 +2,10 @@
 
 import { z } from 'zod';
 import { defineAction } from '@/lib/auth/action';
-import { allowRunRetry } from '@/lib/clusters/rejected-logins';
+import { PageOptions } from '@/lib/change-control/schemas';
+import { startFromPage } from '@/lib/change-control/start';
 import { cancelRun } from '@/lib/runs/cancel';
 import { requestPause } from '@/lib/runs/pause-request';
-import { resumeRun } from '@/lib/runs/resume';
 
 const Which = z.object({ runId: z.string() });
 const Options = Which.extend({ wish: z.enum(['pause', 'cancel']).nullable() });
@@ -14,10 +14,11 @@ export const cancelRunAction = defineAction('operator', Which, ({ runId }, { act
   cancelRun({ runId, actor }),
 );
 
-export const resumeRunAction = defineAction('operator', Which, async ({ runId }, { actor }) => {
-  await allowRunRetry(runId);
-  return resumeRun({ runId, actor });
-});
+export const resumeRunAction = defineAction(
+  'operator',
+  Which.extend(PageOptions.shape),
+  ({ runId, ...options }, { actor }) => startFromPage({ kind: 'resume', input: { runId } }, options, actor),
+);
 
 /** Pause or end between two hosts, or neither. */
 export const requestPauseAction = defineAction('operator', Options, ({ runId, wish }, { actor }) =>

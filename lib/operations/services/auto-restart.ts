@@ -1,14 +1,14 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
 import { consoleAccount } from '@/lib/clusters/console-account';
 import { controllersOf } from '@/lib/clusters/layout';
 import type { NodeArgs } from '@/lib/clusters/node';
 import { resolveCluster } from '@/lib/clusters/resolve-cluster';
+import type { ConfigChange } from '@/lib/config/document';
 import { entriesIn, setEntry } from '@/lib/config/edit';
 import { restartInterval } from '@/lib/dolphindb/dynamic-config';
 import { onNode } from '@/lib/installations/sessions/login-session';
 import { configure } from '@/lib/operations/configure/operation';
-import { begin, review } from '@/lib/operations/operation';
+import { review } from '@/lib/operations/operation';
 import { restartMarks } from '@/lib/revisions/restart-marks';
 import { configView } from '@/lib/revisions/view';
 
@@ -45,11 +45,8 @@ export async function controllersToRestart(clusterId: string, seconds: number): 
   return controllers.filter((_, at) => values[at] !== seconds).map(({ alias }) => alias);
 }
 
-/** Has the controllers start data and compute nodes by themselves, or no longer, as a change of every controller.cfg that is set in the running controllers too, or else takes effect at their next restart; returns the run's id. Throws as `begin`. */
-export async function letComeBack(
-  { clusterId, on }: { clusterId: string; on: boolean },
-  actor: Actor,
-): Promise<string> {
+/** Returns the change of every controller.cfg that turns automatic restarts on or off. It also applies to running controllers where their version allows it. */
+export async function autoRestartChange(clusterId: string, on: boolean): Promise<ConfigChange> {
   const value = String(on ? AFTER_SECONDS : 0);
   const documents = (await controllerFiles(clusterId)).map(({ key, kind, text, hash }) => ({
     key,
@@ -59,5 +56,5 @@ export async function letComeBack(
   const change = { clusterId, documents, note: `${NAME}=${value}`, restart: 'later', online: true } as const;
   const { findings } = await review(configure, change);
   const online = !findings.some(({ rule }) => rule === 'CONFIG-NOT-ONLINE');
-  return begin(configure, { ...change, online }, { accepted: [] }, actor);
+  return { ...change, online };
 }

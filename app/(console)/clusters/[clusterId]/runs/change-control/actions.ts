@@ -1,0 +1,15 @@
+'use server';
+
+import { defineAction } from '@/lib/auth/action';
+import { unlockDirectChanges } from '@/lib/change-control/direct-changes';
+import { SaveRulesInput, UnlockInput } from '@/lib/change-control/policy-schema';
+import { saveRules } from '@/lib/change-control/save-rules';
+import { asChange } from '../../../../change';
+
+export const saveChangeRulesAction = defineAction('administrator', SaveRulesInput, asChange(saveRules));
+
+export const unlockDirectChangesAction = defineAction(
+  'administrator',
+  UnlockInput,
+  asChange(unlockDirectChanges),
+);

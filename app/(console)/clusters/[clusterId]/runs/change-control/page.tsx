@@ -1,0 +1,63 @@
+import type { Metadata } from 'next';
+import { RequestsTable } from '@/components/change-control/requests-table';
+import { RulesForm } from '@/components/change-control/rules-form';
+import { RulesSummary } from '@/components/change-control/rules-summary';
+import { UnlockPanel } from '@/components/change-control/unlock-panel';
+import { EmptyState, Panel } from '@/components/ui/panel';
+import { pageUser } from '@/lib/auth/session';
+import { locksDirectChanges } from '@/lib/change-control/direct-changes';
+import { listRequests } from '@/lib/change-control/queries';
+import { rulesOf } from '@/lib/change-control/rules';
+import { getT } from '@/lib/i18n/locale';
+import { hasRole } from '@/lib/roles';
+import type { ClusterPageProps } from '../../../../page-props';
+import { clusterOr404 } from '../../cluster';
+import { saveChangeRulesAction, unlockDirectChangesAction } from './actions';
+
+export const metadata: Metadata = { title: 'Change control · 变更管控' };
+
+export default async function ChangeControlPage({ params }: ClusterPageProps) {
+  const user = await pageUser('viewer', params);
+  const { id } = await clusterOr404((await params).clusterId);
+  const [t, rules, requests] = await Promise.all([
+    getT(),
+    rulesOf(id),
+    listRequests({ clusterIds: [id], take: 100 }),
+  ]);
+  const mayEdit = hasRole(user.role, 'administrator');
+  return (
+    <>
+      <Panel title={t({ en: 'Change control', zh: '变更管控' })}>
+        {mayEdit ? (
+          <RulesForm
+            clusterId={id}
+            initial={rules}
+            zones={Intl.supportedValuesOf('timeZone')}
+            save={saveChangeRulesAction}
+          />
+        ) : (
+          <RulesSummary rules={rules} />
+        )}
+      </Panel>
+      {locksDirectChanges(rules) ? (
+        <UnlockPanel
+          clusterId={id}
+          unlockedUntil={rules.unlockedUntil}
+          unlock={mayEdit ? unlockDirectChangesAction : undefined}
+        />
+      ) : null}
+      <Panel title={t({ en: 'Requests, newest first', zh: '申请（按时间倒序）' })}>
+        {requests.length === 0 ? (
+          <EmptyState title={t({ en: 'No requests yet', zh: '还没有申请' })}>
+            {t({
+              en: 'A request appears here when a run needs approval, or when you choose a later start time for it.',
+              zh: '需要审批或定时执行的任务会显示在这里。',
+            })}
+          </EmptyState>
+        ) : (
+          <RequestsTable requests={requests} />
+        )}
+      </Panel>
+    </>
+  );
+}

@@ -1,0 +1,90 @@
+import type { Metadata } from 'next';
+import { notFound } from 'next/navigation';
+import {
+  RefreshWhileOpen,
+  RequestDecision,
+  WithdrawRequest,
+} from '@/components/change-control/request-decision';
+import { RequestFacts } from '@/components/change-control/request-facts';
+import { DocumentDiffs } from '@/components/config/document-diffs';
+import { DryRun } from '@/components/operation/dry-run';
+import { PlanOutline } from '@/components/operation/plan-outline';
+import { buttonClass } from '@/components/ui/button';
+import { ErrorNotice } from '@/components/ui/error-notice';
+import { FindingList } from '@/components/ui/finding-list';
+import { Link } from '@/components/ui/link';
+import { PageHeader, Panel } from '@/components/ui/panel';
+import { pageUser } from '@/lib/auth/session';
+import { approverControl, clusterOfRequest, getRequest } from '@/lib/change-control/queries';
+import { openStates } from '@/lib/change-control/store';
+import { getT } from '@/lib/i18n/locale';
+import { hasRole } from '@/lib/roles';
+import {
+  approveRequestAction,
+  dryRunRequestAction,
+  rejectRequestAction,
+  withdrawRequestAction,
+} from '../actions';
+
+export const metadata: Metadata = { title: 'Request · 申请' };
+
+export default async function RequestPage({ params }: { params: Promise<{ requestId: string }> }) {
+  await pageUser('viewer', 'any');
+  const { requestId: id } = await params;
+  const clusterId = (await clusterOfRequest(id)) ?? notFound();
+  const user = await pageUser('viewer', { clusterId });
+  const which = { clusterId, id };
+  const [t, request] = await Promise.all([getT(), getRequest(which, user.role)]);
+  const { state, startAt, runId, review } = request;
+  const isOpen = openStates.includes(state);
+  const mayAct = isOpen && hasRole(user.role, 'operator');
+  const isOwn = request.requestedById === user.id;
+  const toRun = runId && (
+    <Link className={buttonClass('primary')} href={`/runs/${runId}`}>
+      {t({ en: 'Open the run', zh: '查看任务' })}
+    </Link>
+  );
+  const withdraw = mayAct && isOwn && <WithdrawRequest which={which} withdraw={withdrawRequestAction} />;
+  const waiting = {
+    en: 'Another operator of this cluster must approve your request.',
+    zh: '您的申请须由该集群的另一位操作员批准。',
+  };
+  return (
+    <>
+      <PageHeader
+        title={t(request.title)}
+        lead={isOwn && state === 'pending' && t(waiting)}
+        actions={toRun || withdraw}
+      />
+      <div className="flex flex-col gap-3">
+        {isOpen ? <RefreshWhileOpen /> : null}
+        <ErrorNotice error={request.error ?? undefined} />
+        <RequestFacts request={request} />
+        {review.diffs.length > 0 ? (
+          <Panel title={t({ en: 'Differences', zh: '差异' })}>
+            <DocumentDiffs diffs={review.diffs} />
+          </Panel>
+        ) : null}
+        {review.findings.length > 0 ? (
+          <Panel title={t({ en: 'Checks at the time of the request', zh: '申请时的检查结果' })}>
+            <FindingList findings={review.findings} />
+          </Panel>
+        ) : null}
+        <Panel title={t({ en: 'Plan', zh: '执行计划' })}>
+          <div className="flex flex-col gap-3 px-4 py-3">
+            <PlanOutline stages={review.stages} />
+            {mayAct ? <DryRun request={which} look={dryRunRequestAction} /> : null}
+          </div>
+        </Panel>
+        {mayAct && !isOwn ? (
+          <RequestDecision
+            request={{ ...which, state, startAt }}
+            control={await approverControl(which, user.role)}
+            approve={approveRequestAction}
+            reject={rejectRequestAction}
+          />
+        ) : null}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,16 @@
+'use server';
+
+import { defineAction } from '@/lib/auth/action';
+import { approveRequest, dryRunRequest, rejectRequest, withdrawRequest } from '@/lib/change-control/decide';
+import { RequestRef, StartOptions } from '@/lib/change-control/schemas';
+import { asChange } from '../../change';
+
+const Decision = RequestRef.extend(StartOptions.shape);
+
+export const approveRequestAction = defineAction('operator', Decision, asChange(approveRequest));
+
+export const rejectRequestAction = defineAction('operator', Decision, asChange(rejectRequest));
+
+export const withdrawRequestAction = defineAction('operator', RequestRef, asChange(withdrawRequest));
+
+export const dryRunRequestAction = defineAction('operator', RequestRef, asChange(dryRunRequest));

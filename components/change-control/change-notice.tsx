@@ -1,0 +1,47 @@
+import { Link } from '@/components/ui/link';
+import { Notice } from '@/components/ui/notice';
+import { Time } from '@/components/ui/time';
+import { countOpenRequests } from '@/lib/change-control/queries';
+import { freezeOf, rulesOf } from '@/lib/change-control/rules';
+import { rulesPath } from '@/lib/change-control/words';
+import { getT } from '@/lib/i18n/locale';
+import { counted } from '@/lib/text';
+
+/** Shows on every tab of a cluster that it is frozen, or that runs are waiting. */
+export async function ChangeNotice({ clusterId }: { clusterId: string }) {
+  const [t, rules, open] = await Promise.all([getT(), rulesOf(clusterId), countOpenRequests(clusterId)]);
+  const freeze = freezeOf(rules);
+  if (!freeze && open === 0) return null;
+  return (
+    <Notice
+      action={
+        <Link className="text-accent underline" href={rulesPath(clusterId)}>
+          {t({ en: 'Change control', zh: '变更管控' })}
+        </Link>
+      }
+    >
+      {freeze?.to ? (
+        <p>
+          {t({ en: 'Disruptive changes are frozen until ', zh: '影响业务的变更已冻结，结束时间：' })}
+          <Time at={freeze.to} exact />
+        </p>
+      ) : null}
+      {freeze?.to === null ? (
+        <p>
+          {t({
+            en: 'Disruptive changes are frozen for at least five more weeks.',
+            zh: '影响业务的变更已冻结，至少持续五周。',
+          })}
+        </p>
+      ) : null}
+      {open > 0 ? (
+        <p>
+          {t({
+            en: `${counted(open, 'run is', 'runs are')} waiting for approval or a start time.`,
+            zh: `有 ${open} 个任务正在等待审批或开始时间。`,
+          })}
+        </p>
+      ) : null}
+    </Notice>
+  );
+}

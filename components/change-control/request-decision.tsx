@@ -1,0 +1,115 @@
+'use client';
+
+import { useRouter } from 'next/navigation';
+import { useEffect, useState } from 'react';
+import { type Action, useAction } from '@/components/form/use-action';
+import { StartFields } from '@/components/operation/start-fields';
+import { checkTerms, noTerms } from '@/components/operation/start-terms';
+import { Button } from '@/components/ui/button';
+import { ErrorNotice } from '@/components/ui/error-notice';
+import { TextField } from '@/components/ui/field';
+import { Panel } from '@/components/ui/panel';
+import type {
+  Control,
+  RequestRef,
+  RequestSummary,
+  Started,
+  StartOptions,
+} from '@/lib/change-control/schemas';
+import { useT, useZone } from '@/lib/i18n/client';
+
+const REFRESH_MS = 5000;
+
+/** Reloads the page's data while a request is open, because another user or the scheduler may close it. */
+export function RefreshWhileOpen() {
+  const router = useRouter();
+  useEffect(() => {
+    const timer = setInterval(() => document.hidden || router.refresh(), REFRESH_MS);
+    return () => clearInterval(timer);
+  }, [router]);
+  return null;
+}
+
+interface WithdrawProps {
+  which: RequestRef;
+  withdraw: Action<RequestRef, void>;
+}
+
+export function WithdrawRequest({ which, withdraw }: WithdrawProps) {
+  const t = useT();
+  const router = useRouter();
+  const { run, busy, error } = useAction(withdraw, { done: () => router.refresh() });
+  return (
+    <>
+      <ErrorNotice error={error} />
+      <Button kind="danger" busy={busy} onClick={() => run(which)}>
+        {t({ en: 'Withdraw', zh: '撤回' })}
+      </Button>
+    </>
+  );
+}
+
+interface Props {
+  request: Pick<RequestSummary, 'id' | 'clusterId' | 'state' | 'startAt'>;
+  control: Control;
+  approve: Action<RequestRef & StartOptions, Started>;
+  reject: Action<RequestRef & Pick<StartOptions, 'note'>, void>;
+}
+
+/** Lets a second user approve a request, for now or for later, or reject it. */
+export function RequestDecision({
+  request: { id, clusterId, state, startAt },
+  control,
+  approve,
+  reject,
+}: Props) {
+  const t = useT();
+  const router = useRouter();
+  const [terms, setTerms] = useState(noTerms);
+  const verdict = checkTerms(control, terms, useZone(), startAt ? Date.parse(startAt) : 0);
+  const refresh = () => router.refresh();
+  const approving = useAction(approve, {
+    done: (outcome) => (outcome.state === 'started' ? router.push(`/runs/${outcome.runId}`) : refresh()),
+    failed: refresh,
+  });
+  const rejecting = useAction(reject, { done: refresh });
+  const pending = state === 'pending';
+  const isLater = terms.when !== undefined || startAt !== null;
+  return (
+    <Panel title={t({ en: 'Your decision', zh: '审批' })}>
+      <div className="flex flex-col gap-3 px-4 py-3">
+        {pending ? (
+          <StartFields control={control} terms={terms} verdict={verdict} onChange={setTerms} />
+        ) : null}
+        <TextField
+          label={t({ en: 'Comment (optional)', zh: '审批意见（可选）' })}
+          maxLength={1000}
+          value={terms.note}
+          onChange={({ target }) => setTerms({ ...terms, note: target.value })}
+        />
+        <ErrorNotice error={approving.error ?? rejecting.error} />
+        <div data-footer className="flex justify-end gap-2">
+          <Button
+            kind="danger"
+            busy={rejecting.busy}
+            onClick={() => rejecting.run({ clusterId, id, note: terms.note })}
+          >
+            {t({ en: 'Reject', zh: '驳回' })}
+          </Button>
+          {pending ? (
+            <Button
+              kind="primary"
+              busy={approving.busy}
+              blocked={verdict.why && t(verdict.why)}
+              onClick={() => approving.run({ clusterId, id, ...verdict.options })}
+            >
+              {isLater
+                ? t({ en: 'Approve for later', zh: '批准并定时执行' })
+                : t({ en: 'Approve and start now', zh: '批准并立即执行' })}
+            </Button>
+          ) : null}
+        </div>
+      </div>
+    </Panel>
+  );
+}

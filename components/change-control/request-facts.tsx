@@ -1,0 +1,70 @@
+import { Fragment, type ReactNode } from 'react';
+import { Badge } from '@/components/ui/badge';
+import { Link } from '@/components/ui/link';
+import { Panel } from '@/components/ui/panel';
+import { Time } from '@/components/ui/time';
+import type { RequestView } from '@/lib/change-control/schemas';
+import { getT } from '@/lib/i18n/locale';
+import type { Text } from '@/lib/text';
+import { stateWords } from './words';
+
+const byAt = (name: string | null, at: string | null) =>
+  name && at ? (
+    <>
+      {name} · <Time at={at} exact />
+    </>
+  ) : null;
+
+/** Who asked for what, who decided, and when the run starts. */
+export async function RequestFacts({ request }: { request: RequestView }) {
+  const t = await getT();
+  const { state, startAt, review } = request;
+  const { tone, text } = stateWords[state];
+  const pending = state === 'pending';
+  const cluster = (
+    <Link className="text-accent hover:underline" href={`/clusters/${request.clusterId}`}>
+      {request.clusterName}
+    </Link>
+  );
+  const badge = <Badge tone={tone}>{t(text)}</Badge>;
+  const start = startAt ? (
+    <Time at={startAt} exact />
+  ) : (
+    pending && t({ en: 'As soon as it is approved', zh: '批准后立即执行' })
+  );
+  const expiry = pending ? <Time at={request.expiresAt} exact /> : null;
+  const input = (
+    <span className="font-mono text-[13px]">
+      {review.parameters.map((pair) => pair.join(': ')).join('\n')}
+    </span>
+  );
+  const closer =
+    state === 'withdrawn' ? { en: 'Withdrawn by', zh: '撤回人' } : { en: 'Rejected by', zh: '驳回人' };
+  const rows: [Text, ReactNode][] = [
+    [{ en: 'State', zh: '状态' }, badge],
+    [{ en: 'Cluster', zh: '集群' }, cluster],
+    [{ en: 'Requested by', zh: '申请人' }, byAt(request.requestedBy, request.createdAt)],
+    [{ en: 'Message', zh: '申请说明' }, request.note],
+    [{ en: 'Approved by', zh: '审批人' }, byAt(request.approvedBy, request.approvedAt)],
+    [closer, byAt(request.closedBy, request.endedAt)],
+    [{ en: 'Comment', zh: '审批意见' }, request.comment],
+    [{ en: 'Start time', zh: '开始时间' }, start],
+    [{ en: 'Expires', zh: '过期时间' }, expiry],
+    [{ en: 'Reason to override the freeze', zh: '强制执行的原因' }, request.overrideReason],
+    [{ en: 'Options', zh: '选项' }, review.parameters.length > 0 && input],
+  ];
+  return (
+    <Panel>
+      <dl className="grid grid-cols-[max-content_1fr] gap-x-6 gap-y-1.5 px-4 py-3">
+        {rows
+          .filter(([, value]) => value)
+          .map(([label, value]) => (
+            <Fragment key={label.en}>
+              <dt className="text-muted">{t(label)}</dt>
+              <dd className="min-w-0 whitespace-pre-line break-words">{value}</dd>
+            </Fragment>
+          ))}
+      </dl>
+    </Panel>
+  );
+}

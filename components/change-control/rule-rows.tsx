@@ -1,0 +1,101 @@
+'use client';
+
+import { Button } from '@/components/ui/button';
+import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
+import type { FreezeException, FreezeWindow } from '@/lib/change-control/policy-schema';
+import { exceptionKinds, weekdays } from '@/lib/change-control/words';
+import { useT } from '@/lib/i18n/client';
+
+interface Props<T> {
+  label: string;
+  value: T;
+  onChange: (value: T) => void;
+  onRemove: () => void;
+}
+
+const rowClass = 'flex flex-wrap items-end gap-3 rounded border border-line px-3 py-2';
+
+export function WindowRow({ label, value, onChange, onRemove }: Props<FreezeWindow>) {
+  const t = useT();
+  const { days, from, to } = value;
+  const toggle = (day: number, on: boolean) =>
+    onChange({ ...value, days: on ? [...days, day].sort() : days.filter((each) => each !== day) });
+  return (
+    <fieldset aria-label={label} className={rowClass}>
+      <div className="flex h-8 items-center gap-3">
+        {weekdays.map((name, index) => (
+          <CheckboxField
+            key={name.en}
+            checked={days.includes(index + 1)}
+            onChange={(on) => toggle(index + 1, on)}
+          >
+            {t(name)}
+          </CheckboxField>
+        ))}
+      </div>
+      <TextField
+        type="time"
+        required
+        label={t({ en: 'From', zh: '开始' })}
+        value={from}
+        onChange={({ target }) => onChange({ ...value, from: target.value })}
+      />
+      <TextField
+        type="time"
+        required
+        label={
+          to && to <= from
+            ? t({ en: 'Until (next day)', zh: '结束（次日）' })
+            : t({ en: 'Until', zh: '结束' })
+        }
+        value={to}
+        onChange={({ target }) => onChange({ ...value, to: target.value })}
+      />
+      <Button onClick={onRemove}>{t({ en: 'Remove', zh: '删除' })}</Button>
+    </fieldset>
+  );
+}
+
+export function ExceptionRow({ label, value, onChange, onRemove }: Props<FreezeException>) {
+  const t = useT();
+  const { kind, from, to, note } = value;
+  return (
+    <fieldset aria-label={label} className={rowClass}>
+      <SelectField
+        label={t({ en: 'Type', zh: '类型' })}
+        value={kind}
+        onChange={({ target }) => onChange({ ...value, kind: target.value as FreezeException['kind'] })}
+      >
+        {Object.entries(exceptionKinds).map(([each, text]) => (
+          <option key={each} value={each}>
+            {t(text)}
+          </option>
+        ))}
+      </SelectField>
+      <TextField
+        type="date"
+        required
+        label={t({ en: 'First day', zh: '开始日期' })}
+        value={from}
+        onChange={({ target }) =>
+          onChange({ ...value, from: target.value, to: to === from ? target.value : to })
+        }
+      />
+      <TextField
+        type="date"
+        required
+        min={from}
+        label={t({ en: 'Last day', zh: '结束日期' })}
+        value={to}
+        onChange={({ target }) => onChange({ ...value, to: target.value })}
+      />
+      <TextField
+        label={t({ en: 'Note', zh: '备注' })}
+        maxLength={200}
+        value={note}
+        onChange={({ target }) => onChange({ ...value, note: target.value })}
+      />
+      <Button onClick={onRemove}>{t({ en: 'Remove', zh: '删除' })}</Button>
+    </fieldset>
+  );
+}

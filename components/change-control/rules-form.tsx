@@ -1,0 +1,126 @@
+'use client';
+
+import { useRouter } from 'next/navigation';
+import { useId, useState } from 'react';
+import { type Action, useAction } from '@/components/form/use-action';
+import { Button } from '@/components/ui/button';
+import { ErrorNotice } from '@/components/ui/error-notice';
+import { CheckboxField, Options, TextField } from '@/components/ui/field';
+import { Form } from '@/components/ui/form';
+import type { ChangeRules, SaveRulesInput } from '@/lib/change-control/policy-schema';
+import { isZone } from '@/lib/format/zones';
+import { useT, useZone } from '@/lib/i18n/client';
+import type { Text } from '@/lib/text';
+import { ExceptionRow, WindowRow } from './rule-rows';
+
+interface Props {
+  clusterId: string;
+  /** Without saved rules, the form starts with the user's time zone. */
+  initial: ChangeRules & { saved: boolean };
+  zones: string[];
+  save: Action<SaveRulesInput, void>;
+}
+
+const tradingDay = { days: [1, 2, 3, 4, 5], from: '09:00', to: '15:30' };
+const holiday = { kind: 'open', from: '', to: '', note: '' } as const;
+
+function whyInvalid({ timeZone, windows }: ChangeRules): Text | undefined {
+  if (!isZone(timeZone))
+    return { en: 'Enter a time zone such as Asia/Shanghai.', zh: '请输入时区，如 Asia/Shanghai。' };
+  if (windows.some(({ days }) => days.length === 0))
+    return { en: 'Tick at least one day in each window.', zh: '每个时段至少要勾选一天。' };
+  return undefined;
+}
+
+const rowProps = <T,>(list: T[], index: number, set: (list: T[]) => void) => ({
+  onChange: (value: T) => set(list.with(index, value)),
+  onRemove: () => set(list.toSpliced(index, 1)),
+});
+
+/** The change control settings of one cluster, for administrators. */
+export function RulesForm({ clusterId, initial, zones, save }: Props) {
+  const t = useT();
+  const router = useRouter();
+  const [zone, zoneList] = [useZone(), useId()];
+  const [rules, setRules] = useState<ChangeRules>(initial.saved ? initial : { ...initial, timeZone: zone });
+  const set = (part: Partial<ChangeRules>) => setRules({ ...rules, ...part });
+  const saving = useAction(save, { done: () => router.refresh(), success: { en: 'Saved.', zh: '已保存。' } });
+  const { windows, exceptions } = rules;
+  const why = whyInvalid(rules);
+  return (
+    <Form
+      className="flex flex-col gap-3 px-4 py-3"
+      onSubmit={() => why || saving.run({ ...rules, clusterId })}
+    >
+      <h3 className="font-semibold">{t({ en: 'Freeze windows', zh: '冻结时段' })}</h3>
+      <p className="text-muted">
+        {t({
+          en: 'During a freeze, Deck blocks runs that could disturb clients. You can always start a node that is down.',
+          zh: '冻结期内，Deck 会阻止可能影响业务的任务。启动已停止的节点不受限制。',
+        })}
+      </p>
+      <TextField
+        className="max-w-xs"
+        label={t({ en: 'Time zone', zh: '时区' })}
+        list={zoneList}
+        value={rules.timeZone}
+        onChange={({ target }) => set({ timeZone: target.value.trim() })}
+      />
+      <datalist id={zoneList}>
+        <Options of={zones} />
+      </datalist>
+      {windows.map((value, index) => (
+        <WindowRow
+          // biome-ignore lint/suspicious/noArrayIndexKey: rows have no identity and keep no state
+          key={index}
+          label={t({ en: `Window ${index + 1}`, zh: `时段 ${index + 1}` })}
+          value={value}
+          {...rowProps(windows, index, (list) => set({ windows: list }))}
+        />
+      ))}
+      {exceptions.map((value, index) => (
+        <ExceptionRow
+          // biome-ignore lint/suspicious/noArrayIndexKey: rows have no identity and keep no state
+          key={index}
+          label={t({ en: `Exception ${index + 1}`, zh: `例外 ${index + 1}` })}
+          value={value}
+          {...rowProps(exceptions, index, (list) => set({ exceptions: list }))}
+        />
+      ))}
+      <div className="flex gap-2">
+        <Button small onClick={() => set({ windows: [...windows, tradingDay] })}>
+          {t({ en: 'Add a weekly window', zh: '添加每周时段' })}
+        </Button>
+        <Button small onClick={() => set({ exceptions: [...exceptions, holiday] })}>
+          {t({ en: 'Add an exception', zh: '添加例外日期' })}
+        </Button>
+      </div>
+      <h3 className="mt-2 font-semibold">{t({ en: 'Second approval', zh: '双人审批' })}</h3>
+      <CheckboxField checked={rules.approval} onChange={(approval) => set({ approval })}>
+        {t({
+          en: 'A second user must approve each run that changes this cluster',
+          zh: '修改该集群的任务须经另一位用户批准',
+        })}
+      </CheckboxField>
+      <h3 className="mt-2 font-semibold">{t({ en: 'Direct changes', zh: '直接变更' })}</h3>
+      <p className="text-muted">
+        {t({
+          en: 'Some actions take effect without a run: account changes, closing sessions, host fixes, and Query scripts that use the cluster’s administrator account.',
+          zh: '部分操作不经任务直接生效：修改账户、关闭会话、修复主机，以及以集群管理员账户执行的查询脚本。',
+        })}
+      </p>
+      <CheckboxField checked={rules.lockDirect} onChange={(lockDirect) => set({ lockDirect })}>
+        {t({
+          en: 'Block these actions during a freeze, and whenever second approval is on',
+          zh: '在冻结期内或启用双人审批时阻止这些操作',
+        })}
+      </CheckboxField>
+      <ErrorNotice error={saving.error} />
+      <div data-footer className="flex justify-end gap-2">
+        <Button type="submit" kind="primary" busy={saving.busy} blocked={why && t(why)}>
+          {t({ en: 'Save', zh: '保存' })}
+        </Button>
+      </div>
+    </Form>
+  );
+}

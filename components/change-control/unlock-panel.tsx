@@ -1,0 +1,77 @@
+'use client';
+
+import { useRouter } from 'next/navigation';
+import { useState } from 'react';
+import { type Action, useAction } from '@/components/form/use-action';
+import { Button } from '@/components/ui/button';
+import { ErrorNotice } from '@/components/ui/error-notice';
+import { TextField } from '@/components/ui/field';
+import { Form } from '@/components/ui/form';
+import { Panel } from '@/components/ui/panel';
+import { useWhen } from '@/components/ui/time';
+import type { UnlockInput } from '@/lib/change-control/policy-schema';
+import { useT } from '@/lib/i18n/client';
+
+interface Props {
+  clusterId: string;
+  unlockedUntil: number | null;
+  /** Absent unless the user is an administrator. */
+  unlock: Action<UnlockInput, void> | undefined;
+}
+
+function UnlockForm({ clusterId, unlockedUntil, unlock }: Props & { unlock: Action<UnlockInput, void> }) {
+  const t = useT();
+  const router = useRouter();
+  const [reason, setReason] = useState('');
+  const { run, busy, error } = useAction(unlock, { done: () => router.refresh() });
+  return (
+    <>
+      <Form
+        className="flex items-end gap-2"
+        onSubmit={() => run({ clusterId, reason: unlockedUntil ? null : reason })}
+      >
+        {unlockedUntil ? null : (
+          <TextField
+            className="w-full max-w-xl"
+            label={t({ en: 'Reason to unlock', zh: '解锁原因' })}
+            required
+            maxLength={500}
+            value={reason}
+            onChange={({ target }) => setReason(target.value)}
+          />
+        )}
+        <Button type="submit" busy={busy}>
+          {unlockedUntil
+            ? t({ en: 'Lock now', zh: '立即锁定' })
+            : t({ en: 'Unlock for one hour', zh: '解锁一小时' })}
+        </Button>
+      </Form>
+      <ErrorNotice error={error} />
+    </>
+  );
+}
+
+/** Says that changes outside runs are locked, and lets an administrator unlock them. */
+export function UnlockPanel({ unlock, ...props }: Props) {
+  const t = useT();
+  const { time } = useWhen();
+  const until = props.unlockedUntil && time(new Date(props.unlockedUntil));
+  return (
+    <Panel title={t({ en: 'Lock on direct changes', zh: '直接变更锁定' })}>
+      <div className="flex flex-col gap-3 px-4 py-3">
+        <p>
+          {until
+            ? t({
+                en: `Direct changes are unlocked until ${until}.`,
+                zh: `直接变更已解锁，${until} 恢复锁定。`,
+              })
+            : t({
+                en: 'Deck blocks account changes, closing sessions, host fixes, and Query scripts that use the cluster’s administrator account.',
+                zh: 'Deck 会阻止修改账户、关闭会话、修复主机，以及以集群管理员账户执行的查询脚本。',
+              })}
+        </p>
+        {unlock ? <UnlockForm {...props} unlock={unlock} /> : null}
+      </div>
+    </Panel>
+  );
+}

@@ -1,0 +1,118 @@
+'use client';
+
+import { Button } from '@/components/ui/button';
+import { TextField } from '@/components/ui/field';
+import { Notice } from '@/components/ui/notice';
+import { useWhen } from '@/components/ui/time';
+import type { Freeze } from '@/lib/change-control/calendar';
+import type { Control } from '@/lib/change-control/schemas';
+import { span } from '@/lib/format/when';
+import { useT, useZone } from '@/lib/i18n/client';
+import { fieldValue, type Terms, type Verdict } from './start-terms';
+
+interface Props {
+  control: Control;
+  terms: Terms;
+  verdict: Verdict;
+  onChange: (terms: Terms) => void;
+}
+
+const HOUR_MS = 3_600_000;
+
+function FrozenNotice({ freeze: { to }, onPostpone }: { freeze: Freeze; onPostpone: (at: number) => void }) {
+  const t = useT();
+  const { time } = useWhen();
+  const until = to && time(new Date(to));
+  return (
+    <Notice
+      kind="warning"
+      action={
+        to ? (
+          <Button small onClick={() => onPostpone(to)}>
+            {t({ en: 'Wait until the freeze ends', zh: '等冻结期结束后执行' })}
+          </Button>
+        ) : undefined
+      }
+    >
+      {until
+        ? t({
+            en: `A freeze blocks this run until ${until}.`,
+            zh: `${until} 之前处于冻结期，不能执行该任务。`,
+          })
+        : t({
+            en: 'A freeze blocks this run for at least five more weeks.',
+            zh: '至少五周内处于冻结期，不能执行该任务。',
+          })}
+    </Notice>
+  );
+}
+
+function AheadNotice({ freeze, estimateMs }: { freeze: Freeze; estimateMs: number }) {
+  const t = useT();
+  const [length, begins] = [t(span(estimateMs)), useWhen().time(new Date(freeze.from))];
+  return (
+    <Notice kind="warning">
+      {t({
+        en: `This run may take ${length}, and a freeze begins at ${begins}. The freeze will not stop a run that has started.`,
+        zh: `该任务可能需要 ${length}，而冻结期从 ${begins} 开始。已开始的任务不会因冻结期而停止。`,
+      })}
+    </Notice>
+  );
+}
+
+/** When a run starts: freezes, the start time, an administrator's override and the note for the approver. */
+export function StartFields({ control, terms, verdict: { freeze, ahead }, onChange }: Props) {
+  const t = useT();
+  const zone = useZone();
+  const startAt = (at: number) => onChange({ ...terms, when: fieldValue(at, zone) });
+  return (
+    <>
+      {freeze ? <FrozenNotice freeze={freeze} onPostpone={startAt} /> : null}
+      {ahead ? <AheadNotice freeze={ahead} estimateMs={control.estimateMs} /> : null}
+      {terms.when === undefined ? (
+        <div>
+          <Button small onClick={() => startAt(Date.now() + HOUR_MS)}>
+            {t({ en: 'Choose a time…', zh: '选择时间…' })}
+          </Button>
+        </div>
+      ) : (
+        <div className="flex items-start gap-2">
+          <TextField
+            type="datetime-local"
+            label={t({ en: `Start time (${zone})`, zh: `开始时间（${zone}）` })}
+            help={t({ en: 'Deck repeats all checks at that time.', zh: '届时 Deck 会重新执行全部检查。' })}
+            value={terms.when}
+            onChange={({ target }) => onChange({ ...terms, when: target.value })}
+          />
+          <Button className="mt-6" onClick={() => onChange({ ...terms, when: undefined })}>
+            {t({ en: 'Clear the time', zh: '清除时间' })}
+          </Button>
+        </div>
+      )}
+      {freeze && control.mayOverride ? (
+        <TextField
+          label={t({ en: 'Reason to override the freeze', zh: '在冻结期内强制执行的原因' })}
+          help={t({
+            en: 'Deck writes the reason to the audit log and sends it to the alert channels.',
+            zh: '原因将写入审计记录，并发送到告警渠道。',
+          })}
+          maxLength={500}
+          value={terms.reason}
+          onChange={({ target }) => onChange({ ...terms, reason: target.value })}
+        />
+      ) : null}
+      {control.approval ? (
+        <TextField
+          label={t({ en: 'Message to the approver (optional)', zh: '给审批人的说明（可选）' })}
+          help={t({
+            en: 'A second user must approve this run before it starts.',
+            zh: '该任务需经另一位用户批准后才会开始。',
+          })}
+          maxLength={1000}
+          value={terms.note}
+          onChange={({ target }) => onChange({ ...terms, note: target.value })}
+        />
+      ) : null}
+    </>
+  );
+}

@@ -1,0 +1,67 @@
+import { type Freeze, freezeAt } from '@/lib/change-control/calendar';
+import type { Control, StartOptions } from '@/lib/change-control/schemas';
+import { instantsOf, wallTime } from '@/lib/format/wall-time';
+import type { Text } from '@/lib/text';
+
+/** What the user has entered about when and why a run starts. */
+export interface Terms {
+  /** The value of a `datetime-local` field, in the user's time zone. Absent: as soon as possible. */
+  when?: string | undefined;
+  reason: string;
+  note: string;
+}
+
+export const noTerms: Terms = { reason: '', note: '' };
+
+/** Returns a moment as the value of a `datetime-local` field, rounded up to the minute. */
+export const fieldValue = (at: number, zone: string): string =>
+  new Date(wallTime(Math.ceil(at / 60_000) * 60_000, zone)).toISOString().slice(0, 16);
+
+export interface Verdict {
+  options: StartOptions;
+  /** The freeze in force at the start time. */
+  freeze?: Freeze | undefined;
+  /** A freeze that begins while the run is likely to last. */
+  ahead?: Freeze | undefined;
+  /** Why the form cannot be submitted. */
+  why?: Text | undefined;
+}
+
+function whyFrozen({ mayOverride }: Control): Text {
+  return mayOverride
+    ? {
+        en: 'Choose a later time, or give a reason to override the freeze.',
+        zh: '请选择更晚的时间，或填写强制执行的原因。',
+      }
+    : { en: 'Choose a time after the freeze.', zh: '请选择冻结期之后的时间。' };
+}
+
+/** Checks the terms against the freezes, as the server will. The run does not start before `earliest`. */
+export function checkTerms(
+  control: Control,
+  { when, reason, note }: Terms,
+  zone: string,
+  earliest = 0,
+): Verdict {
+  const wall = Date.parse(`${when}Z`);
+  // The later of two equal wall times, so that the end of a freeze is never taken for a moment within it.
+  const chosen = Number.isNaN(wall) ? undefined : instantsOf(wall, zone).last;
+  if (when !== undefined && (chosen ?? 0) <= Date.now())
+    return { options: {}, why: { en: 'Enter a start time in the future.', zh: '请输入将来的开始时间。' } };
+  const at = chosen ?? Math.max(earliest, Date.now());
+  const freeze = freezeAt(control.freezes, at);
+  const overrideReason = (freeze && control.mayOverride && reason.trim()) || undefined;
+  const startAt = chosen === undefined ? undefined : new Date(chosen).toISOString();
+  return {
+    options: { startAt, overrideReason, note },
+    freeze,
+    ahead: freeze ? undefined : freezeAt(control.freezes, at, control.estimateMs),
+    why: freeze && !overrideReason && !control.approval ? whyFrozen(control) : undefined,
+  };
+}
+
+/** Returns the label of the submit button if the run will have to wait. */
+export function waitingVerb({ approval }: Control, { when }: Terms): Text | undefined {
+  if (approval) return { en: 'Request approval', zh: '提交审批' };
+  return when === undefined ? undefined : { en: 'Schedule', zh: '定时执行' };
+}

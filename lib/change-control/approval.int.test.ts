@@ -1,0 +1,202 @@
+import { expect, test, vi } from 'vitest';
+import { db } from '@/lib/db/client';
+import { finding } from '@/lib/make-finding';
+import { operations } from '@/lib/operations/kinds';
+import { begin } from '@/lib/operations/operation';
+import { resumeRun } from '@/lib/runs/resume';
+import { monday, tradingHours, withStubbedRestart } from '@/lib/testing/change-control';
+import { outcome } from '@/lib/testing/outcome';
+import { ended, gate } from '@/lib/testing/runs/plans';
+import { authenticate } from '@/lib/tokens/authenticate';
+import { createToken, revokeToken } from '@/lib/tokens/tokens';
+import { approveRequest, rejectRequest, withdrawRequest } from './decide';
+import { processRequests, startDue } from './scheduler';
+import { resumeOperation } from './start';
+
+const { scene, restart, request, setRules, stateOf, runs, audit } = withStubbedRestart();
+const lastRun = async () => ended((await runs()).at(-1)?.id ?? '');
+
+async function tickAt(time: string, days = 0) {
+  vi.setSystemTime(monday(time, days));
+  await processRequests();
+}
+
+async function olgasToken() {
+  const { id, secret } = await createToken(
+    { name: 'ci', role: 'operator', clusterIds: null, days: 9 },
+    scene.olga,
+  );
+  return { id, actor: await authenticate(secret) };
+}
+
+/** Returns a request by olga that otto has approved for 16:00. */
+async function approvedForLater() {
+  await setRules({ approval: true });
+  const which = await request(scene.olga);
+  await approveRequest({ ...which, startAt: monday('16:00') }, scene.otto);
+  return which;
+}
+
+test('a request made in a freeze is approved for later and starts once, after the window', async () => {
+  await setRules({ ...tradingHours, approval: true });
+  await db().alertChannel.create({ data: { name: 'desk', kind: 'webhook', config: {} } });
+  const which = await request(scene.olga, { note: 'CHG-17' });
+  expect(await db().announcement.findMany()).toMatchObject([
+    { content: { event: 'change.request', path: `/runs/requests/${which.id}` } },
+  ]);
+  expect(await outcome(approveRequest(which, scene.otto))).toBe('CHANGE-FROZEN');
+  await approveRequest({ ...which, startAt: monday('15:00') }, scene.otto);
+  await tickAt('14:59');
+  expect(await runs()).toEqual([]);
+  const stale = await db().changeRequest.findUniqueOrThrow({ where: { id: which.id } });
+  await tickAt('15:00');
+  expect((await lastRun()).status).toBe('succeeded');
+  // As a second Deck would, which read the request before the first one started it.
+  await startDue(stale);
+  expect(await outcome(approveRequest(which, scene.ada))).toBe('CHANGE-NOT-OPEN');
+  expect(await runs()).toMatchObject([{ requestedBy: 'olga' }]);
+  expect(await stateOf(which)).toBe('started');
+  expect((await audit()).slice(1, 5)).toEqual([
+    'olga change.request ok',
+    'otto change.approve ok',
+    'olga run.create ok',
+    'olga change.started ok',
+  ]);
+});
+
+test('nothing starts without a second person: not an administrator, a token or code that skips the request', async () => {
+  await setRules({ ...tradingHours, approval: true });
+  const token = (await olgasToken()).actor;
+  const later = { startAt: monday('16:00') };
+  expect(await outcome(approveRequest({ ...(await request(scene.olga)), ...later }, token))).toBe(
+    'CHANGE-SELF-APPROVAL',
+  );
+  expect(await outcome(approveRequest({ ...(await request(token)), ...later }, scene.olga))).toBe(
+    'CHANGE-SELF-APPROVAL',
+  );
+  const own = await request(scene.ada, { overrideReason: 'Outage' });
+  expect(await outcome(approveRequest(own, scene.ada))).toBe('CHANGE-SELF-APPROVAL');
+  const input = { clusterId: scene.clusterId };
+  expect(await outcome(begin(operations.restart, input, { accepted: [] }, scene.ada))).toBe(
+    'CHANGE-APPROVAL-NEEDED',
+  );
+  expect(await runs()).toEqual([]);
+  expect(await approveRequest(own, scene.otto)).toMatchObject({ state: 'started' });
+  expect(await audit()).toContain('ada change.override ok');
+});
+
+test('an override is good for one freeze only', async () => {
+  await setRules({ ...tradingHours, approval: true });
+  const which = await request(scene.ada, { overrideReason: 'Outage' });
+  vi.setSystemTime(monday('10:00', 1));
+  expect(await outcome(approveRequest(which, scene.otto))).toBe('CHANGE-FROZEN');
+});
+
+test('a changed plan voids the request before and after approval, but a changed size does not', async () => {
+  scene.stub.args = { node: 'datanode1', needBytes: 1 };
+  const approved = await approvedForLater();
+  const pending = await request(scene.olga);
+  scene.stub.args = { node: 'datanode2', needBytes: 1 };
+  expect(await outcome(approveRequest(pending, scene.otto))).toBe('CHANGE-PLAN-CHANGED');
+  await tickAt('16:00');
+  for (const which of [pending, approved]) expect(await stateOf(which)).toBe('void CHANGE-PLAN-CHANGED');
+  expect(await runs()).toEqual([]);
+  const grown = await request(scene.olga);
+  scene.stub.args = { node: 'datanode2', needBytes: 2 };
+  expect(await approveRequest(grown, scene.otto)).toMatchObject({ state: 'started' });
+});
+
+test.each([
+  ['a blocker', finding.error('NO-QUORUM', { en: 'No.', zh: '否。' })],
+  [
+    'a warning that nobody confirmed',
+    finding.warning('NO-QUORUM', { en: 'No.', zh: '否。', accept: 'read' }),
+  ],
+])('%s that appears by the start time blocks the run', async (_, found) => {
+  const which = await approvedForLater();
+  scene.stub.findings = [found];
+  await tickAt('16:00');
+  expect(await stateOf(which)).toBe('blocked NO-QUORUM');
+  expect(await audit()).toContain('schedule change.blocked failed');
+});
+
+test.each([
+  ['olga', { role: 'viewer' }],
+  ['otto', { disabledAt: new Date() }],
+] as const)('the run is blocked if %s has lost the right by its start time', async (who, data) => {
+  const which = await approvedForLater();
+  await db().user.update({ where: { id: scene[who].userId }, data });
+  await tickAt('16:00');
+  expect(await stateOf(which)).toBe('blocked CHANGE-RIGHTS-LOST');
+});
+
+test('a scheduled run is blocked if its token was revoked, or if approval became necessary', async () => {
+  const token = await olgasToken();
+  const byToken = await request(token.actor, { startAt: monday('16:00') });
+  const unapproved = await request(scene.otto, { startAt: monday('16:00') });
+  await revokeToken({ id: token.id }, scene.olga);
+  await setRules({ approval: true });
+  await tickAt('16:00');
+  expect(await stateOf(byToken)).toBe('blocked CHANGE-RIGHTS-LOST');
+  expect(await stateOf(unapproved)).toBe('blocked CHANGE-APPROVAL-NEEDED');
+});
+
+test('a request expires, and an approved run does not start hours late', async () => {
+  const approved = await approvedForLater();
+  const pending = await request(scene.olga);
+  await tickAt('16:16');
+  expect([await stateOf(approved), await stateOf(pending)]).toEqual(['missed CHANGE-MISSED', 'pending']);
+  vi.setSystemTime(monday('10:01', 3));
+  expect(await outcome(approveRequest(pending, scene.otto))).toBe('CHANGE-NOT-OPEN');
+  await processRequests();
+  expect(await stateOf(pending)).toBe('expired');
+  expect(await runs()).toEqual([]);
+});
+
+test('a scheduled run waits for a busy cluster', async () => {
+  const which = await request(scene.olga, { startAt: monday('16:00') });
+  const { open, opened } = gate();
+  scene.world.behaviours.set('one', () => opened);
+  await restart(scene.otto);
+  await tickAt('16:00');
+  expect(await stateOf(which)).toBe('scheduled');
+  open();
+  await lastRun();
+  await tickAt('16:10');
+  expect(await stateOf(which)).toBe('started');
+});
+
+test('a rejected or withdrawn request never starts', async () => {
+  const withdrawn = await approvedForLater();
+  const rejected = await request(scene.olga, { startAt: monday('16:00') });
+  expect(await outcome(approveRequest({ ...rejected, startAt: monday('12:00') }, scene.otto))).toBe(
+    'CHANGE-START-TIME',
+  );
+  expect(await outcome(withdrawRequest(withdrawn, scene.otto))).toBe('CHANGE-NOT-REQUESTER');
+  await withdrawRequest(withdrawn, scene.olga);
+  await rejectRequest({ ...rejected, note: 'Not today' }, scene.otto);
+  expect(await outcome(approveRequest(rejected, scene.ada))).toBe('CHANGE-NOT-OPEN');
+  expect(await outcome(rejectRequest(withdrawn, scene.ada))).toBe('CHANGE-NOT-OPEN');
+  await tickAt('16:00');
+  expect([await stateOf(withdrawn), await stateOf(rejected)]).toEqual(['withdrawn', 'rejected']);
+  expect(await runs()).toEqual([]);
+});
+
+test('an approval covers resuming its run for a day; later, or after a cancel, Resume needs a new one', async () => {
+  const { clusterId, olga, otto, world } = scene;
+  await setRules({ approval: true });
+  world.behaviours.set('two', () => Promise.reject(new Error('disk full')));
+  await approveRequest(await request(olga), otto);
+  const { id: runId } = await lastRun();
+  expect(await resumeOperation({ runId }, olga)).toMatchObject({ state: 'started' });
+  await lastRun();
+  await db().run.update({ where: { id: runId }, data: { status: 'cancelled' } });
+  expect(await outcome(resumeRun({ runId, actor: olga }))).toBe('CHANGE-APPROVAL-NEEDED');
+  await db().run.update({ where: { id: runId }, data: { status: 'failed' } });
+  vi.setSystemTime(monday('10:05', 1));
+  expect(await outcome(resumeRun({ runId, actor: olga }))).toBe('CHANGE-APPROVAL-NEEDED');
+  const waiting = await resumeOperation({ runId }, olga);
+  world.behaviours.clear();
+  await approveRequest({ clusterId, id: waiting.state === 'waiting' ? waiting.requestId : '' }, otto);
+  expect(await lastRun()).toMatchObject({ id: runId, status: 'succeeded' });
+});

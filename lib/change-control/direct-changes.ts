@@ -1,0 +1,57 @@
+import 'server-only';
+import type { Actor } from '@/lib/audit/write';
+import { db } from '@/lib/db/client';
+import { AppError } from '@/lib/errors';
+import { recordEvent } from './events';
+import type { UnlockInput } from './policy-schema';
+import { freezeOf, isInUse, rulesOf, type StoredRules } from './rules';
+
+const UNLOCK_MS = 3_600_000;
+
+/** Changes outside runs have no plan to approve or schedule, so they are locked whenever a run would be held back. */
+export const locksDirectChanges = (rules: StoredRules): boolean =>
+  rules.lockDirect && (rules.approval || freezeOf(rules) !== undefined);
+
+async function beforeChange(clusterId: string): Promise<void> {
+  const rules = await rulesOf(clusterId);
+  if (rules.unlockedUntil || !locksDirectChanges(rules)) return;
+  throw new AppError('CHANGE-LOCKED', {
+    en: 'Change control blocks this action, because it could change a cluster without a reviewed run.',
+    zh: '该操作可能绕过任务审核直接修改集群，已被变更管控阻止。',
+    remedy: {
+      en: 'An administrator can unlock direct changes for an hour. The setting is on the cluster’s Runs tab, under Change control.',
+      zh: '管理员可以在集群的“任务 → 变更管控”中将直接变更解锁一小时。',
+    },
+  });
+}
+
+async function beforeHostChange(hostId: string): Promise<void> {
+  const where = { cluster: { hosts: { some: { hostId } } } };
+  const policies = await db().changePolicy.findMany({ where, orderBy: { clusterId: 'asc' } });
+  for (const { clusterId } of policies) await beforeChange(clusterId);
+}
+
+/** Removing a cluster and taking it over again would drop its rules. */
+async function beforeRemove(clusterId: string): Promise<void> {
+  if (!isInUse(await rulesOf(clusterId))) return;
+  throw new AppError('CHANGE-CONTROLLED', {
+    en: 'You cannot remove a cluster that has freeze windows or needs approval.',
+    zh: '该集群已设置冻结时段或双人审批，不能移除。',
+    remedy: {
+      en: 'Ask an administrator to turn off change control for the cluster first.',
+      zh: '请先由管理员关闭该集群的变更管控。',
+    },
+  });
+}
+
+export const directChangeLock = { beforeChange, beforeHostChange, beforeRemove };
+
+/** Allows changes outside runs for an hour, or locks them again. The caller checks the administrator role. */
+export async function unlockDirectChanges({ clusterId, reason }: UnlockInput, actor: Actor): Promise<void> {
+  const until = reason ? new Date(Date.now() + UNLOCK_MS) : null;
+  await db().$transaction(async (tx) => {
+    await tx.changePolicy.update({ where: { clusterId }, data: { unlockedUntil: until } });
+    const action = reason ? 'change.unlock' : 'change.lock';
+    await recordEvent(tx, actor, { action, clusterId, details: { reason, until } });
+  });
+}

@@ -1,0 +1,20 @@
+import { singleton } from './singleton';
+
+/** Change control's checks for what is not a run. Each throws an AppError to refuse. */
+interface ChangeLock {
+  /** Before a change to a cluster, such as a script or a new account. */
+  beforeChange(clusterId: string): Promise<void>;
+  /** Before a change to a host, which concerns every cluster on it. */
+  beforeHostChange(hostId: string): Promise<void>;
+  /** Before a cluster is removed from Deck. */
+  beforeRemove(clusterId: string): Promise<void>;
+}
+
+const slot = () => singleton<{ lock?: ChangeLock }>('change-lock', () => ({}));
+
+export function registerChangeLock(lock: ChangeLock): void {
+  slot().lock = lock;
+}
+
+/** Returns the checks for code that cannot import change control. Undefined in a process that does not serve users. */
+export const changeLock = (): ChangeLock | undefined => slot().lock;
