@@ -154,6 +154,11 @@ function questions({ documents, licenceId, packageId }: Known) {
       ['revertAction', { number: 1 }],
       ['discardAction', { number: 99 }],
       ['ignoreDriftAction', { items: [{ key: 'cluster.cfg', name: 'maxMemSize' }], ignored: true }],
+      [
+        'saveChangeRulesAction',
+        { approval: false, lockDirect: true, timeZone: 'UTC', windows: [], exceptions: [] },
+      ],
+      ['unlockDirectChangesAction', { reason: null }],
       ['saveBackupSettingsAction', { settings: {} }],
       operation('begin', 'verify-backup', { ...noBackup, how: 'hashes' }),
       operation('begin', 'delete-backup', noBackup),

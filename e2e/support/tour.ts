@@ -27,6 +27,7 @@ export const clusterPages = [
   '/upgrade',
   '/upgrade/compatibility',
   '/runs',
+  '/runs/change-control',
   '/console/controller2',
 ];
 

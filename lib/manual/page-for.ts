@@ -11,6 +11,7 @@ const PAGES: [pattern: RegExp, page: string][] = [
   [/^\/clusters\/[^/]+\/licence/, 'licence'],
   [/^\/clusters\/[^/]+\/(upgrade\/)?compatibility/, 'compatibility'],
   [/^\/clusters\/[^/]+\/upgrade/, 'upgrade'],
+  [/\/runs\/(change-control|requests)/, 'change-control'],
   [/^(\/clusters\/[^/]+)?\/runs/, 'concepts'],
   [/^\/clusters/, 'monitoring'],
   [/^\/hosts/, 'hosts'],

@@ -1,5 +1,6 @@
 import 'server-only';
 import { type Actor, about, writeAudit } from '@/lib/audit/write';
+import { changeLock } from '@/lib/change-lock';
 import { resolveCluster } from '@/lib/clusters/resolve-cluster';
 import { ClusterProgress } from '@/lib/clusters/schemas';
 import { db } from '@/lib/db/client';
@@ -139,6 +140,8 @@ export async function runClusterScript(
   const note = (data: { outcome: 'ok' | 'failed'; details?: object }) =>
     db().auditEntry.update({ where: { id }, data });
   try {
+    // With a user's own account, the database's permissions decide.
+    if (!own) await changeLock()?.beforeChange(request.clusterId);
     const { shellId, script } = request;
     const connect = () => connectTo(request, account);
     const wanted = { shellId, owner: requester.id, script, place: locationOf(request), login: own?.id };

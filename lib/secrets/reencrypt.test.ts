@@ -18,6 +18,7 @@ const CONTEXTS = {
   'Cluster.consolePasswordSealed': 'cluster:7:consolePassword',
   'Cluster.nextPasswordSealed': 'cluster:7:consolePassword',
   'AlertChannel.secretSealed': 'alert-channel:7',
+  'ChangeRequest.payloadSealed': 'change-request:7:payload',
   'NodeLaunch.recordSealed': 'launch:c:h:agent1',
 };
 
@@ -48,6 +49,7 @@ test('a new encrypted column, or a new user of the key, has to be made known to 
   expect(writers.sort()).toEqual([
     'alerts/channels.ts',
     'auth/auth.ts',
+    'change-control/store.ts',
     'clusters/console-account.ts',
     'clusters/rejected-logins.ts',
     'db/check-key.ts',

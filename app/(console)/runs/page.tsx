@@ -1,4 +1,5 @@
 import type { Metadata } from 'next';
+import { OpenRequests } from '@/components/change-control/open-requests';
 import { RunsTable } from '@/components/run/runs-table';
 import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';
 import { visibleClusters } from '@/lib/access';
@@ -25,6 +26,7 @@ export default async function RunsPage() {
           zh: '对集群执行过的每一次操作，按时间倒序。',
         })}
       />
+      <OpenRequests clusterIds={visibleClusters(access)?.in} />
       <Panel>
         {runs.length === 0 ? (
           <EmptyState title={t({ en: 'No runs yet', zh: '还没有任务' })}>

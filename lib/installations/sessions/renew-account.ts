@@ -1,6 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
 import { type Actor, about, writeAudit } from '@/lib/audit/write';
+import { changeLock } from '@/lib/change-lock';
 import { consoleAccount, nextPassword, typedPassword } from '@/lib/clusters/console-account';
 import { controllersOf } from '@/lib/clusters/layout';
 import { PASSWORD } from '@/lib/clusters/password';
@@ -26,6 +27,7 @@ export type RenewAccountInput = z.infer<typeof RenewAccountInput>;
  */
 export async function renewAccount(input: RenewAccountInput, actor: Actor): Promise<void> {
   const { clusterId, password } = RenewAccountInput.parse(input);
+  await changeLock()?.beforeChange(clusterId);
   const cluster = await resolveCluster(clusterId);
   const controllers = controllersOf(cluster);
   const old = await consoleAccount(clusterId, controllers);

@@ -1,4 +1,5 @@
 import { redirect } from 'next/navigation';
+import { ChangeNotice } from '@/components/change-control/change-notice';
 import { ClusterHeader } from '@/components/cluster/cluster-header';
 import { ClusterTabs } from '@/components/cluster/cluster-tabs';
 import { LiveNotices } from '@/components/cluster/live-notices';
@@ -56,6 +57,7 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
           }
         />
         <LiveNotices clusterId={clusterId} />
+        <ChangeNotice clusterId={clusterId} />
         {mayOperate && (await hasPublishedPassword(clusterId)) ? (
           <NewPassword
             clusterId={clusterId}

@@ -1,8 +1,12 @@
 import type { Metadata } from 'next';
+import { OpenRequests } from '@/components/change-control/open-requests';
 import { RefreshOnRun } from '@/components/live/refresh-on-run';
 import { RunsTable } from '@/components/run/runs-table';
+import { buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { pageUser } from '@/lib/auth/session';
+import { rulesPath } from '@/lib/change-control/words';
 import { getT } from '@/lib/i18n/locale';
 import { listRuns } from '@/lib/runs/queries';
 import { clusterOr404 } from '../cluster';
@@ -16,18 +20,28 @@ export default async function ClusterRunsPage({ params }: { params: Promise<{ cl
   const { id } = await clusterOr404((await params).clusterId);
   const [t, runs] = await Promise.all([getT(), listRuns({ clusterId: id, limit: shown })]);
   return (
-    <Panel title={t({ en: 'Runs of this cluster, newest first', zh: '本集群的任务（按时间倒序）' })}>
-      <RefreshOnRun clusterId={id} />
-      {runs.length === 0 ? (
-        <EmptyState title={t({ en: 'No runs yet', zh: '还没有任务' })}>
-          {t({
-            en: 'Runs appear here when you start, stop or change the cluster.',
-            zh: '对集群执行操作或修改后，任务会显示在这里。',
-          })}
-        </EmptyState>
-      ) : (
-        <RunsTable runs={runs} oneCluster />
-      )}
-    </Panel>
+    <>
+      <OpenRequests clusterIds={[id]} />
+      <Panel
+        actions={
+          <Link className={buttonClass('plain', true)} href={rulesPath(id)}>
+            {t({ en: 'Change control', zh: '变更管控' })}
+          </Link>
+        }
+        title={t({ en: 'Runs of this cluster, newest first', zh: '本集群的任务（按时间倒序）' })}
+      >
+        <RefreshOnRun clusterId={id} />
+        {runs.length === 0 ? (
+          <EmptyState title={t({ en: 'No runs yet', zh: '还没有任务' })}>
+            {t({
+              en: 'Runs appear here when you start, stop or change the cluster.',
+              zh: '对集群执行操作或修改后，任务会显示在这里。',
+            })}
+          </EmptyState>
+        ) : (
+          <RunsTable runs={runs} oneCluster />
+        )}
+      </Panel>
+    </>
   );
 }

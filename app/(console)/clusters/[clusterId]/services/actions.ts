@@ -2,12 +2,14 @@
 
 import { z } from 'zod';
 import { defineAction } from '@/lib/auth/action';
-import { letComeBack } from '@/lib/operations/services/auto-restart';
-import { asChange } from '../../../change';
+import { PageOptions } from '@/lib/change-control/schemas';
+import { startFromPage } from '@/lib/change-control/start';
+import { autoRestartChange } from '@/lib/operations/services/auto-restart';
 
 /** Whether the controllers start data and compute nodes by themselves. */
 export const letComeBackAction = defineAction(
   'operator',
-  z.object({ clusterId: z.string().max(64), on: z.boolean() }),
-  asChange(letComeBack),
+  PageOptions.extend({ clusterId: z.string().max(64), on: z.boolean() }),
+  async ({ clusterId, on, ...options }, { actor }) =>
+    startFromPage({ kind: 'configure', input: await autoRestartChange(clusterId, on) }, options, actor),
 );
