@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { knownNames, parameter } from './catalogue';
-import { hideSecrets, isSecret, secretsIn, withHidden } from './secret-values';
+import { hideSecrets, isSecret, maskedKeys, secretsIn, withHidden } from './secret-values';
 
 test('passwords, keys and tokens are secret by the catalogue, and in unknown parameters by their name', () => {
   const secret = [
@@ -55,4 +55,19 @@ test('an edit of a text with hidden secrets keeps them, and takes those that wer
   expect(withHidden('cluster.cfg', edited, now)).toBe(
     'workerNum=8\nmetricsToken = Kept\ndn1.s3SecretAccessKey=New\n',
   );
+});
+
+test('masked comments, repeated keys and secrets inside a value get their own values back', () => {
+  const now = '#metricsToken=Retired\r\nmyPassword=One\r\nmyPassword=Two\r\ndsn=host=a password=Three\r\n';
+  expect(withHidden('cluster.cfg', `workerNum=8\r\n${hideSecrets(now)}`, now)).toBe(`workerNum=8\r\n${now}`);
+});
+
+test('a mask that stands for no stored value is reported', () => {
+  const now = 'metricsToken=Kept\ndsn=host=a password=Three\n';
+  const edited =
+    'metricsToken=***\ndn2.s3SecretAccessKey=***\ndsn=host=b password=***\n#oldToken=***\nbanner=***\n';
+  expect(maskedKeys('cluster.cfg', withHidden('cluster.cfg', edited, now))).toEqual([
+    'dn2.s3SecretAccessKey',
+    'dsn',
+  ]);
 });
