@@ -21,7 +21,7 @@ export const Text = named(
 export const Problem = named(
   'Problem',
   z.object({
-    code: z.string().describe('Stable. The manual page "Error codes" lists them.'),
+    code: z.string().describe('Stable. The manual page "Error and finding codes" lists them.'),
     text: Text,
     remedy: Text.optional(),
     seen: z.string().optional().describe('What Deck observed, and any further reasons.'),

@@ -24,11 +24,11 @@ function urlOf(given: string | undefined): URL {
 
 /** There is no flag for the token itself, because other users can read a process's arguments. */
 async function tokenOf(flags: Flags): Promise<string> {
-  const { DECK_TOKEN, DECK_TOKEN_FILE } = process.env;
-  const file = flags['token-file'] ?? (DECK_TOKEN ? undefined : DECK_TOKEN_FILE);
+  const given = process.env.DECK_TOKEN;
+  const file = flags['token-file'] ?? (given ? undefined : process.env.DECK_TOKEN_FILE);
   if (file && /^deck_[\w-]{43}$/.test(file))
     throw new UsageError('give the path of a file that holds the token, not the token itself');
-  const token = (file ? (await readDecoded(file)).text : (DECK_TOKEN ?? '')).trim();
+  const token = (file ? (await readDecoded(file)).text : (given ?? '')).trim();
   if (!file && token === '')
     throw new UsageError(
       'set DECK_TOKEN, DECK_TOKEN_FILE or --token-file (create a token under Settings, API tokens)',
