@@ -5,6 +5,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { composeNotice, type NoticeItem } from '@/lib/alerts/compose';
 import { webhookRequest } from '@/lib/alerts/presets';
+import { apiRoutes } from '@/lib/api/routes';
+import { clientFlags } from '@/lib/cli/client-commands';
 import { serverCommands } from '@/lib/cli/server-commands';
 import { FLAGS } from '@/lib/cli/usage';
 import { metricNames } from '@/lib/dolphindb/perf-columns';
@@ -71,6 +73,10 @@ function commandLine(): string[] {
     ...Object.entries(serverCommands).flatMap(([name, { flags }]) =>
       flags.map((flag) => `command ${name} --${flag}`),
     ),
+    ...Object.entries(clientFlags).flatMap(([name, flags]) => [
+      `command ${name}`,
+      ...flags.map((flag) => `command ${name} --${flag}`),
+    ]),
   ];
 }
 
@@ -164,6 +170,7 @@ test('nothing that other programs rely on is removed or renamed', async () => {
   const present = new Set([
     ...commandLine(),
     ...(await routes()),
+    ...apiRoutes.map(({ method, path, id }) => `api ${method} ${path} ${id}`),
     ...(await metrics()),
     ...variables(),
     ...webhook(),

@@ -18,6 +18,7 @@ const PAGES: [pattern: RegExp, page: string][] = [
   [/^\/connections/, 'hardened-clusters'],
   [/^\/alerts/, 'alerts'],
   [/^\/(audit|forbidden)/, 'security'],
+  [/^\/settings\/tokens/, 'api'],
   [/^\/settings/, 'running-deck'],
 ];
 

@@ -6,6 +6,7 @@ import { MetricsPanel } from '@/components/settings/metrics-panel';
 import { OwnPasswordPanel } from '@/components/settings/own-password-panel';
 import { StatusPanel } from '@/components/settings/status-panel';
 import { UsersPanel } from '@/components/settings/users-panel';
+import { TokensSection } from '@/components/tokens/tokens-section';
 import { PageHeader } from '@/components/ui/panel';
 import { pageUser } from '@/lib/auth/session';
 import { grantableClusters, listUsers } from '@/lib/auth/update-user';
@@ -44,6 +45,9 @@ export default async function SettingsPage() {
       <>
         <PageHeader title={t({ en: 'Settings', zh: '设置' })} />
         <OwnPasswordPanel change={changeOwnPasswordAction} />
+        <div className="mt-5">
+          <TokensSection />
+        </div>
       </>
     );
   }
@@ -87,6 +91,7 @@ export default async function SettingsPage() {
           mayEdit={mayManage}
           save={saveConfigurationSettingsAction}
         />
+        <TokensSection />
         {mayManage ? (
           <MetricsPanel
             enabled={metrics}
