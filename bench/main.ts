@@ -7,6 +7,7 @@ const benches: Record<string, () => Promise<void>> = {
   upgrade: async () => (await import('./upgrade')).benchUpgrade(),
   database: async () => (await import('./database')).benchDatabase(),
   explain: async () => (await import('./explain')).benchExplain(),
+  fleet: async () => (await import('./fleet')).benchFleet(),
   scale: async () => (await import('./status-scale')).benchScale(),
 };
 

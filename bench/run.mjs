@@ -20,6 +20,7 @@ const BENCHES = {
   upgrade: { hosts: 3, env: { DECK_BENCH: 'upgrade' }, client: true, debian: [] },
   database: { hosts: 0, env: {}, client: true, debian: [] },
   explain: { hosts: 0, env: {}, debian: [] },
+  fleet: { hosts: 0, env: { DECK_BENCH: 'fleet' }, server: true, debian: [] },
   scale: { hosts: 0, env: {}, server: true, debian: [] },
 };
 

@@ -27,6 +27,6 @@ async function cookieFor(): Promise<string> {
 
 /** Starts the built server on the data directory, as `npm start` would serve it. */
 export async function benchDeck(dataDir: string): Promise<Deck & { cookie: string }> {
-  const deck = await startDeck({ dataDir });
+  const deck = await startDeck({ dataDir, env: { DECK_DATABASE_URL: process.env.DECK_DATABASE_URL ?? '' } });
   return Object.assign(deck, { cookie: await cookieFor() });
 }

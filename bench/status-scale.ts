@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -15,18 +15,18 @@ const ROWS_ON_SCREEN = 40;
 const TICKS_PER_S = 100;
 
 /** Processor time of a process so far, in s. */
-function cpuSeconds(pid: number): number {
+export function cpuSeconds(pid: number): number {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
     .replace(/^.*\) /s, '')
     .split(' ');
   return (Number(fields[11]) + Number(fields[12])) / TICKS_PER_S;
 }
 
-function rssMegabytes(pid: number): number {
+export function rssMegabytes(pid: number): number {
   return Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024;
 }
 
-async function measure(what: string, pid: number, tab: Tab | undefined): Promise<void> {
+async function measure(what: string, pid: number, tab: Tab | undefined): Promise<number> {
   const before = {
     cpu: cpuSeconds(pid),
     bytes: tab?.bytes ?? 0,
@@ -41,10 +41,21 @@ async function measure(what: string, pid: number, tab: Tab | undefined): Promise
   console.log(
     `  ${what.padEnd(34)} ${cpu.toFixed(1).padStart(6)} % CPU ${rssMegabytes(pid).toFixed(0).padStart(6)} MB  ${bytes.toFixed(1).padStart(6)} kB/s to the tab  ${figures.toFixed(0).padStart(7)} figures/s`,
   );
+  return cpu;
+}
+
+/** Runs this benchmark in the checkout that BENCH_BASELINE names. Returns its two CPU figures. */
+function measureBaseline(): number[] {
+  const cwd = process.env.BENCH_BASELINE;
+  if (!cwd) return [];
+  const env = { ...process.env, BENCH_BASELINE: '' };
+  const output = execFileSync(process.execPath, ['bench/run.mjs', 'scale'], { cwd, env, encoding: 'utf8' });
+  console.log(`\nbaseline: ${output}`);
+  return [...output.matchAll(/([\d.]+) % CPU/g)].map(([, percent]) => Number(percent));
 }
 
 /** Leaves Deck and the simulated cluster running for whoever wants to look, or for a command given in BENCH_RUN. */
-async function stay(url: string, clusterId: string): Promise<void> {
+export async function stay(url: string, clusterId: string): Promise<void> {
   const { username, password } = administrator;
   console.log(`\n  ${url}/clusters/${clusterId}   user ${username}, password ${password}`);
   const command = process.env.BENCH_RUN;
@@ -60,24 +71,28 @@ async function stay(url: string, clusterId: string): Promise<void> {
 
 /** 1,000 simulated nodes on 100 addresses, every figure new each second: what one open page costs Deck and its reader. */
 export async function benchScale(): Promise<void> {
+  const baseline = measureBaseline();
   const dataDir = benchData();
   await arrange(dataDir);
   const spec = simulatedSpec();
   const { clusterId: id } = await storeCluster(spec, { name: 'thousand', deployedAt: new Date() });
-  const end = await startSimulation(spec);
+  const { end } = await startSimulation(spec);
   const deck = await benchDeck(dataDir);
   try {
     if (process.env.BENCH_STAY || process.env.BENCH_RUN) return await stay(deck.url, id);
     console.log(
       `\n${spec.nodes.length} nodes on ${spec.hosts.length} addresses, every figure new each second, ${SECONDS} s each`,
     );
-    await measure('nobody watches (every ten seconds)', deck.pid, undefined);
+    const idle = await measure('nobody watches (every ten seconds)', deck.pid, undefined);
     const tab = new Tab(deck, id);
     await tab.shows('every node runs', ({ nodes }) => nodes.every(({ health }) => health === 'running'));
     await tab.show(spec.nodes.slice(0, ROWS_ON_SCREEN).map(({ alias }) => alias));
     await wait(5000);
-    await measure(`one tab, ${ROWS_ON_SCREEN} rows on screen`, deck.pid, tab);
+    const watched = await measure(`one tab, ${ROWS_ON_SCREEN} rows on screen`, deck.pid, tab);
     tab.close();
+    const ratios = [idle, watched].map((cpu, at) => (cpu / (baseline[at] ?? 0)).toFixed(2));
+    if (baseline.length > 0)
+      console.log(`  share of the baseline's CPU: ${ratios[0]} unwatched, ${ratios[1]} with one tab`);
     await benchScroll(deck, id);
   } finally {
     end();

@@ -1,19 +1,18 @@
-import { createServer, type Server } from 'node:http';
+import { createServer } from 'node:http';
 import { WebSocketServer } from 'ws';
 import type { ClusterSpec, NodeSpec } from '@/lib/topology/spec';
 import { type Column, string, T, table, type Value, vectorOf } from '../e2e/sandbox/standin/script/values';
 import { errorAnswer, okAnswer, parseRequest } from '../e2e/sandbox/standin/wire';
 
-const HOSTS = 100;
 const PER_HOST = 10;
 const CONTROLLERS = 3;
 const MODE = { datanode: 0, agent: 1, controller: 2, computenode: 4 };
 
-const address = (host: number) => `127.1.0.${host + 1}`;
+const address = (host: number, cluster: number) => `127.1.${cluster}.${host + 1}`;
 
-function nodesOn(host: number): NodeSpec[] {
+function nodesOn(host: number, cluster: number): NodeSpec[] {
   return Array.from({ length: PER_HOST }, (_, at): NodeSpec => {
-    const location = { host: address(host), port: 18_800 + at };
+    const location = { host: address(host, cluster), port: 18_800 + at };
     if (at === 0) return { ...location, role: 'agent', alias: `agent${host + 1}` };
     if (at === 1 && host < CONTROLLERS)
       return { ...location, role: 'controller', alias: `controller${host + 1}` };
@@ -21,13 +20,13 @@ function nodesOn(host: number): NodeSpec[] {
   });
 }
 
-/** A cluster of 1,000 nodes on 100 addresses of the loopback device. */
-export function simulatedSpec(): ClusterSpec {
-  const hosts = Array.from({ length: HOSTS }, (_, host) => ({
+/** A cluster of ten nodes on each of `count` loopback addresses. Each `cluster` number has its own addresses. */
+export function simulatedSpec(count = 100, cluster = 0): ClusterSpec {
+  const hosts = Array.from({ length: count }, (_, host) => ({
     name: `h${host + 1}`,
-    address: address(host),
+    address: address(host, cluster),
   }));
-  const nodes = hosts.flatMap((_, host) => nodesOn(host));
+  const nodes = hosts.flatMap((_, host) => nodesOn(host, cluster));
   return { ha: true, hosts, nodes, controllerSettings: {}, agentSettings: {}, nodeSettings: [] };
 }
 
@@ -55,14 +54,23 @@ const longs = [
   ...['lastMinuteNetworkSend', 'lastMinuteNetworkRecv', 'lastMsgLatency', 'cumMsgLatency'],
 ];
 
-/** getClusterPerf in which every figure of every node is another one each time. */
-function perf(nodes: NodeSpec[]): Value {
+/** Keeps memory and disk space within the limits of the alert rules. */
+const HEALTHY: Record<string, number> = { maxMemSize: 2000, diskFreeSpace: 1e12 };
+
+/** getClusterPerf in which every metric of every node changes each time. */
+function perf(nodes: NodeSpec[], isHealthy: boolean): Value {
   const texts = (name: string, text: (node: NodeSpec) => string): Column => ({
     name,
     vector: vectorOf(T.STRING, nodes.map(text)),
   });
-  const figures = (names: string[], type: number, one: () => number | bigint): Column[] =>
-    names.map((name) => ({ name, vector: vectorOf(type, nodes.map(one)) }));
+  const figures = (names: string[], type: number, one: (least: number) => number | bigint): Column[] =>
+    names.map((name) => ({
+      name,
+      vector: vectorOf(
+        type,
+        nodes.map(() => one(isHealthy ? (HEALTHY[name] ?? 0) : 0)),
+      ),
+    }));
   const site = ({ host, port, alias }: NodeSpec) => `${host}:${port}:${alias}`;
   return table([
     texts('name', ({ alias }) => alias),
@@ -93,8 +101,8 @@ function perf(nodes: NodeSpec[]): Value {
       role === 'controller' ? '' : `${host}:18800:agent${Number(host.split('.')[3])}`,
     ),
     ...figures(integers, T.INT, () => Math.floor(Math.random() * 500)),
-    ...figures(doubles, T.DOUBLE, () => Math.random() * 100),
-    ...figures(longs, T.LONG, () => BigInt(Math.floor(Math.random() * 1e12))),
+    ...figures(doubles, T.DOUBLE, (least) => least + Math.random() * 100),
+    ...figures(longs, T.LONG, (least) => BigInt(least + Math.floor(Math.random() * 1e12))),
     texts('publicName', () => ''),
     {
       name: 'isLeader',
@@ -107,21 +115,30 @@ function perf(nodes: NodeSpec[]): Value {
   ]);
 }
 
-/** Serves every node's port; the controllers speak the protocol as far as the live status asks. Returns the function that ends it. */
-export async function startSimulation({ nodes }: ClusterSpec): Promise<() => void> {
+export interface Simulation {
+  /** Closes a node's port and connections, as the end of its process does. */
+  kill(alias: string): void;
+  end(): void;
+}
+
+/** Serves every node's port; the controllers speak the protocol as far as the live status asks. */
+export async function startSimulation(
+  { nodes }: ClusterSpec,
+  { isHealthy = false } = {},
+): Promise<Simulation> {
   const sockets = new WebSocketServer({
     noServer: true,
     perMessageDeflate: false,
     handleProtocols: (o) => [...o][0] ?? false,
   });
   const answers: Record<string, (node: NodeSpec) => Value> = {
-    getClusterPerf: () => perf(nodes),
+    getClusterPerf: () => perf(nodes, isHealthy),
     getNodeAlias: ({ alias }) => string(alias),
     getHomeDir: () => string('/opt/dolphindb/server/clusterDemo/data'),
     getActiveMaster: () => string('controller1'),
     version: () => string('2.00.11.3 simulated'),
   };
-  const servers: Server[] = [];
+  const kills = new Map<string, () => void>();
   for (const node of nodes) {
     const server = createServer();
     server.on('upgrade', (request, socket, head) => {
@@ -137,10 +154,13 @@ export async function startSimulation({ nodes }: ClusterSpec): Promise<() => voi
       });
     });
     await new Promise<void>((resolve) => server.listen(node.port, node.host, resolve));
-    servers.push(server);
+    kills.set(node.alias, () => server.close().closeAllConnections());
   }
-  return () => {
-    for (const server of servers) server.close().closeAllConnections();
-    for (const client of sockets.clients) client.terminate();
+  return {
+    kill: (alias) => kills.get(alias)?.(),
+    end: () => {
+      for (const kill of kills.values()) kill();
+      for (const client of sockets.clients) client.terminate();
+    },
   };
 }

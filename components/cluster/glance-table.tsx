@@ -1,38 +1,34 @@
 'use client';
 
+import { memo, useState } from 'react';
 import { useAlertCounts, useLiveGlances } from '@/components/live/use-live';
 import { nodeRoleWords } from '@/components/node/words';
 import { Badge, type Tone } from '@/components/ui/badge';
+import { controlClass } from '@/components/ui/field';
 import { Link } from '@/components/ui/link';
 import { Table, Td } from '@/components/ui/table';
 import type { ClusterSummary } from '@/lib/clusters/schemas';
 import { useT } from '@/lib/i18n/client';
-import { leadership } from '@/lib/overview/picture';
+import { arrangeFleet, type ClusterCondition, conditionOf } from '@/lib/overview/fleet';
 import type { ClusterGlance, DdbRole } from '@/lib/status/types';
 import { counted, type Text } from '@/lib/text';
 import { LicenceBadge, QuorumBadge } from './badges';
 
 const roles: DdbRole[] = ['controller', 'agent', 'datanode', 'computenode', 'single'];
 
-function stateOf(glance: ClusterGlance | undefined): { tone: Tone; text: Text } {
-  if (!glance || glance.source === 'none')
-    return { tone: 'plain', text: { en: 'not seen yet', zh: '尚未探测' } };
-  const { leader, counts } = glance;
-  const all = Object.values(counts);
-  const [running, total] = [all.reduce((n, c) => n + c.running, 0), all.reduce((n, c) => n + c.total, 0)];
-  const led = leadership({
-    ...glance,
-    leader: leader === null ? null : { alias: leader, host: '', port: 0 },
-  } as never);
-  if (running === 0) return { tone: 'stopped', text: { en: 'stopped', zh: '已停止' } };
-  if (led === 'election') return { tone: 'attention', text: { en: 'electing a leader', zh: '正在选举' } };
-  if (led === 'no-quorum') return { tone: 'failed', text: { en: 'no quorum', zh: '失去多数派' } };
-  return running === total
-    ? { tone: 'running', text: { en: 'running', zh: '运行中' } }
-    : {
-        tone: 'attention',
-        text: { en: `${counted(total - running, 'node')} down`, zh: `${total - running} 个节点异常` },
-      };
+function stateOf({ state, down }: ClusterCondition): { tone: Tone; text: Text } {
+  const states: Record<ClusterCondition['state'], { tone: Tone; text: Text }> = {
+    unseen: { tone: 'plain', text: { en: 'not seen yet', zh: '尚未探测' } },
+    stopped: { tone: 'stopped', text: { en: 'stopped', zh: '已停止' } },
+    election: { tone: 'attention', text: { en: 'electing a leader', zh: '正在选举' } },
+    'no-quorum': { tone: 'failed', text: { en: 'no quorum', zh: '失去多数派' } },
+    running: { tone: 'running', text: { en: 'running', zh: '运行中' } },
+    'nodes-down': {
+      tone: 'attention',
+      text: { en: `${counted(down, 'node')} down`, zh: `${down} 个节点异常` },
+    },
+  };
+  return states[state];
 }
 
 function Counts({ glance }: { glance: ClusterGlance }) {
@@ -56,10 +52,15 @@ function Counts({ glance }: { glance: ClusterGlance }) {
   );
 }
 
-function GlanceRow({ cluster, glance }: { cluster: ClusterSummary; glance?: ClusterGlance }) {
+interface RowProps {
+  cluster: ClusterSummary;
+  glance?: ClusterGlance | undefined;
+  alerts: number;
+}
+
+const GlanceRow = memo(function GlanceRow({ cluster, glance, alerts }: RowProps) {
   const t = useT();
-  const alerts = useAlertCounts().byCluster[cluster.id] ?? glance?.openAlerts ?? 0;
-  const state = stateOf(glance);
+  const state = stateOf(conditionOf(glance));
   return (
     <tr>
       <Td>
@@ -102,12 +103,23 @@ function GlanceRow({ cluster, glance }: { cluster: ClusterSummary; glance?: Clus
       </Td>
     </tr>
   );
-}
+});
 
-/** All deployed clusters at a glance, live. */
+/** All deployed clusters, worst first, live. */
 export function GlanceTable({ clusters }: { clusters: ClusterSummary[] }) {
   const t = useT();
   const glances = new Map(useLiveGlances().map((glance) => [glance.clusterId, glance]));
+  const { byCluster } = useAlertCounts();
+  const [text, setText] = useState('');
+  const [onlyProblems, setOnlyProblems] = useState(false);
+  const all = clusters.map((cluster) => {
+    const glance = glances.get(cluster.id);
+    const alerts = byCluster[cluster.id] ?? glance?.openAlerts ?? 0;
+    const version = glance?.version ?? cluster.version ?? '';
+    return { cluster, glance, alerts, version, name: cluster.name, ...conditionOf(glance) };
+  });
+  const rows = arrangeFleet(all, text, onlyProblems);
+  const filterLabel = t({ en: 'Filter by name or version', zh: '按名称或版本筛选' });
   const heads = [
     { en: 'Cluster', zh: '集群' },
     { en: 'State', zh: '状态' },
@@ -120,10 +132,45 @@ export function GlanceTable({ clusters }: { clusters: ClusterSummary[] }) {
     { en: 'Operation', zh: '正在执行' },
   ];
   return (
-    <Table label={t({ en: 'Clusters', zh: '集群' })} heads={heads.map(t)}>
-      {clusters.map((cluster) => (
-        <GlanceRow key={cluster.id} cluster={cluster} glance={glances.get(cluster.id)} />
-      ))}
-    </Table>
+    <>
+      {clusters.length > 1 ? (
+        <div className="flex flex-wrap items-center gap-x-4 gap-y-2 border-line border-b px-3 py-2">
+          <div className="w-64">
+            <input
+              className={controlClass}
+              type="search"
+              aria-label={filterLabel}
+              placeholder={filterLabel}
+              value={text}
+              onChange={(event) => setText(event.target.value)}
+            />
+          </div>
+          <label className="flex items-center gap-2">
+            <input
+              type="checkbox"
+              checked={onlyProblems}
+              onChange={(event) => setOnlyProblems(event.target.checked)}
+            />
+            {t({ en: 'Only with problems', zh: '仅显示异常集群' })}
+          </label>
+          <span role="status" className="ml-auto text-muted">
+            {t({
+              en: `${rows.length} of ${all.length} clusters`,
+              zh: `显示 ${rows.length} 个，共 ${all.length} 个`,
+            })}
+          </span>
+        </div>
+      ) : null}
+      <Table label={t({ en: 'Clusters', zh: '集群' })} heads={heads.map(t)}>
+        {rows.map(({ cluster, glance, alerts }) => (
+          <GlanceRow key={cluster.id} cluster={cluster} glance={glance} alerts={alerts} />
+        ))}
+      </Table>
+      {rows.length === 0 ? (
+        <p className="p-6 text-center text-muted">
+          {t({ en: 'No cluster matches the filter.', zh: '没有符合筛选条件的集群。' })}
+        </p>
+      ) : null}
+    </>
   );
 }

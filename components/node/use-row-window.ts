@@ -1,6 +1,7 @@
 'use client';
 
 import { type RefObject, useEffect, useState } from 'react';
+import { flushSync } from 'react-dom';
 
 export const rowHeight = 32;
 /** Rows drawn beyond both edges, so that a quick wheel meets no white. */
@@ -17,9 +18,7 @@ export function useRowWindow(
   useEffect(() => {
     const element = scroller.current;
     if (!element) return;
-    let frame = 0;
     const measure = () => {
-      frame = 0;
       const top = Math.floor(element.scrollTop / rowHeight);
       const visible = Math.ceil(element.clientHeight / rowHeight);
       setRange((now) => {
@@ -28,17 +27,15 @@ export function useRowWindow(
         return covered && tight ? now : { first: Math.max(0, top - spare), end: top + visible + spare };
       });
     };
-    const soon = () => {
-      frame ||= requestAnimationFrame(measure);
-    };
-    const resize = new ResizeObserver(soon);
+    // Rows must be there in the frame that shows the new position.
+    const onScroll = () => flushSync(measure);
+    const resize = new ResizeObserver(measure);
     resize.observe(element);
-    element.addEventListener('scroll', soon, { passive: true });
+    element.addEventListener('scroll', onScroll, { passive: true });
     measure();
     return () => {
-      cancelAnimationFrame(frame);
       resize.disconnect();
-      element.removeEventListener('scroll', soon);
+      element.removeEventListener('scroll', onScroll);
     };
   }, [scroller]);
   const end = Math.min(range.end, count);

@@ -1,4 +1,5 @@
 import 'server-only';
+import { setImmediate } from 'node:timers/promises';
 import { logger } from '@/lib/logger';
 import { onRunEvent } from '@/lib/runs/events';
 import { onShutdown } from '@/lib/shutdown';
@@ -19,7 +20,7 @@ export interface AlertSources {
   /** Ids of the clusters that are watched. */
   clusterIds: () => string[];
   statusOf: (clusterId: string) => ClusterStatus | undefined;
-  onStatusChange: (listener: (status: ClusterStatus) => void) => unknown;
+  onStatusChange: (listener: (status: ClusterStatus, before?: ClusterStatus) => void) => unknown;
 }
 
 /** Delays expire without a status change, so clusters are also evaluated at this interval. */
@@ -28,6 +29,9 @@ const clockMs = 10 * 60_000;
 const jobsMs = 5 * 60_000;
 const logsMs = 60_000;
 const pruneMs = 24 * 3_600_000;
+
+const stateOf = ({ source, leader, nodes }: ClusterStatus): string =>
+  `${source} ${leader?.alias} ${nodes.map(({ health }) => health)}`;
 
 const quietly = (work: Promise<unknown>) =>
   work.catch((err: unknown) => logger().error({ err }, 'work on alerts failed'));
@@ -41,6 +45,8 @@ function gathered(work: (key: string) => Promise<void>): (key: string) => void {
     for (const key of waiting) {
       waiting.delete(key);
       await quietly(work(key));
+      // Lets requests in between the clusters of a fleet.
+      if (waiting.size > 0) await setImmediate();
     }
     running = false;
   };
@@ -50,13 +56,16 @@ function gathered(work: (key: string) => Promise<void>): (key: string) => void {
   };
 }
 
-/** Starts alert evaluation (on each status change and every 5 s) and delivery. Call once at boot. */
+/** Starts alert evaluation (when a node or the leader changes state, and every 5 s) and delivery. Call once at boot. */
 export async function startAlerts({ clusterIds, statusOf, onStatusChange }: AlertSources): Promise<void> {
   const evaluator = new Evaluator(statusOf);
   await loadExpectations();
   await evaluator.load();
   const evaluate = gathered((clusterId) => evaluator.evaluate(clusterId));
-  onStatusChange(({ clusterId }) => evaluate(clusterId));
+  // Metrics change with every poll. The tick is soon enough for them.
+  onStatusChange(
+    (status, before) => stateOf(status) !== (before && stateOf(before)) && evaluate(status.clusterId),
+  );
   const note = gathered((runId) => noteRun(runId, Date.now()));
   onRunEvent('*', ({ runId, what }) => {
     if (what === 'changed') note(runId);

@@ -30,6 +30,10 @@ export function memoryOf(open: { kind: AlertKind; subject: string }[], now: numb
 export const openOf = (memory: Memory) =>
   [...memory].flatMap(([key, { open }]) => (open ? [fromKey(key)] : []));
 
+/** Returns the subjects that have an open or pending alert. */
+export const subjectsOf = (memory: Memory): Set<string> =>
+  new Set([...memory.keys()].map((key) => fromKey(key).subject));
+
 /** Shifts the timers by the unobserved time. */
 function paused(watch: Watch, now: number): Watch {
   const gap = Math.max(0, now - watch.at);

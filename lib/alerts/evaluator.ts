@@ -4,7 +4,7 @@ import { groupBy } from '@/lib/group-by';
 import { logger } from '@/lib/logger';
 import { outagesOf } from '@/lib/outages/outages';
 import type { ClusterStatus } from '@/lib/status/types';
-import { evaluate, type Memory, memoryOf, openOf } from './evaluate';
+import { evaluate, type Memory, memoryOf, openOf, subjectsOf } from './evaluate';
 import { readFacts } from './facts';
 import { observe, observeGone } from './observe';
 import { expectations, noteSeenRunning } from './planned-stops';
@@ -66,13 +66,12 @@ export class Evaluator {
     if (!status || !watched.facts) return;
     const rules = await currentRules();
     const expected = expectations(clusterId, now, status.intervalMs);
-    const scene = { status, facts: watched.facts, ...expected, now };
+    const scene = { status, facts: watched.facts, ...expected, now, tracked: subjectsOf(watched.memory) };
     const observations = observe(scene, rules);
-    const isSeen = ({ kind, subject }: Pick<AlertEvent, 'kind' | 'subject'>) =>
-      observations.some((seen) => seen.kind === kind && seen.subject === subject);
+    const seen = new Set(observations.map(({ kind, subject }) => `${kind} ${subject}`));
     const gone = observeGone(
       scene,
-      openOf(watched.memory).filter((alert) => !isSeen(alert)),
+      openOf(watched.memory).filter(({ kind, subject }) => !seen.has(`${kind} ${subject}`)),
     );
     const { events, memory } = evaluate([...observations, ...gone], rules, watched.memory, now);
     await storeEvents(clusterId, await withReasons(clusterId, events), new Date(now));

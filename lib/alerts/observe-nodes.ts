@@ -11,6 +11,9 @@ const BAND = 5;
 
 const nodesOf = ({ status }: Scene): NodeStatus[] => status?.nodes ?? [];
 
+/** Most nodes are fine, and their messages would be built only to be dropped. */
+const isIgnored = ({ tracked }: Scene, subject: string): boolean => tracked?.has(subject) === false;
+
 function downMessage({ alias, host, port, health, evidence }: NodeStatus): Text {
   const where = `${host}:${port}`;
   const what =
@@ -24,7 +27,7 @@ function downMessage({ alias, host, port, health, evidence }: NodeStatus): Text 
 export function observeDown(scene: Scene): Observed[] {
   return nodesOf(scene).flatMap((node): Observed[] => {
     const { alias, health } = node;
-    if (scene.busy.has(alias)) return [];
+    if (scene.busy.has(alias) || (health === 'running' && isIgnored(scene, alias))) return [];
     const found = { subject: alias, message: downMessage(node), seen: health };
     if (scene.stopped.has(alias) || health === 'running' || health === 'paused')
       return [{ ...found, state: 'good' }];
@@ -38,6 +41,7 @@ export function* observeHosts(scene: Scene): Iterable<Observed> {
     const known = nodes.filter(({ health }) => health !== 'unknown');
     if (known.length === 0) continue;
     const lost = known.every(({ health }) => health === 'unreachable');
+    if (!lost && isIgnored(scene, address)) continue;
     const aliases = namesOf(nodes);
     const message = {
       en: `Host ${address} is not responding. Affected nodes: ${aliases}.`,
@@ -77,6 +81,7 @@ export function* observeMemory(scene: Scene, { threshold }: Rule): Iterable<Obse
     if (node.health !== 'running' || used === undefined || !most) continue;
     const share = (used / most.bytes) * 100;
     const state = share >= limit ? 'bad' : share < limit - BAND ? 'good' : 'between';
+    if (state !== 'bad' && isIgnored(scene, node.alias)) continue;
     const percent = share.toFixed(0);
     const message = {
       en: `${node.alias} is using ${percent} % of its memory.`,
@@ -105,6 +110,7 @@ export function* observeDisk(scene: Scene, { threshold }: Rule): Iterable<Observ
     const share = freeShare(node);
     if (node.health !== 'running' || share === undefined) continue;
     const state = share <= limit ? 'bad' : share > limit + band ? 'good' : 'between';
+    if (state !== 'bad' && isIgnored(scene, node.alias)) continue;
     const message = {
       en: `${node.alias} has ${share.toFixed(1)} % free disk space.`,
       zh: `${node.alias} 的磁盘剩余空间为 ${share.toFixed(1)}%。`,
@@ -128,8 +134,10 @@ export function observeRestarts(scene: Scene, { threshold }: Rule): Observed[] {
   const marks = scene.facts.restartMarks;
   if (!marks) return [];
   const longMs = (threshold ?? 0) * 3_600_000;
-  return nodesOf(scene).map(({ alias }): Observed => {
-    const mark = marks.find((one) => one.alias === alias);
+  const byAlias = new Map(marks.map((mark) => [mark.alias, mark]));
+  const nodes = nodesOf(scene).filter(({ alias }) => byAlias.has(alias) || !isIgnored(scene, alias));
+  return nodes.map(({ alias }): Observed => {
+    const mark = byAlias.get(alias);
     const hours = mark ? (scene.now - mark.since) / 3_600_000 : 0;
     return {
       subject: alias,

@@ -101,6 +101,8 @@ export interface Facts {
 
 /** The input of one evaluation. */
 export interface Scene {
+  /** Subjects with an open or pending alert. If given, good news about other subjects may be left out. */
+  tracked?: ReadonlySet<string>;
   /** Absent until the first poll. */
   status?: ClusterStatus;
   facts: Facts;

@@ -92,11 +92,20 @@ export async function auditPage(
 
 /** Returns the actions that occur, for the filter's list. */
 export async function auditActions(access: Access): Promise<string[]> {
-  const found = await db().auditEntry.findMany({
-    where: visibleEntries(access),
-    distinct: ['action'],
-    select: { action: true },
-    orderBy: { action: 'asc' },
-  });
-  return found.map((r) => r.action);
+  const where = visibleEntries(access);
+  if (where.objectId) {
+    const found = await db().auditEntry.groupBy({ by: ['action'], where, orderBy: { action: 'asc' } });
+    return found.map(({ action }) => action);
+  }
+  // One index look-up per action. Grouping would read every entry.
+  const actions: string[] = [];
+  for (;;) {
+    const next = await db().auditEntry.findFirst({
+      where: { action: { gt: actions.at(-1) ?? '' } },
+      select: { action: true },
+      orderBy: { action: 'asc' },
+    });
+    if (!next) return actions;
+    actions.push(next.action);
+  }
 }

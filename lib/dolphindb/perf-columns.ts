@@ -39,3 +39,7 @@ export type NodeMetric = (typeof metricNames)[number];
 
 /** A figure: a decimal string where a number would lose digits (LONG beyond 2^53), null where the server has none. */
 export type Figure = number | string | null;
+
+/** Returns an object with these keys, all null. V8 clones a parsed object many times faster than one built key by key. */
+export const emptyObject = <T>(keys: readonly string[]): T =>
+  JSON.parse(JSON.stringify(Object.fromEntries(keys.map((key) => [key, null]))));

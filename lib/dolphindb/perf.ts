@@ -1,8 +1,7 @@
-import { type DdbRole, type Figure, metricNames, type NodeMetric } from './perf-columns';
+import { type DdbRole, emptyObject, type Figure, metricNames, type NodeMetric } from './perf-columns';
 import type { DdbSession } from './session';
 import { askInTurn } from './turns';
 import type { Cell } from './value';
-import { records } from './values';
 
 export type { DdbRole, Figure, NodeMetric } from './perf-columns';
 
@@ -53,11 +52,6 @@ function whole(cell: Cell | undefined): number | undefined {
   return figure === null ? undefined : Number(figure);
 }
 
-function figuresOf(row: Record<string, Cell>): Partial<Record<NodeMetric, Figure>> {
-  const known = metricNames.filter((name) => name in row);
-  return Object.fromEntries(known.map((name) => [name, figureOf(row[name])]));
-}
-
 function text(cell: Cell | undefined): string {
   return typeof cell === 'string' ? cell : '';
 }
@@ -66,29 +60,37 @@ function leaderMark(cell: Cell | undefined): boolean | null {
   return cell === null || cell === undefined ? null : Boolean(cell);
 }
 
-function toNode(row: Record<string, Cell>): ClusterNode {
-  const [siteHost = '', sitePort = '', siteAlias = ''] = text(row.site).split(':');
-  const state = whole(row.state) ?? 0;
-  const host = text(row.host) || siteHost;
-  const port = whole(row.port) ?? Number(sitePort);
-  const alias = text(row.name) || siteAlias;
-  return {
-    ...figuresOf(row),
-    alias,
-    role: roleOf(row.mode),
-    host,
-    port,
-    site: text(row.site) || `${host}:${port}:${alias}`,
-    state,
-    online: state === 1,
-    agentSite: text(row.agentSite),
-    isLeader: leaderMark(row.isLeader),
-    zone: text(row.zone),
-    computeGroup: text(row.computeGroup),
-    publicNames: text(row.publicName)
+const OWN_FIELDS =
+  'alias role host port site state online agentSite isLeader zone computeGroup publicNames'.split(' ');
+
+/** Looks the columns up once and clones one template, because this runs for every node in every poll. */
+function nodeReader(names: string[]): (row: Cell[]) => ClusterNode {
+  const metrics = metricNames.filter((name) => names.includes(name));
+  const positions = metrics.map((name) => names.indexOf(name));
+  const at = Object.fromEntries(names.map((name, position) => [name, position]));
+  const template = emptyObject<ClusterNode>([...metrics, ...OWN_FIELDS]);
+  return (row) => {
+    const cell = (name: string): Cell | undefined => row[at[name] ?? row.length];
+    const node = { ...template };
+    for (let column = 0; column < metrics.length; column++)
+      node[metrics[column] as NodeMetric] = figureOf(row[positions[column] as number]);
+    const site = text(cell('site'));
+    node.host = text(cell('host')) || (site.split(':')[0] ?? '');
+    node.port = whole(cell('port')) ?? Number(site.split(':')[1] ?? '');
+    node.alias = text(cell('name')) || (site.split(':')[2] ?? '');
+    node.site = site || `${node.host}:${node.port}:${node.alias}`;
+    node.role = roleOf(cell('mode'));
+    node.state = whole(cell('state')) ?? 0;
+    node.online = node.state === 1;
+    node.agentSite = text(cell('agentSite'));
+    node.isLeader = leaderMark(cell('isLeader'));
+    node.zone = text(cell('zone'));
+    node.computeGroup = text(cell('computeGroup'));
+    node.publicNames = text(cell('publicName'))
       .split(/[;,]/)
       .map((name) => name.trim())
-      .filter(Boolean),
+      .filter(Boolean);
+    return node;
   };
 }
 
@@ -97,8 +99,10 @@ export async function perfTable(
   session: DdbSession,
   options: { timeoutMs?: number } = {},
 ): Promise<{ nodes: ClusterNode[]; marksLeader: boolean }> {
-  const rows = records(await askInTurn(session, 'getClusterPerf', [true], options));
-  return { nodes: rows.map(toNode), marksLeader: rows.some((row) => 'isLeader' in row) };
+  const table = await askInTurn(session, 'getClusterPerf', [true], options);
+  if (table.form !== 'table' || table.rows.length === 0) return { nodes: [], marksLeader: false };
+  const names = table.columns.map(({ name }) => name);
+  return { nodes: table.rows.map(nodeReader(names)), marksLeader: names.includes('isLeader') };
 }
 
 /** Returns every node of the cluster as this controller sees it. Guests may call it. */

@@ -37,6 +37,7 @@ export function sealValues<T>(from: T): T {
 
 /** Returns JSON as it was before `sealValues`; what the present key does not open stays sealed. */
 export function openValues<T>(from: T): T {
+  if (!holdsSealed(from)) return from;
   return mapStrings(from, (text, name) => {
     if (!text.includes(SEALED)) return text;
     if (text.startsWith(SEALED)) return open(text, name);
@@ -47,7 +48,9 @@ export function openValues<T>(from: T): T {
   });
 }
 
-/** Returns whether a value is left that could not be opened. */
+/** Returns whether any value is still sealed. */
 export function holdsSealed(from: unknown): boolean {
-  return JSON.stringify(from).includes(SEALED);
+  if (typeof from === 'string') return from.includes(SEALED);
+  if (typeof from !== 'object' || from === null || ArrayBuffer.isView(from)) return false;
+  return Object.values(from).some(holdsSealed);
 }

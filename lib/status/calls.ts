@@ -124,11 +124,13 @@ export class CallWatch {
       if (seen?.result === 'silent') return seen.times < 2 || now - seen.at >= SILENT_AGAIN_MS;
       return suspect(alias) && (!seen || now - seen.at >= AGAIN_MS);
     });
-    const waited = ({ alias }: NamedAddress) => performance.now() - (this.turnAt.get(alias) ?? -TURN_MS);
+    const [urgent, latest] = [new Set(first), performance.now() - TURN_MS];
     const turns = nodes
-      .filter((node) => !first.includes(node) && waited(node) >= TURN_MS)
-      .sort((a, b) => waited(b) - waited(a))
-      .slice(0, IN_TURNS);
+      .map((node) => ({ node, at: this.turnAt.get(node.alias) ?? -TURN_MS }))
+      .filter(({ node, at }) => at <= latest && !urgent.has(node))
+      .sort((a, b) => a.at - b.at)
+      .slice(0, IN_TURNS)
+      .map(({ node }) => node);
     for (const { alias } of turns) this.turnAt.set(alias, performance.now());
     return [...first.slice(0, 4 * PARALLEL), ...turns];
   }

@@ -182,7 +182,7 @@ function notOnline(all: Evidence): Decision {
  */
 export function decide(all: Evidence): Decision {
   const row = all.row?.from === 'controller' && all.row.state === 0 ? undefined : all.row;
-  const known = { ...all, row };
+  const known = row === all.row ? all : { ...all, row };
   if (row?.state === 2) {
     return because('paused', 'The server reports state 2.', '服务器报告的状态为 2。');
   }

@@ -1,5 +1,7 @@
 import 'server-only';
+import { setImmediate } from 'node:timers/promises';
 import { db } from '@/lib/db/client';
+import { insertSamples } from '@/lib/db/insert-samples';
 import type { NodeMetric } from '@/lib/dolphindb/perf-columns';
 import { groupBy } from '@/lib/group-by';
 import { logger } from '@/lib/logger';
@@ -9,10 +11,13 @@ import { wholeOf } from './cluster-totals';
 import { onHub } from './hub';
 import { MinuteMeans, type NodeMean } from './minute-means';
 import { RECENT_S, RecentFigures } from './recent';
-import { type Sample, type Series, seriesOf, thinned } from './series';
+import { meanOf, type Sample, type Series, seriesOf } from './series';
 
 const MINUTE_S = 60;
 const COARSE_S = 600;
+/** Naming both lets queries use the indexes. */
+const RESOLUTIONS = { in: [MINUTE_S, COARSE_S] };
+const NODES_AT_ONCE = 200;
 const MOST_POINTS = 400;
 /** Slots that are thinned out in one go, so that the database is not held for long after a standstill. */
 const MOST_SLOTS = 288;
@@ -22,43 +27,54 @@ const memory = () =>
 
 const nowS = () => Date.now() / 1000;
 
+/** Works cluster by cluster, so that requests are served in between. */
 async function store(means: NodeMean[]): Promise<void> {
-  if (means.length === 0) return;
-  const present = new Set((await db().cluster.findMany({ select: { id: true } })).map(({ id }) => id));
-  const rows = means
-    .filter(({ clusterId }) => present.has(clusterId))
-    .map(({ clusterId, alias, at, figures }) => ({ clusterId, alias, at, figures, resolutionS: MINUTE_S }));
-  const minutes = [...new Set(rows.map(({ at }) => at))];
-  await db().$transaction([
-    db().nodeSample.deleteMany({ where: { resolutionS: MINUTE_S, at: { in: minutes } } }),
-    db().nodeSample.createMany({ data: rows }),
-  ]);
+  for (const [clusterId, own] of groupBy(means, (mean) => mean.clusterId)) {
+    const rows = own.map((mean) => ({ ...mean, resolutionS: MINUTE_S }));
+    await db().$transaction(async (tx) => {
+      if ((await tx.cluster.count({ where: { id: clusterId } })) === 0) return;
+      await insertSamples(tx, rows);
+    });
+    await setImmediate();
+  }
 }
 
-/** Stores the means of every minute that is over, in one transaction. */
+/** Stores the means of every minute that is over. */
 export async function keepMinutes(): Promise<void> {
   await store(memory().means.take(nowS()));
 }
 
-/** Replaces the means per minute of one ten-minute slot by one mean. */
-async function thinSlot(start: number): Promise<void> {
-  const where = { resolutionS: MINUTE_S, at: { gte: start, lt: start + COARSE_S } };
-  const rows = await db().nodeSample.findMany({ where });
-  const byNode = groupBy(rows, ({ clusterId, alias }) => JSON.stringify([clusterId, alias]));
-  const coarse = [...byNode.values()].flatMap((own) => {
-    const [{ clusterId, alias }] = own;
-    const [mean] = thinned(
-      own.map(({ at, figures }) => ({ at, figures: figures as Sample['figures'] })),
-      COARSE_S,
-    );
-    if (!mean) return [];
-    return { clusterId, alias, resolutionS: COARSE_S, at: start, figures: mean.figures };
+/** Replaces the means per minute of one ten-minute slot by one mean, for some nodes of a cluster. */
+async function thinNodes(clusterId: string, aliases: string[], start: number): Promise<void> {
+  const where = {
+    clusterId,
+    alias: { in: aliases },
+    resolutionS: MINUTE_S,
+    at: { gte: start, lt: start + COARSE_S },
+  };
+  const rows = await db().nodeSample.findMany({ where, select: { alias: true, at: true, figures: true } });
+  const coarse = [...groupBy(rows, ({ alias }) => alias)].map(([alias, own]) => ({
+    ...meanOf(own as Sample[], start),
+    ...{ clusterId, alias, resolutionS: COARSE_S },
+  }));
+  await db().$transaction(async (tx) => {
+    await insertSamples(tx, coarse);
+    await tx.nodeSample.deleteMany({ where });
   });
-  await db().$transaction([
-    db().nodeSample.deleteMany({ where: { resolutionS: COARSE_S, at: start } }),
-    db().nodeSample.createMany({ data: coarse }),
-    db().nodeSample.deleteMany({ where }),
-  ]);
+}
+
+/** Thins the nodes that have a mean for the minute `at`. */
+async function thinSlot(at: number): Promise<void> {
+  const nodes = await db().nodeSample.findMany({
+    where: { resolutionS: MINUTE_S, at },
+    select: { clusterId: true, alias: true },
+  });
+  for (const [clusterId, own] of groupBy(nodes, (node) => node.clusterId))
+    for (let from = 0; from < own.length; from += NODES_AT_ONCE) {
+      const aliases = own.slice(from, from + NODES_AT_ONCE).map(({ alias }) => alias);
+      await thinNodes(clusterId, aliases, Math.floor(at / COARSE_S) * COARSE_S);
+      await setImmediate();
+    }
 }
 
 /** Downsamples and deletes history according to the retention settings. */
@@ -66,7 +82,7 @@ export async function thinHistory(now = nowS()): Promise<void> {
   const { minutesH, historyD } = statusSettings();
   const cutoff = Math.floor((now - minutesH * 3600) / COARSE_S) * COARSE_S;
   const oldest = Math.floor(now - historyD * 86_400);
-  await db().nodeSample.deleteMany({ where: { at: { lt: oldest } } });
+  await db().nodeSample.deleteMany({ where: { resolutionS: RESOLUTIONS, at: { lt: oldest } } });
   for (let slot = 0; slot < MOST_SLOTS; slot++) {
     const first = await db().nodeSample.findFirst({
       where: { resolutionS: MINUTE_S, at: { lt: cutoff } },
@@ -74,7 +90,7 @@ export async function thinHistory(now = nowS()): Promise<void> {
       select: { at: true },
     });
     if (!first) return;
-    await thinSlot(Math.floor(first.at / COARSE_S) * COARSE_S);
+    await thinSlot(first.at);
   }
 }
 
@@ -131,7 +147,12 @@ export async function history({ clusterId, alias, metrics, from, to }: HistoryQu
   const recent = polled.filter(({ at }) => at <= end);
   const before = Math.min(end, recent[0]?.at ?? Number.POSITIVE_INFINITY);
   const rows = await db().nodeSample.findMany({
-    where: { clusterId, alias, at: { gte: Math.floor(start) - COARSE_S, lt: Math.ceil(before) } },
+    where: {
+      clusterId,
+      alias,
+      resolutionS: RESOLUTIONS,
+      at: { gte: Math.floor(start) - COARSE_S, lt: Math.ceil(before) },
+    },
     orderBy: { at: 'asc' },
   });
   const stored = rows

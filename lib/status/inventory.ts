@@ -4,6 +4,7 @@ import type { NodeArgs } from '@/lib/clusters/node';
 import { hostsOf, layoutInclude, rowsOf } from '@/lib/clusters/resolve-cluster';
 import { db } from '@/lib/db/client';
 import { logger } from '@/lib/logger';
+import { singleton } from '@/lib/singleton';
 import { ClusterSpec, type NodeSpec } from '@/lib/topology/spec';
 
 /** What Deck's inventory says of a deployed cluster. */
@@ -32,23 +33,44 @@ function locationsOf(...cluster: Parameters<typeof locate>): WatchedCluster['pla
   }
 }
 
-/** Returns every cluster whose deployment has come to its end at least once. */
+const select = {
+  id: true,
+  name: true,
+  updatedAt: true,
+  ...layoutInclude,
+  restartMarks: { select: { alias: true, revision: true } },
+} as const;
+
+/** The last result for each cluster, with the rows that it came from. */
+const known = () =>
+  singleton('watched-clusters', () => new Map<string, { from: string; cluster?: WatchedCluster }>());
+
+async function readCluster(id: string): Promise<WatchedCluster | undefined> {
+  const cluster = await db().cluster.findUnique({ where: { id }, select: { ...select, spec: true } });
+  const spec = ClusterSpec.safeParse(cluster?.spec);
+  if (!cluster || !spec.success) return undefined;
+  const { nodes, ha } = spec.data;
+  return {
+    id,
+    name: cluster.name,
+    nodes,
+    ha: ha || nodes.filter(({ role }) => role === 'controller').length > 1,
+    places: locationsOf(rowsOf(cluster), spec.data, hostsOf(cluster)),
+    restartFor: new Map(cluster.restartMarks.map(({ alias, revision }) => [alias, revision])),
+  };
+}
+
+/** Returns every cluster that has been deployed. An unchanged cluster is the same object as last time, because parsing specs is costly. */
 export async function watchedClusters(): Promise<WatchedCluster[]> {
-  const clusters = await db().cluster.findMany({
-    where: { deployedAt: { not: null } },
-    include: { ...layoutInclude, restartMarks: { select: { alias: true, revision: true } } },
-  });
-  return clusters.flatMap((cluster) => {
-    const spec = ClusterSpec.safeParse(cluster.spec);
-    if (!spec.success) return [];
-    const { nodes, ha } = spec.data;
-    return {
-      id: cluster.id,
-      name: cluster.name,
-      nodes,
-      ha: ha || nodes.filter(({ role }) => role === 'controller').length > 1,
-      places: locationsOf(rowsOf(cluster), spec.data, hostsOf(cluster)),
-      restartFor: new Map(cluster.restartMarks.map(({ alias, revision }) => [alias, revision])),
-    };
-  });
+  const rows = await db().cluster.findMany({ where: { deployedAt: { not: null } }, select });
+  const all: WatchedCluster[] = [];
+  for (const row of rows) {
+    const from = JSON.stringify(row);
+    const before = known().get(row.id);
+    const cluster = before?.from === from ? before.cluster : await readCluster(row.id);
+    known().set(row.id, { from, cluster });
+    if (cluster) all.push(cluster);
+  }
+  for (const id of known().keys()) if (!rows.some((row) => row.id === id)) known().delete(id);
+  return all;
 }

@@ -6,6 +6,8 @@ export class Loop {
   private stopped = false;
   private again = false;
   private running = false;
+  /** Shortens the first wait, so that many loops that start together do not keep working at the same moment. */
+  private share = 0.1 + 0.9 * Math.random();
   private timer: NodeJS.Timeout | undefined;
 
   constructor(
@@ -37,7 +39,8 @@ export class Loop {
       .finally(() => {
         this.running = false;
         if (this.stopped) return;
-        const rest = this.again ? 0 : Math.max(0, began + this.intervalMs() - performance.now());
+        const rest = this.again ? 0 : Math.max(0, began + this.share * this.intervalMs() - performance.now());
+        this.share = 1;
         this.timer = setTimeout(() => this.turn(), rest);
       });
   }

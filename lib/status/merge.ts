@@ -1,11 +1,11 @@
 import { dequal } from 'dequal/lite';
 import type { Site } from '@/lib/dolphindb/errors';
 import type { ClusterNode } from '@/lib/dolphindb/perf';
-import { type Figure, metricNames, type NodeMetric } from '@/lib/dolphindb/perf-columns';
 import type { Text } from '@/lib/text';
 import type { NodeSpec } from '@/lib/topology/spec';
 import { type CallSeen, decide, type PortSeen, type ProcessSeen } from './decide';
-import type { ClusterStatus, NodeHealth, NodeStatus } from './types';
+import { figuresOf } from './node-figures';
+import type { ClusterStatus, NodeStatus } from './types';
 
 /** The current observations of a cluster. Expired ones are absent. */
 export interface Observed {
@@ -44,16 +44,6 @@ export function allNodes(nodes: NodeSpec[], rows: ClusterNode[]): Node[] {
   return [...known, ...foreign];
 }
 
-const withoutProcess = new Set<NodeHealth>(['stopped', 'unreachable', 'unknown']);
-
-function figuresOf(row: Row, before: NodeStatus | undefined, health: NodeHealth): NodeStatus['figures'] {
-  const old = before?.figures ?? {};
-  const source: Partial<Record<NodeMetric, Figure>> = row && row.state !== 0 ? row : old;
-  const names = metricNames.filter((name) => (row && name in row) || name in old);
-  const gone = withoutProcess.has(health);
-  return Object.fromEntries(names.map((name) => [name, gone ? null : (source[name] ?? null)]));
-}
-
 /** Returns the controllers that a server before 2.00.7 leaves out: its table marks no leader and lists no other controller. */
 export function unlistedControllers(nodes: NodeSpec[], rows: ClusterNode[]): string[] {
   const [own, ...others] = rows.filter(({ role }) => role === 'controller');
@@ -70,38 +60,39 @@ function isAt(node: { alias: string; host: string; port: number }, site: Site): 
   return node.alias === site.alias || (node.host === site.host && node.port === site.port);
 }
 
+/** Avoids spreads, because it runs for every node in every poll. */
 function nodeStatus(node: Node, all: Observed, answering: Set<string>, before?: NodeStatus): NodeStatus {
   const { alias, row, spec } = node;
+  const port = all.ports.get(alias);
   const { health, evidence } = decide({
     now: all.now,
-    ...(row && all.table ? { row: { state: row.state, from: all.table.from } } : {}),
-    ...present('port', all.ports.get(alias)),
-    ...present('call', all.calls.get(alias)),
-    ...present('process', all.processes.get(alias)),
+    row: row && all.table && { state: row.state, from: all.table.from },
+    port,
+    call: all.calls.get(alias),
+    process: all.processes.get(alias),
     hostAnswers: answering.has(node.host),
-    ...present('before', before?.health),
+    before: before?.health,
   });
-  const restartFor = all.restartFor.get(alias);
   const lasts = before?.health === health;
-  const witnessed = lasts ? before.witnessed : before !== undefined && before.health !== 'unknown';
-  return {
+  const status: NodeStatus = {
     alias,
     role: row && row.role !== 'unknown' ? row.role : (spec?.role ?? 'unknown'),
     host: node.host,
     port: node.port,
-    ...present('throughSsh', all.ports.get(alias)?.throughSsh),
     health,
     since: lasts ? before.since : all.now,
-    ...(witnessed && { witnessed: true as const }),
-    ...(evidence ? { evidence } : {}),
     isLeader: leaderMark(node, all),
     agent: row ? (row.agentSite.split(':')[2] ?? '') : (before?.agent ?? ''),
     zone: row?.zone || (spec?.zone ?? ''),
     computeGroup: row?.computeGroup || (spec?.computeGroup ?? ''),
     publicNames: row && row.publicNames.length > 0 ? row.publicNames : (before?.publicNames ?? []),
-    figures: figuresOf(row, before, health),
-    ...(restartFor === undefined ? {} : { restartFor }),
+    figures: figuresOf(row, before?.figures ?? {}, health),
   };
+  if (port?.throughSsh) status.throughSsh = true;
+  if (lasts ? before.witnessed : before !== undefined && before.health !== 'unknown') status.witnessed = true;
+  if (evidence) status.evidence = evidence;
+  if (all.restartFor.has(alias)) status.restartFor = all.restartFor.get(alias);
+  return status;
 }
 
 function present<K extends string, V>(key: K, value: V | undefined): { [P in K]?: V } {
@@ -189,7 +180,7 @@ export function mergeStatus(all: Observed, before?: ClusterStatus): ClusterStatu
   const merged = nodes.map((node) => {
     const was = old.get(node.alias);
     const is = nodeStatus(node, all, answering, was);
-    return was && dequal(was, is) ? was : is;
+    return was?.figures === is.figures && dequal(was, is) ? was : is;
   });
   const { table } = all;
   const leader = leaderOf(merged, table);

@@ -35,6 +35,8 @@ export class ClusterPoller {
   private readonly processes = new ProcessWatch();
   private link: LeaderLink;
   private table: Observed['table'];
+  /** Aliases that the table lists as online. */
+  private online = new Set<string>();
   private facts: LeaderFacts = {};
   private factsOf = { site: '', at: 0 };
   private watchers = 0;
@@ -61,6 +63,7 @@ export class ClusterPoller {
 
   /** Takes over what the inventory says now. */
   update(cluster: WatchedCluster): void {
+    if (cluster === this.cluster) return;
     const moved = JSON.stringify(controllersOf(cluster)) !== JSON.stringify(controllersOf(this.cluster));
     this.cluster = cluster;
     if (moved) {
@@ -117,6 +120,7 @@ export class ClusterPoller {
     const at = Date.now();
     const { source, leader, nodes } = inspect;
     this.table = source === 'none' ? undefined : { at, from: source, rows: nodes, leader };
+    this.online = new Set(this.table?.rows.filter((row) => row.online).map(({ alias }) => alias));
     for (const { alias, address, port } of controllersOf(this.cluster)) {
       const answer = inspect.asked.get(siteKey({ host: address, port }));
       if (answer) this.calls.note(alias, answer, at);
@@ -134,7 +138,7 @@ export class ClusterPoller {
 
   private async probe(): Promise<void> {
     const nodes: NamedAddress[] = allNodes(this.cluster.nodes, this.table?.rows ?? []);
-    const suspect = (alias: string) => this.table?.rows.find((row) => row.alias === alias)?.online !== true;
+    const suspect = (alias: string) => !this.online.has(alias);
     const unlisted = unlistedControllers(this.cluster.nodes, this.table?.rows ?? []);
     // An open probe stays open when the network is cut, so an unanswered call asks for a new one.
     const reprobe = (alias: string) =>
@@ -144,7 +148,8 @@ export class ClusterPoller {
     const open = nodes.filter(({ alias }) => this.ports.seen.get(alias)?.result === 'accepts');
     const asked = this.watchers > 0 ? open : open.filter(({ alias }) => suspect(alias));
     void this.calls.round(asked, suspect, () => this.soon(), this.watchers > 0);
-    this.soon();
+    // While a controller answers, its next poll rebuilds the status anyway. Changes were reported above.
+    if (!this.table) this.soon();
   }
 
   /** Coalesces simultaneous updates into one rebuild of the status. */

@@ -9,9 +9,11 @@ const PARALLEL = 128;
 
 const HOLD_MS = 60_000;
 
-interface Held {
+const ACCEPTS: Inspection = { result: 'accepts' };
+const ACCEPTS_THROUGH_SSH: Inspection = { result: 'accepts', throughSsh: true };
+
+interface Held extends Address {
   stream: Duplex;
-  site: string;
   /** As `performance.now()`. */
   since: number;
 }
@@ -40,16 +42,19 @@ export class PortWatch {
     suspect: (alias: string) => boolean,
     changed: () => void,
   ): Promise<void> {
-    await pMap(
-      nodes,
-      async (node) => {
-        const inspect = await this.look(node, suspect(node.alias));
-        const seen = portSeen(this.seen.get(node.alias), inspect, Date.now());
-        this.seen.set(node.alias, seen);
-        if (seen.times <= 2) changed();
-      },
-      { concurrency: PARALLEL },
-    );
+    const note = (alias: string, inspection: Inspection): void => {
+      const seen = portSeen(this.seen.get(alias), inspection, Date.now());
+      this.seen.set(alias, seen);
+      if (seen.times <= 2) changed();
+    };
+    const due: NamedAddress[] = [];
+    for (const node of nodes) {
+      if (!this.isOpen(node) || suspect(node.alias)) due.push(node);
+      else note(node.alias, this.seen.get(node.alias)?.throughSsh ? ACCEPTS_THROUGH_SSH : ACCEPTS);
+    }
+    await pMap(due, async (node) => note(node.alias, await this.probe(node, suspect(node.alias))), {
+      concurrency: PARALLEL,
+    });
     this.roundAt = Date.now();
     const present = new Set(nodes.map(({ alias }) => alias));
     for (const alias of this.seen.keys()) if (!present.has(alias)) this.seen.delete(alias);
@@ -62,19 +67,24 @@ export class PortWatch {
     for (const alias of this.held.keys()) this.release(alias);
   }
 
-  private async look(node: NamedAddress, isSuspect: boolean): Promise<Inspection> {
-    const { alias } = node;
-    const site = `${node.host}:${node.port}`;
+  private isOpen({ alias, host, port }: NamedAddress): boolean {
     const held = this.held.get(alias);
-    const isOpen = held?.site === site && !held.stream.destroyed && performance.now() - held.since < HOLD_MS;
-    if (isOpen && !isSuspect)
-      return { result: 'accepts', ...(this.seen.get(alias)?.throughSsh && { throughSsh: true }) };
+    return (
+      held?.host === host &&
+      held.port === port &&
+      !held.stream.destroyed &&
+      performance.now() - held.since < HOLD_MS
+    );
+  }
+
+  private probe(node: NamedAddress, isSuspect: boolean): Promise<Inspection> {
+    const { alias, host, port } = node;
     this.release(alias);
     return probePort(node, PROBE_MS, (stream) => {
       const end = () => stream.destroy();
       stream.on('error', end).on('end', end).resume();
       if (isSuspect || this.closed) end();
-      else this.held.set(alias, { stream, site, since: performance.now() });
+      else this.held.set(alias, { stream, host, port, since: performance.now() });
     });
   }
 

@@ -9,18 +9,33 @@ const MOST_BYTES = 24 * 2 ** 20;
 const WIDTH = metricNames.length;
 const LEAST_POINTS = 60;
 
-/** A ring buffer of a node's recent metrics. Single precision is enough for charts. */
+/** A ring buffer of a node's recent metrics. Single precision is enough for charts. It grows to `most` points only while polls come that often. */
 class Ring {
-  private readonly times: Float64Array;
-  private readonly values: Float32Array;
+  private times = new Float64Array(LEAST_POINTS + 2);
+  private values = new Float32Array(this.points * WIDTH);
   private written = 0;
 
-  constructor(readonly points: number) {
-    this.times = new Float64Array(points);
-    this.values = new Float32Array(points * WIDTH);
+  constructor(readonly most: number) {}
+
+  private get points(): number {
+    return this.times.length;
+  }
+
+  private grow(): void {
+    const points = Math.min(this.most, 2 * this.points);
+    const [times, values] = [new Float64Array(points), new Float32Array(points * WIDTH)];
+    for (let n = 0; n < this.points; n++) {
+      const slot = (this.written + n) % this.points;
+      times[n] = this.times[slot] ?? 0;
+      values.set(this.values.subarray(slot * WIDTH, (slot + 1) * WIDTH), n * WIDTH);
+    }
+    this.written = this.points;
+    [this.times, this.values] = [times, values];
   }
 
   add(at: number, figures: NodeStatus['figures']): void {
+    const oldest = this.times[this.written % this.points] ?? 0;
+    if (this.written >= this.points && this.points < this.most && at - oldest < RECENT_S) this.grow();
     const slot = this.written++ % this.points;
     this.times[slot] = at;
     metricNames.forEach((name, column) => {
@@ -65,9 +80,9 @@ export class RecentFigures {
     for (const alias of this.rings.keys()) if (!present.has(alias)) this.rings.delete(alias);
     for (const { alias, figures } of nodes) {
       const known = this.rings.get(alias);
-      const ring = known && known.points >= points ? known : new Ring(points);
+      const ring = known && known.most >= points ? known : new Ring(points);
       if (ring !== known) this.rings.set(alias, ring);
-      if (at - ring.last >= (RECENT_S / ring.points) * 0.9) ring.add(at, figures);
+      if (at - ring.last >= (RECENT_S / ring.most) * 0.9) ring.add(at, figures);
     }
   }
 

@@ -749,6 +749,8 @@ CREATE INDEX "AuditEntry_at_idx" ON "AuditEntry"("at");
 
 CREATE INDEX "AuditEntry_action_idx" ON "AuditEntry"("action");
 
+CREATE INDEX "AuditEntry_objectId_idx" ON "AuditEntry"("objectId");
+
 CREATE INDEX "NodeSample_resolutionS_at_idx" ON "NodeSample"("resolutionS", "at");
 
 CREATE UNIQUE INDEX "ConfigRevision_clusterId_number_key" ON "ConfigRevision"("clusterId", "number");

@@ -1,0 +1,126 @@
+import { type ChildProcess, fork } from 'node:child_process';
+import { once } from 'node:events';
+import { setTimeout as wait } from 'node:timers/promises';
+import { db } from '@/lib/db/client';
+import { storeCluster } from '@/lib/testing/rows';
+import { databaseEnv } from '@/lib/testing/test-database';
+import { arrange } from '../e2e/support/arrange';
+import { seedAudit, seedMetrics } from './fleet-history';
+import { benchData, benchDeck } from './status-deck';
+import { cpuSeconds, rssMegabytes, stay } from './status-scale';
+import { simulatedSpec } from './status-simulation';
+import { Tab } from './status-tab';
+
+const SECONDS = Number(process.env.BENCH_SECONDS ?? 60);
+const CLUSTERS = Number(process.env.BENCH_CLUSTERS ?? 100);
+/** A week of metrics takes about 170 MB per cluster. */
+const WITH_HISTORY = Number(process.env.BENCH_HISTORY ?? 10);
+const TABS = 10;
+const PER_PROCESS = 50;
+const PAGE_ROUNDS = 20;
+
+type Deck = Awaited<ReturnType<typeof benchDeck>>;
+
+const p95 = (values: number[]): string =>
+  (values.toSorted((a, b) => a - b)[Math.ceil(values.length * 0.95) - 1] ?? 0).toFixed(0).padStart(6);
+
+async function measureLoad(what: string, pid: number): Promise<void> {
+  const [cpu, from] = [cpuSeconds(pid), performance.now()];
+  let peak = 0;
+  for (let second = 0; second < SECONDS; second++, await wait(1000)) peak = Math.max(peak, rssMegabytes(pid));
+  const percent = ((cpuSeconds(pid) - cpu) / (performance.now() - from)) * 100_000;
+  console.log(`  ${what.padEnd(28)} ${percent.toFixed(1).padStart(6)} % CPU, at most ${peak.toFixed(0)} MB`);
+}
+
+/** The first request of each page loads its code, and does not count. */
+async function measurePages({ url, cookie }: Deck, clusterId: string): Promise<void> {
+  const week = `from=${Date.now() - 7 * 86_400_000}&to=${Date.now()}`;
+  const paths = {
+    Clusters: '/clusters',
+    Overview: `/clusters/${clusterId}`,
+    Hosts: '/hosts',
+    Alerts: '/alerts',
+    Runs: '/runs',
+    Audit: '/audit',
+    'Audit, search without a hit': '/audit?text=nobody',
+    'a week of one node': `/api/clusters/${clusterId}/history?alias=dn1-5&metrics=cpuUsage&${week}`,
+  };
+  for (const [name, path] of Object.entries(paths)) {
+    const times: number[] = [];
+    for (let round = 0; round <= PAGE_ROUNDS; round++) {
+      const from = performance.now();
+      const answer = await fetch(url + path, { headers: { cookie }, redirect: 'error' });
+      await answer.arrayBuffer();
+      if (!answer.ok) throw new Error(`${path} answered ${answer.status}.`);
+      times.push(performance.now() - from);
+    }
+    console.log(`  ${name.padEnd(28)} ${p95(times.slice(1))} ms (p95)`);
+  }
+}
+
+async function measureDeaths(tabs: Tab[], simulation: ChildProcess | undefined): Promise<void> {
+  const die = async (tab: Tab, at: number): Promise<number[]> => {
+    const times: number[] = [];
+    for (const alias of ['dn4-4', 'dn5-5', 'dn6-6', 'dn7-7']) {
+      await wait(Math.random() * 2000);
+      simulation?.send([at, alias]);
+      const from = Date.now();
+      times.push((await tab.shows(`${alias} is down`, () => tab.health(alias) === 'stopped')) - from);
+    }
+    return times;
+  };
+  console.log(
+    `  ${'a dead node is shown'.padEnd(28)} ${p95((await Promise.all(tabs.map(die))).flat())} ms (p95)`,
+  );
+}
+
+/** Clusters of 100 simulated nodes, with a week of metrics and a million audit entries. */
+export async function benchFleet(): Promise<void> {
+  const dataDir = benchData();
+  await arrange(dataDir);
+  Object.assign(process.env, await databaseEnv(dataDir));
+  const database = process.env.DECK_TEST_DATABASE ?? 'sqlite';
+  delete process.env.DECK_TEST_DATABASE;
+  const ids: string[] = [];
+  for (let at = 0; at < CLUSTERS; at++) {
+    const spec = simulatedSpec(10, at);
+    const { clusterId } = await storeCluster(spec, { name: `cluster-${at + 1}`, deployedAt: new Date() });
+    if (at < WITH_HISTORY)
+      await seedMetrics(
+        clusterId,
+        spec.nodes.map(({ alias }) => alias),
+      );
+    ids.push(clusterId);
+  }
+  await seedAudit();
+  const simulations = Array.from({ length: Math.ceil(CLUSTERS / PER_PROCESS) }, (_, at) =>
+    fork(
+      'bench/fleet-simulation.ts',
+      [at * PER_PROCESS, Math.min(PER_PROCESS, CLUSTERS - at * PER_PROCESS)].map(String),
+    ),
+  );
+  await Promise.all(simulations.map((child) => once(child, 'message')));
+  const deck = await benchDeck(dataDir);
+  const tabs: Tab[] = [];
+  try {
+    if (process.env.BENCH_STAY || process.env.BENCH_RUN) return await stay(deck.url, ids[0] as string);
+    console.log(`\n${CLUSTERS} clusters of 100 nodes on ${database}, ${SECONDS} s each`);
+    await wait(15_000);
+    await measureLoad('nobody watches', deck.pid);
+    for (const id of ids.slice(0, TABS)) {
+      const tab = new Tab(deck, id);
+      tabs.push(tab);
+      await tab.shows('every node runs', ({ nodes }) => nodes.every(({ health }) => health === 'running'));
+      await tab.show(tab.picture?.nodes.slice(0, 40).map(({ alias }) => alias) ?? []);
+    }
+    await measureLoad(`${tabs.length} open pages`, deck.pid);
+    await measurePages(deck, ids[0] as string);
+    await measureDeaths(tabs, simulations[0]);
+    console.log(`  ${'memory at the end'.padEnd(28)} ${rssMegabytes(deck.pid).toFixed(0).padStart(6)} MB`);
+  } finally {
+    for (const tab of tabs) tab.close();
+    await deck.remove();
+    for (const child of simulations) child.disconnect();
+    await db().$disconnect();
+  }
+}

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { arrangeFleet, conditionOf } from './fleet';
+
+const row = (name: string, running: number | undefined, more = {}, alerts = 0) => {
+  const glance = { source: 'leader', leader: 'c1', counts: { datanode: { running, total: 6 } }, ...more };
+  return {
+    name,
+    version: name === 'tick' ? '3.00.2' : '2.00.11',
+    alerts,
+    ...conditionOf(running === undefined ? undefined : glance),
+  };
+};
+const rows = [
+  row('archive', 6),
+  row('bonds', 5),
+  row('fx', 6, {}, 2),
+  row('new', undefined),
+  row('options', 3),
+  row('risk', 0),
+  row('tick', 4, { source: 'controller', leader: null, quorum: { alive: 1, total: 3 } }),
+];
+const names = (text: string, onlyProblems = false) =>
+  arrangeFleet(rows, text, onlyProblems).map(({ name }) => name);
+
+test('the worst clusters come first', () => {
+  expect(names('')).toEqual(['tick', 'risk', 'options', 'bonds', 'new', 'fx', 'archive']);
+});
+
+test('the filter matches names and versions, in any case and width', () => {
+  expect(names(' ＲＩ ')).toEqual(['risk']);
+  expect(names('3.00')).toEqual(['tick']);
+  expect(names('on 2.00')).toEqual(['options', 'bonds']);
+  expect(names('', true)).toEqual(['tick', 'risk', 'options', 'bonds', 'new', 'fx']);
+});
