@@ -1,0 +1,63 @@
+import { once } from 'node:events';
+import net from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import tls from 'node:tls';
+
+export interface Receiver {
+  host: string;
+  port: number;
+  tls?: { ca?: string; cert?: string; key?: string };
+}
+
+const TIMEOUT_MS = 20_000;
+/** A server that rejects a sender or its messages hangs up. This is how long Deck waits for that. */
+const HOLD_MS = 300;
+
+async function exchange(
+  { host, port, tls: secure }: Receiver,
+  text: string,
+  timeoutMs: number,
+): Promise<void> {
+  const socket = secure
+    ? tls.connect({ host, port, ...secure, ...(net.isIP(host) ? {} : { servername: host }) })
+    : net.connect({ host, port });
+  const late = new Error(
+    `the server did not read the messages and close the connection within ${timeoutMs / 1000} s`,
+  );
+  const unreachable = new Error(`no connection within ${timeoutMs / 1000} s`);
+  const timer = setTimeout(() => socket.destroy(socket.connecting ? unreachable : late), timeoutMs);
+  try {
+    const closed = once(socket.resume(), 'end');
+    const hungUp = closed.then(() => Promise.reject(new Error('the server closed the connection early')));
+    await Promise.race([once(socket, secure ? 'secureConnect' : 'connect'), hungUp]);
+    await Promise.race([
+      new Promise((written) => socket.write(text, written)).then(() => sleep(HOLD_MS)),
+      hungUp,
+    ]);
+    socket.end();
+    await closed;
+  } finally {
+    clearTimeout(timer);
+    socket.destroy();
+  }
+}
+
+/**
+ * Resolves once the server has read every frame. Syslog has no acknowledgement, so Deck closes its side and waits for the server to
+ * close the other: a server that dies with unread data resets the connection instead. A second connection shows that the server did
+ * not die with the messages in its memory.
+ */
+export async function sendFrames(
+  receiver: Receiver,
+  frames: string[],
+  timeoutMs = TIMEOUT_MS,
+): Promise<void> {
+  await exchange(receiver, frames.join(''), timeoutMs);
+  await exchange(receiver, '', timeoutMs);
+}
+
+/** Returns why sending failed, in one line. A host with several addresses fails with an empty message. */
+export function failureOf(error: unknown): string {
+  const { message, code } = error as NodeJS.ErrnoException;
+  return (message || String(code)).trim().slice(0, 300);
+}
