@@ -85,8 +85,21 @@ export function AlertWords({ alert, remedy }: { alert: AlertRow; remedy?: boolea
         {t(alert.message)}
       </p>
       {alert.seen ? <p className="break-all font-mono text-[12px] text-muted">{alert.seen}</p> : null}
+      {alert.withheld ? <Badge>{t({ en: 'silenced, not sent', zh: '已静默，未发送' })}</Badge> : null}
       {remedy ? <p className="text-[13px]">→ {t(kinds[alert.rule].remedy)}</p> : null}
     </>
+  );
+}
+
+/** Opens the form for a silence with the scope of this alert. */
+export function SilenceLink({ alert: { cluster, rule, subject } }: { alert: AlertRow }) {
+  const t = useT();
+  if (!cluster) return null;
+  const query = new URLSearchParams({ clusterId: cluster.id, rule, subject });
+  return (
+    <Link className={`${link} mt-1 block text-[13px]`} href={`/alerts/silences?${query}`}>
+      {t({ en: 'Silence…', zh: '静默…' })}
+    </Link>
   );
 }
 

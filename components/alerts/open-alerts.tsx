@@ -16,7 +16,7 @@ import { useWhen } from '@/components/ui/time';
 import type { AlertRow, OpenAlerts } from '@/lib/alerts/view';
 import { span } from '@/lib/format/when';
 import { useT } from '@/lib/i18n/client';
-import { AlertWords, ClusterLink, SeverityBadge, SubjectLink } from './alert-cells';
+import { AlertWords, ClusterLink, SeverityBadge, SilenceLink, SubjectLink } from './alert-cells';
 
 type Acknowledge = Action<{ id: string }, void>;
 
@@ -131,6 +131,7 @@ function OpenTable({ alerts, now: listed, aheadMs, onAcknowledge, busy }: TableP
           </Td>
           <Td className="whitespace-nowrap">
             <Acknowledged alert={alert} onAcknowledge={onAcknowledge} busy={busy} />
+            {onAcknowledge ? <SilenceLink alert={alert} /> : null}
           </Td>
         </tr>
       ))}

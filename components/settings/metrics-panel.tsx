@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { type Action, useAction } from '@/components/form/use-action';
-import { Button } from '@/components/ui/button';
+import { Button, buttonClass } from '@/components/ui/button';
 import { CopyButton } from '@/components/ui/copy-button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
@@ -64,6 +64,12 @@ export function MetricsPanel({ enabled, create, remove }: Props) {
               {t({ en: 'Turn off', zh: '关闭' })}
             </Button>
           ) : null}
+          <a className={buttonClass()} href="/api/monitoring/deck-rules.yml" download>
+            {t({ en: 'Download alert rules', zh: '下载告警规则' })}
+          </a>
+          <a className={buttonClass()} href="/api/monitoring/deck-dashboard.json" download>
+            {t({ en: 'Download Grafana dashboard', zh: '下载 Grafana 仪表盘' })}
+          </a>
         </div>
       </div>
     </Panel>

@@ -1,5 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
+import { type Access, visibleClusters } from '@/lib/access';
 import { type Actor, about, writeAudit } from '@/lib/audit/write';
 import { db, type Tx } from '@/lib/db/client';
 import type { AlertSilence } from '@/lib/db/generated/client';
@@ -111,12 +112,13 @@ export async function endSilence(
   emitAlertsChange();
 }
 
-/** Returns the silences that apply to these clusters: those in force, and those that ended in the last week. */
-export async function listSilences(clusterIds: string[], now = new Date()): Promise<SilenceRow[]> {
+/** Returns the silences that the user may see: those in force, and those that ended in the last week. */
+export async function listSilences(access: Access, now = new Date()): Promise<SilenceRow[]> {
+  const visible = visibleClusters(access);
   const rows = await db().alertSilence.findMany({
     where: {
       endsAt: { gt: new Date(now.getTime() - 7 * 86_400_000) },
-      OR: [{ clusterId: null }, { clusterId: { in: clusterIds } }],
+      ...(visible && { OR: [{ clusterId: null }, { clusterId: visible }] }),
     },
     include: { cluster: { select: { id: true, name: true } } },
     orderBy: [{ endsAt: 'desc' }, { id: 'asc' }],
@@ -127,4 +129,13 @@ export async function listSilences(clusterIds: string[], now = new Date()): Prom
     endsAt: endsAt.toISOString(),
     active: endsAt > now,
   }));
+}
+
+/** Returns the clusters whose alerts the user may silence. */
+export function silenceableClusters(access: Access): Promise<{ id: string; name: string }[]> {
+  return db().cluster.findMany({
+    where: { id: visibleClusters(access, 'operator') },
+    select: { id: true, name: true },
+    orderBy: { name: 'asc' },
+  });
 }

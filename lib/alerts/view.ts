@@ -17,6 +17,8 @@ export interface AlertRow {
   clearedAt?: string;
   acknowledgedAt?: string;
   acknowledgedBy?: string;
+  /** A silence has kept it from being sent. */
+  withheld?: boolean;
 }
 
 export interface OpenAlerts {

@@ -21,8 +21,7 @@ const asciiJson = (value: unknown): string =>
 
 /** Shortens long strings and lists, at any depth. */
 function shortened(value: unknown, most: number): unknown {
-  if (typeof value === 'string')
-    return value.length > most ? `${value.slice(0, most).toWellFormed()}...` : value;
+  if (typeof value === 'string') return value.length > most ? `${value.slice(0, most)}...` : value;
   if (Array.isArray(value)) return value.slice(0, most).map((item) => shortened(item, most));
   if (value === null || typeof value !== 'object') return value;
   const entries = Object.entries(value).slice(0, most);

@@ -3,7 +3,8 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { freePort, untilListening } from './loopback';
+import { freePort } from '@/e2e/support/free-port';
+import { untilListening } from './loopback';
 
 /** Returns a real rsyslog on a loopback port. With `tls` it accepts only clients that show its own certificate. */
 export async function rsyslog({ tls = false } = {}) {

@@ -1,0 +1,17 @@
+'use server';
+
+import { z } from 'zod';
+import { createSilence, endSilence, SilenceInput } from '@/lib/alerts/silences';
+import { defineAction } from '@/lib/auth/action';
+import { asChange } from '../../change';
+
+const page = '/alerts/silences';
+
+// Without a cluster, a silence covers all of them and needs the Deck-wide role.
+export const createSilenceAction = defineAction('operator', SilenceInput, asChange(createSilence, page));
+
+export const endSilenceAction = defineAction(
+  'operator',
+  SilenceInput.pick({ clusterId: true }).extend({ id: z.string() }),
+  asChange(endSilence, page),
+);

@@ -1,0 +1,24 @@
+import { SilencesPanel } from '@/components/alerts/silences-panel';
+import { can } from '@/lib/access';
+import { listSilences, SilenceInput, silenceableClusters } from '@/lib/alerts/silences';
+import { pageUser } from '@/lib/auth/session';
+import { createSilenceAction, endSilenceAction } from './actions';
+
+/** The Silence link of an open alert passes its scope. */
+const Scope = SilenceInput.pick({ rule: true, subject: true }).extend({
+  clusterId: SilenceInput.shape.clusterId.unwrap(),
+});
+
+export default async function SilencesPage({ searchParams }: { searchParams: Promise<unknown> }) {
+  const { access } = await pageUser('viewer', 'any');
+  return (
+    <SilencesPanel
+      rows={await listSilences(access)}
+      clusters={await silenceableClusters(access)}
+      maySilenceAll={can(access, 'operator')}
+      suggested={Scope.safeParse(await searchParams).data}
+      create={createSilenceAction}
+      end={endSilenceAction}
+    />
+  );
+}

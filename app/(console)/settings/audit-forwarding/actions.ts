@@ -1,0 +1,12 @@
+'use server';
+
+import { defineAction } from '@/lib/auth/action';
+import { saveReceiver, testReceiver } from '@/lib/syslog/receiver';
+import { ReceiverInput } from '@/lib/syslog/schemas';
+import { asChange } from '../../change';
+
+const page = '/settings/audit-forwarding';
+
+export const saveSyslogAction = defineAction('administrator', ReceiverInput, asChange(saveReceiver, page));
+
+export const testSyslogAction = defineAction('administrator', ReceiverInput, asChange(testReceiver));

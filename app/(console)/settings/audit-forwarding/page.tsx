@@ -1,0 +1,30 @@
+import type { Metadata } from 'next';
+import { SyslogForm } from '@/components/settings/syslog-form';
+import { SyslogState } from '@/components/settings/syslog-state';
+import { PageHeader } from '@/components/ui/panel';
+import { pageUser } from '@/lib/auth/session';
+import { getT } from '@/lib/i18n/locale';
+import { forwardingView } from '@/lib/syslog/receiver';
+import { saveSyslogAction, testSyslogAction } from './actions';
+
+export const metadata: Metadata = { title: 'Audit forwarding · 审计转发' };
+
+export default async function AuditForwardingPage() {
+  await pageUser('administrator');
+  const [t, view] = await Promise.all([getT(), forwardingView()]);
+  return (
+    <>
+      <PageHeader
+        title={t({ en: 'Audit forwarding', zh: '审计转发' })}
+        lead={t({
+          en: 'Deck can send every audit entry to your syslog server. Entries wait in Deck while the server is down.',
+          zh: 'Deck 可将每条审计记录发送到 syslog 服务器。服务器不可用期间，记录会在 Deck 中排队等待。',
+        })}
+      />
+      <div className="flex max-w-3xl flex-col gap-4">
+        {view ? <SyslogState view={view} /> : null}
+        <SyslogForm saved={view} save={saveSyslogAction} test={testSyslogAction} />
+      </div>
+    </>
+  );
+}

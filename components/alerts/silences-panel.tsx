@@ -1,0 +1,106 @@
+'use client';
+
+import { BellOff } from 'lucide-react';
+import { useState } from 'react';
+import { RemoveDialog } from '@/components/form/remove-dialog';
+import type { Action } from '@/components/form/use-action';
+import { Badge } from '@/components/ui/badge';
+import { Button } from '@/components/ui/button';
+import { Dialog } from '@/components/ui/dialog';
+import { EmptyState, Panel } from '@/components/ui/panel';
+import { Table, Td } from '@/components/ui/table';
+import { Time } from '@/components/ui/time';
+import { kinds } from '@/lib/alerts/kinds';
+import type { SilenceRow } from '@/lib/alerts/silences';
+import { useT } from '@/lib/i18n/client';
+import { type SilenceChoices, SilenceForm } from './silence-form';
+
+interface Props extends SilenceChoices {
+  rows: SilenceRow[];
+  end: Action<{ id: string; clusterId?: string }, void>;
+}
+
+const heads = [
+  { en: 'Cluster', zh: '集群' },
+  { en: 'Rule', zh: '规则' },
+  { en: 'Subject', zh: '对象' },
+  { en: 'Reason', zh: '原因' },
+  { en: 'Created by', zh: '创建人' },
+  { en: 'Ends', zh: '结束时间' },
+  { en: 'State', zh: '状态' },
+];
+const addLabel = { en: 'Add silence', zh: '添加静默' };
+const endLabel = { en: 'End silence', zh: '结束静默' };
+
+export function SilencesPanel({ rows, end, ...choices }: Props) {
+  const t = useT();
+  const mayChange = (clusterId: string | undefined) =>
+    choices.maySilenceAll || choices.clusters.some(({ id }) => id === clusterId);
+  const [adding, setAdding] = useState(Boolean(choices.suggested && mayChange(choices.suggested.clusterId)));
+  const [ending, setEnding] = useState<SilenceRow>();
+  const all = t({ en: 'All', zh: '全部' });
+  const add = mayChange(choices.clusters[0]?.id) && (
+    <Button small onClick={() => setAdding(true)}>
+      <BellOff aria-hidden className="size-4" />
+      {t(addLabel)}
+    </Button>
+  );
+  const title = t({ en: 'Silences', zh: '静默' });
+  return (
+    <Panel title={title} actions={add}>
+      {rows.length === 0 ? (
+        <EmptyState title={t({ en: 'No silences', zh: '没有静默' })}>
+          {t({
+            en: 'A silence keeps new alerts from being sent, for example during maintenance. Alerts that are still open when it ends are sent then.',
+            zh: '静默期间（如维护时）不发送新告警。静默结束时仍未恢复的告警会随即发送。',
+          })}
+        </EmptyState>
+      ) : (
+        <Table label={title} heads={heads.map(t)}>
+          {rows.map((row) => (
+            <tr key={row.id}>
+              <Td>{row.cluster?.name ?? all}</Td>
+              <Td>{row.rule ? t(kinds[row.rule].name) : all}</Td>
+              <Td className="max-w-56 break-all">{row.subject ?? all}</Td>
+              <Td className="max-w-80 break-words">{row.reason}</Td>
+              <Td>{row.createdBy}</Td>
+              <Td>
+                <Time at={row.endsAt} exact />
+              </Td>
+              <Td>
+                <div className="flex items-center gap-2">
+                  <Badge tone={row.active ? 'attention' : 'stopped'}>
+                    {t(row.active ? { en: 'active', zh: '生效中' } : { en: 'ended', zh: '已结束' })}
+                  </Badge>
+                  {row.active && mayChange(row.cluster?.id) ? (
+                    <Button small onClick={() => setEnding(row)}>
+                      {t(endLabel)}
+                    </Button>
+                  ) : null}
+                </div>
+              </Td>
+            </tr>
+          ))}
+        </Table>
+      )}
+      <Dialog open={adding} onClose={() => setAdding(false)} title={t(addLabel)}>
+        {adding ? <SilenceForm {...choices} done={() => setAdding(false)} /> : null}
+      </Dialog>
+      <RemoveDialog
+        row={ending}
+        remove={({ id }) => end({ id, clusterId: ending?.cluster?.id })}
+        onClose={() => setEnding(undefined)}
+        title={endLabel}
+        action={endLabel}
+        success={{ en: 'Silence ended.', zh: '静默已结束。' }}
+      >
+        <p>
+          {t({
+            en: 'Deck will send the alerts that this silence withheld if they are still open.',
+            zh: '被此静默拦下且仍未恢复的告警将随即发送。',
+          })}
+        </p>
+      </RemoveDialog>
+    </Panel>
+  );
+}

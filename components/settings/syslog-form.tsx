@@ -1,0 +1,112 @@
+'use client';
+
+import { useState } from 'react';
+import { fieldsOf } from '@/components/form/fields-of';
+import { type Action, useAction } from '@/components/form/use-action';
+import { Button } from '@/components/ui/button';
+import { ErrorNotice } from '@/components/ui/error-notice';
+import { CheckboxField, TextAreaField, TextField } from '@/components/ui/field';
+import { Form } from '@/components/ui/form';
+import { Panel } from '@/components/ui/panel';
+import { useT } from '@/lib/i18n/client';
+import type { ForwardingView, ReceiverInput } from '@/lib/syslog/schemas';
+
+interface Props {
+  saved: ForwardingView | null;
+  save: Action<ReceiverInput, void>;
+  test: Action<ReceiverInput, void>;
+}
+
+const blank = { enabled: true, host: '', port: 6514, tls: true, ca: '', clientCert: '' };
+
+export function SyslogForm({ saved, save, test }: Props) {
+  const t = useT();
+  const [draft, setDraft] = useState(() => {
+    const { enabled, host, port, tls, ca, clientCert } = saved ?? blank;
+    return { enabled, host, port: String(port), tls, ca, clientCert, clientKey: '', sendHistory: false };
+  });
+  const set = (change: Partial<typeof draft>) => setDraft((before) => ({ ...before, ...change }));
+  const field = fieldsOf(draft, set);
+  const input = { ...draft, host: draft.host.trim(), port: Number(draft.port) };
+  const saving = useAction(save, {
+    done: () => set({ clientKey: '', sendHistory: false }),
+    success: { en: 'Saved.', zh: '已保存。' },
+  });
+  const testing = useAction(test, {
+    success: { en: 'The server read the test message.', zh: '服务器已读取测试消息。' },
+  });
+  const start = (action: typeof saving) => {
+    saving.clear();
+    testing.clear();
+    action.run(input);
+  };
+  const pem = { mono: true, rows: 3, spellCheck: false, autoComplete: 'off' };
+  return (
+    <Panel title={t({ en: 'Syslog server', zh: 'Syslog 服务器' })}>
+      <div className="p-4">
+        <Form onSubmit={() => start(saving)}>
+          <div className="grid grid-cols-[1fr_8rem] gap-3">
+            <TextField label={t({ en: 'Host', zh: '主机' })} mono required {...field('host')} />
+            <TextField
+              label={t({ en: 'TCP port', zh: 'TCP 端口' })}
+              type="number"
+              min={1}
+              max={65_535}
+              required
+              {...field('port')}
+            />
+          </div>
+          <CheckboxField checked={draft.tls} onChange={(tls) => set({ tls })}>
+            {t({ en: 'Use TLS', zh: '使用 TLS' })}
+          </CheckboxField>
+          {draft.tls ? (
+            <>
+              <TextAreaField
+                label={t({ en: 'CA certificate (PEM)', zh: 'CA 证书（PEM）' })}
+                help={t({
+                  en: 'Leave empty to trust public certificate authorities.',
+                  zh: '留空则信任公共证书颁发机构。',
+                })}
+                {...pem}
+                {...field('ca')}
+              />
+              <TextAreaField
+                label={t({ en: 'Client certificate (PEM)', zh: '客户端证书（PEM）' })}
+                help={t({ en: 'Needed only if the server requires one.', zh: '仅在服务器要求时填写。' })}
+                {...pem}
+                {...field('clientCert')}
+              />
+              {draft.clientCert ? (
+                <TextAreaField
+                  label={t({ en: 'Client key (PEM)', zh: '客户端私钥（PEM）' })}
+                  help={
+                    saved?.clientCert
+                      ? t({ en: 'Leave empty to keep the saved key.', zh: '留空则保留已保存的私钥。' })
+                      : undefined
+                  }
+                  {...pem}
+                  {...field('clientKey')}
+                />
+              ) : null}
+            </>
+          ) : null}
+          <CheckboxField checked={draft.sendHistory} onChange={(sendHistory) => set({ sendHistory })}>
+            {t({ en: 'Also send all earlier entries', zh: '同时发送全部历史记录' })}
+          </CheckboxField>
+          <CheckboxField checked={draft.enabled} onChange={(enabled) => set({ enabled })}>
+            {t({ en: 'Enabled', zh: '启用' })}
+          </CheckboxField>
+          <ErrorNotice error={saving.error ?? testing.error} />
+          <div className="flex gap-2">
+            <Button type="submit" kind="primary" busy={saving.busy}>
+              {t({ en: 'Save', zh: '保存' })}
+            </Button>
+            <Button busy={testing.busy} onClick={() => start(testing)}>
+              {t({ en: 'Test', zh: '测试' })}
+            </Button>
+          </div>
+        </Form>
+      </div>
+    </Panel>
+  );
+}

@@ -1,0 +1,47 @@
+'use client';
+
+import { useRouter } from 'next/navigation';
+import { useEffect } from 'react';
+import { Notice } from '@/components/ui/notice';
+import { Time } from '@/components/ui/time';
+import { useT } from '@/lib/i18n/client';
+import type { ForwardingView } from '@/lib/syslog/schemas';
+
+const states = {
+  info: { en: 'Forwarding is off.', zh: '转发已关闭。' },
+  ok: { en: 'Forwarding is on.', zh: '转发已开启。' },
+  error: {
+    en: 'Deck cannot deliver audit entries and keeps retrying.',
+    zh: 'Deck 无法发送审计记录，正在持续重试。',
+  },
+};
+
+/** Whether forwarding works and how many entries wait, refreshed every few seconds. */
+export function SyslogState({ view }: { view: ForwardingView }) {
+  const t = useT();
+  const router = useRouter();
+  useEffect(() => {
+    const timer = setInterval(() => router.refresh(), 5000);
+    return () => clearInterval(timer);
+  }, [router]);
+  const { enabled, lastError, backlog, oldestAt, lastSentAt } = view;
+  const kind = enabled ? (lastError ? 'error' : 'ok') : 'info';
+  return (
+    <Notice kind={kind} title={t(states[kind])}>
+      {kind === 'error' ? <p className="break-all font-mono text-[13px]">{lastError}</p> : null}
+      <p>{t({ en: `Entries waiting: ${backlog}`, zh: `待发送记录：${backlog} 条` })}</p>
+      {oldestAt ? (
+        <p>
+          {t({ en: 'Oldest waiting entry: ', zh: '最早的待发送记录：' })}
+          <Time at={oldestAt} />
+        </p>
+      ) : null}
+      {lastSentAt ? (
+        <p>
+          {t({ en: 'Last delivery: ', zh: '最近一次送达：' })}
+          <Time at={lastSentAt} />
+        </p>
+      ) : null}
+    </Notice>
+  );
+}

@@ -1,0 +1,102 @@
+# Alert rules for the metrics that DolphinDB Deck serves at /metrics.
+groups:
+  - name: dolphindb-deck
+    rules:
+      - alert: DeckDown
+        expr: up{job="dolphindb-deck"} == 0 or absent(up{job="dolphindb-deck"})
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "Prometheus cannot scrape Deck."
+          summary_zh: "Prometheus 无法采集 Deck 的指标。"
+      - alert: DeckStatusStale
+        expr: dolphindb_cluster_picture_age_seconds > 120
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "Deck has no recent status of cluster {{ $labels.cluster }}."
+          summary_zh: "Deck 没有集群 {{ $labels.cluster }} 的最新状态。"
+      - alert: DeckBackupOverdue
+        expr: time() - deck_last_backup_timestamp_seconds > 2 * 86400
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "Deck has not backed up its own database for two days."
+          summary_zh: "Deck 已有两天未备份自身数据库。"
+      - alert: DeckCertificateExpiring
+        expr: deck_tls_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "Deck’s HTTPS certificate expires within 14 days."
+          summary_zh: "Deck 的 HTTPS 证书将在 14 天内到期。"
+      - alert: DeckAuditForwardingStalled
+        expr: deck_audit_forwarding_backlog > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "Audit entries are not reaching the syslog server."
+          summary_zh: "审计记录未能送达 syslog 服务器。"
+      - alert: DolphinDBNodeDown
+        expr: dolphindb_node_up == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "Node {{ $labels.node }} of {{ $labels.cluster }} is not running."
+          summary_zh: "{{ $labels.cluster }} 的节点 {{ $labels.node }} 未在运行。"
+      - alert: DolphinDBNoLeader
+        expr: dolphindb_cluster_has_leader == 0 and dolphindb_cluster_quorum_members > 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} has no leader."
+          summary_zh: "集群 {{ $labels.cluster }} 没有 Leader。"
+      - alert: DolphinDBQuorumLost
+        expr: dolphindb_cluster_quorum_alive <= dolphindb_cluster_quorum_members / 2
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Half or more of the controllers of {{ $labels.cluster }} are down."
+          summary_zh: "{{ $labels.cluster }} 至少半数控制节点不可用。"
+      - alert: DolphinDBControllerMissing
+        expr: dolphindb_cluster_quorum_alive < dolphindb_cluster_quorum_members
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "A controller of {{ $labels.cluster }} does not respond."
+          summary_zh: "{{ $labels.cluster }} 有控制节点无响应。"
+      - alert: DolphinDBMemoryHigh
+        expr: dolphindb_node_memory_used_bytes / (dolphindb_node_max_mem_size_bytes > 0) > 0.9
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Node {{ $labels.node }} of {{ $labels.cluster }} uses over 90% of maxMemSize."
+          summary_zh: "{{ $labels.cluster }} 的节点 {{ $labels.node }} 内存使用量超过 maxMemSize 的 90%。"
+      - alert: DolphinDBDiskLow
+        expr: dolphindb_node_disk_free_space_bytes / dolphindb_node_disk_capacity_bytes < 0.1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Node {{ $labels.node }} of {{ $labels.cluster }} has under 10% free disk space."
+          summary_zh: "{{ $labels.cluster }} 的节点 {{ $labels.node }} 磁盘剩余空间不足 10%。"
+      - alert: DolphinDBConnectionsHigh
+        expr: dolphindb_node_connection_num / (dolphindb_node_max_connections > 0) > 0.9
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Node {{ $labels.node }} of {{ $labels.cluster }} uses over 90% of maxConnections."
+          summary_zh: "{{ $labels.cluster }} 的节点 {{ $labels.node }} 连接数超过 maxConnections 的 90%。"
+      - alert: DolphinDBLicenceExpiring
+        expr: dolphindb_cluster_licence_days_left < 30
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "The licence of {{ $labels.cluster }} has under 30 days left."
+          summary_zh: "{{ $labels.cluster }} 的授权许可剩余不足 30 天。"
+      - alert: DolphinDBRestartPending
+        expr: dolphindb_node_restart_needed == 1
+        for: 1d
+        labels: { severity: info }
+        annotations:
+          summary: "Node {{ $labels.node }} of {{ $labels.cluster }} needs a restart to apply its configuration."
+          summary_zh: "{{ $labels.cluster }} 的节点 {{ $labels.node }} 需要重启以应用配置。"

@@ -1,0 +1,80 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { GET } from '@/app/metrics/route';
+import { db } from '@/lib/db/client';
+import { dailyBackupState } from '@/lib/db/daily-backup';
+import { metricNames } from '@/lib/dolphindb/perf-columns';
+import { dataPath } from '@/lib/env';
+import { createMetricsToken } from '@/lib/settings/metrics-token';
+import { statusHub } from '@/lib/status/hub';
+import { newCluster } from '@/lib/testing/runs/database';
+import { withDatabase } from '@/lib/testing/runs/with-database';
+
+const RULES = `${process.cwd()}/docs/prometheus/deck-rules.yml`;
+const rules: { alert: string; expr: string }[] = parse(readFileSync(RULES, 'utf8')).groups[0].rules;
+const dashboard = readFileSync('docs/prometheus/deck-dashboard.json', 'utf8');
+const queries: string[] = JSON.parse(dashboard).panels.flatMap(
+  ({ targets }: { targets: { expr: string }[] }) => targets.map(({ expr }) => expr),
+);
+let clusterId: string;
+let scraped: string;
+
+withDatabase();
+
+/** Scrapes a Deck on which everything is wrong. */
+beforeAll(async () => {
+  clusterId = await newCluster();
+  const figures = {
+    ...Object.fromEntries(metricNames.map((name) => [name, 1])),
+    memoryUsed: 2 ** 30,
+    diskCapacity: 100,
+  };
+  const node = { alias: 'd1', role: 'datanode', health: 'running', isLeader: null, figures, restartFor: [] };
+  const nodes = [node, { ...node, alias: 'd2', health: 'stopped' }];
+  const status = { at: 0, nodes, quorum: { alive: 1, total: 3 }, licenceExpires: '2001-01-01' };
+  statusHub().pollers.set(clusterId, { name: 'prod', status } as never);
+  dailyBackupState().lastAt = new Date(1000);
+  Object.assign(globalThis, { deckCertificate: { expires: new Date(1000) } });
+  await db().syslogReceiver.create({
+    data: { id: 'audit', enabled: true, host: '127.0.0.1', port: 1, tls: false, sentId: 0, unfinished: [] },
+  });
+  const token = await createMetricsToken({ userName: 'anna' });
+  scraped = await (await GET(new Request(`http://127.0.0.1/metrics?token=${token}`))).text();
+});
+afterAll(() => {
+  statusHub().pollers.delete(clusterId);
+  Object.assign(globalThis, { deckCertificate: undefined });
+});
+
+function promtool(command: string, content: object): string {
+  const file = dataPath('promtool.yml');
+  writeFileSync(file, JSON.stringify(content));
+  return execFileSync('promtool', [command, 'rules', file], { encoding: 'utf8' });
+}
+
+test('the rules and the dashboard use only metrics that Deck exports', () => {
+  const used = new Set(`${rules.map(({ expr }) => expr)} ${dashboard}`.match(/\b(deck|dolphindb)_\w+/g));
+  const exported = new Set(scraped.match(/^\w+/gm));
+  expect(used.size).toBeGreaterThan(20);
+  expect([...used].filter((name) => !exported.has(name))).toEqual([]);
+});
+
+test('promtool accepts the rules and every query of the dashboard', () => {
+  expect(execFileSync('promtool', ['check', 'rules', RULES], { encoding: 'utf8' })).toContain('SUCCESS');
+  const recorded = queries.map((expr, at) => ({ record: `panel_${at}`, expr }));
+  expect(promtool('check', { groups: [{ name: 'dashboard', rules: recorded }] })).toContain('SUCCESS');
+});
+
+test('every rule fires on what Deck exports when everything is wrong', () => {
+  const samples = [...scraped.matchAll(/^((?!deck_nodejs|deck_process)\w.*) (\S+)$/gm)];
+  const input_series = samples.map(([, series, value]) => ({ series, values: `${value}+0x1000` }));
+  const promql_expr_test = rules.map(({ alert }) => ({
+    expr: `group(ALERTS{alertname="${alert}", alertstate="firing"})`,
+    eval_time: '75h',
+    exp_samples: [{ labels: '{}', value: 1 }],
+  }));
+  const tests = [{ interval: '5m', input_series, promql_expr_test }];
+  expect(promtool('test', { rule_files: [RULES], evaluation_interval: '25m', tests })).toContain('SUCCESS');
+});
