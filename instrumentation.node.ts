@@ -26,6 +26,7 @@ import { becomeActive, type Term } from '@/lib/standby/election';
 import { startHeartbeat } from '@/lib/standby/heartbeat';
 import { startStatus } from '@/lib/status/manager';
 import { glances, onStatusChange, statusOf } from '@/lib/status/status';
+import { startAuditForwarding } from '@/lib/syslog/forward';
 import { deckVersion } from '@/lib/version';
 import { lockDirectory } from '@/prisma/engine/lock.mjs';
 import { RESTART_CODE } from '@/scripts/supervise.mjs';
@@ -75,6 +76,7 @@ async function bringUp(): Promise<void> {
   startCompatibilityJob();
   startBackupJob();
   startDailyBackup();
+  startAuditForwarding();
   await announceSetupToken();
   endOnSignals(term);
   term?.open();

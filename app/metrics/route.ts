@@ -2,6 +2,7 @@ import { toResponse } from '@/lib/http';
 import { isMetricsToken } from '@/lib/settings/metrics-token';
 import { ownMetricsText } from '@/lib/status/own-metrics';
 import { metricsText, metricsType } from '@/lib/status/prometheus';
+import { forwardingMetricsText } from '@/lib/syslog/metrics';
 
 function tokenOf(request: Request): string | undefined {
   const [, bearer] = /^Bearer\s+(\S+)$/i.exec(request.headers.get('authorization') ?? '') ?? [];
@@ -17,7 +18,8 @@ export async function GET(request: Request): Promise<Response> {
         headers: { 'WWW-Authenticate': 'Bearer realm="metrics"', 'Content-Type': 'text/plain' },
       });
     }
-    return new Response((await ownMetricsText()) + (await metricsText()), {
+    const parts = [await ownMetricsText(), await forwardingMetricsText(), await metricsText()];
+    return new Response(parts.join(''), {
       headers: { 'Content-Type': metricsType, 'Cache-Control': 'no-store' },
     });
   } catch (error) {

@@ -41,6 +41,7 @@ async function rowsOf(alerts: Stored[]): Promise<AlertRow[]> {
       message: alert.message as unknown as Text,
       raisedAt: alert.raisedAt.toISOString(),
       ...(hostId ? { hostId } : {}),
+      ...(alert.withheld && { withheld: true }),
       ...(clearedAt ? { clearedAt: clearedAt.toISOString() } : {}),
       ...(acknowledgedAt ? { acknowledgedAt: acknowledgedAt.toISOString() } : {}),
       ...(acknowledgedBy ? { acknowledgedBy } : {}),

@@ -19,6 +19,7 @@ const PAGES: [pattern: RegExp, page: string][] = [
   [/^\/alerts/, 'alerts'],
   [/^\/(audit|forbidden)/, 'security'],
   [/^\/settings\/tokens/, 'api'],
+  [/^\/settings\/audit-forwarding/, 'audit-forwarding'],
   [/^\/settings/, 'running-deck'],
 ];
 

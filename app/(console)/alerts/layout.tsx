@@ -13,6 +13,7 @@ export default async function AlertsLayout({ children }: { children: ReactNode }
   const tabs = [
     { href: '/alerts', label: t({ en: 'Open', zh: '当前告警' }) },
     { href: '/alerts/history', label: t({ en: 'History', zh: '历史' }) },
+    { href: '/alerts/silences', label: t({ en: 'Silences', zh: '静默' }) },
     { href: '/alerts/rules', label: t({ en: 'Rules', zh: '规则' }) },
     ...(access.deck ? [{ href: '/alerts/channels', label: t({ en: 'Channels', zh: '通知渠道' }) }] : []),
   ];
