@@ -1,266 +1,198 @@
-import { once } from 'node:events';
-import { readdirSync, readFileSync } from 'node:fs';
-import { createServer, type RequestListener } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import path from 'node:path';
-import { beforeAll, expect, test, vi } from 'vitest';
-import { auth } from '@/lib/auth/auth';
-import { createUser } from '@/lib/auth/create-user';
-import { signOut } from '@/lib/auth/sign-in';
-import { listUsers, updateUser } from '@/lib/auth/update-user';
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { hasRole, type RoleName, roles } from '@/lib/roles';
+import { addToken, apiSurface, callApi, checksItself } from '@/lib/testing/access/api';
+import { probing } from '@/lib/testing/access/probe';
+import { type Area, loadAreas, type Rule, type Target } from '@/lib/testing/access/rules';
+import { addUser, shareHost, storeTarget } from '@/lib/testing/access/scene';
+import {
+  type Answer,
+  callRoute,
+  loadSurface,
+  render,
+  type Surface,
+  sources,
+} from '@/lib/testing/access/surface';
 import { withDatabase } from '@/lib/testing/runs/with-database';
-import { guarded } from '@/scripts/front.mjs';
+
+// To add a page, action or route, list it in a file of lib/testing/access/areas.
 
 const request = vi.hoisted(() => ({ headers: new Headers() }));
 vi.mock('next/headers', () => ({
   headers: async () => request.headers,
   cookies: async () => ({ get: () => undefined }),
 }));
+vi.mock('@/lib/auth/action', async (real) => {
+  const { withProbe } = await import('@/lib/testing/access/probe');
+  return { defineAction: withProbe((await real<{ defineAction: never }>()).defineAction) };
+});
+vi.mock('@/lib/auth/route', async (real) => {
+  const { withProbe } = await import('@/lib/testing/access/probe');
+  return { defineRoute: withProbe((await real<{ defineRoute: never }>()).defineRoute) };
+});
 
-/** What needs no account: a supervisor asks whether Deck works, Prometheus has a token of its own. */
-const forEverybody = ['GET /healthz', 'GET /metrics', 'setupAction', 'signInAction', 'signOutAction'];
-/** What does not need an operator, who may do everything that is not named here. */
-const needs = new Map<string, RoleName>([
-  ...[
-    'GET /api/alerts',
-    'GET /api/audit/export',
-    'GET /api/clusters/x/attention',
-    'GET /api/clusters/x/compatibility',
-    'GET /api/clusters/x/config',
-    'GET /api/clusters/x/config/drift',
-    'GET /api/clusters/x/config/revisions',
-    'GET /api/clusters/x/config/revisions/x',
-    'GET /api/clusters/x/data',
-    'GET /api/clusters/x/data/only',
-    'GET /api/clusters/x/data/partitions',
-    'GET /api/clusters/x/data/table',
-    'GET /api/clusters/x/history',
-    'GET /api/clusters/x/licence',
-    'GET /api/clusters/x/logs',
-    'GET /api/clusters/x/logs/download',
-    'GET /api/clusters/x/logs/follow',
-    'GET /api/clusters/x/problems',
-    'GET /api/clusters/x/services',
-    'GET /api/clusters/x/status',
-    'GET /api/clusters/x/work',
-    'GET /api/connections',
-    'GET /api/manual/screenshots/x',
-    'GET /api/hosts',
-    'GET /api/live',
-    'GET /api/live/now',
-    'GET /api/parameters',
-    'GET /api/runs',
-    'GET /api/runs/x',
-    'GET /api/runs/x/events',
-    'GET /api/runs/x/log',
-    'POST /api/clusters/x/data/figures',
-    'POST /api/live/view',
-    'changeOwnPasswordAction',
-  ].map((name) => [name, 'viewer'] as const),
-  ...[
-    'acceptCertificateAction',
-    'changeRightAction',
-    'confirmAccountAction',
-    'createAccountAction',
-    'createChannelAction',
-    'createCredentialAction',
-    'createGroupAction',
-    'createMetricsTokenAction',
-    'createUserAction',
-    'deleteAccountAction',
-    'deleteChannelAction',
-    'deleteCredentialAction',
-    'deleteGroupAction',
-    'deletePatternAction',
-    'deleteUserAction',
-    'disableAccountAction',
-    'enterHostPasswordAction',
-    'removeMetricsTokenAction',
-    'resetAccountPasswordAction',
-    'resetRuleAction',
-    'saveAddressesAction',
-    'saveBackupSettingsAction',
-    'saveConfigurationSettingsAction',
-    'saveDownloadBaseAction',
-    'savePatternAction',
-    'saveRuleAction',
-    'saveStatusSettingsAction',
-    'setMembersAction',
-    'testChannelAction',
-    'updateChannelAction',
-    'updateCredentialAction',
-    'updateUserAction',
-  ].map((name) => [name, 'administrator'] as const),
-]);
-
-type Handler = (request: Request, context: { params: Promise<object> }) => Promise<Response>;
-type Action = (...input: unknown[]) => Promise<{ ok: boolean; error?: { code: string } }>;
-
-const sources = readdirSync('app', { recursive: true, encoding: 'utf8' })
-  .filter((file) => /\.tsx?$/.test(file) && !file.includes('.test.'))
-  .map((file) => path.join('app', file));
-const routes = new Map<string, Handler>();
-const actions = new Map<string, Action>();
-const cookies = new Map<RoleName, string>();
-const password = 'a-good-password';
-
-function addressOf(file: string): string {
-  const parts = path.dirname(file).split('/').slice(1);
-  return `/${parts.map((part) => (part.startsWith('[') ? 'x' : part)).join('/')}`;
+interface Person {
+  name: string;
+  deck?: RoleName;
+  /** The role on the permitted cluster. */
+  own?: RoleName;
+  cookie?: string;
+  token?: string;
 }
 
-/** Begins a session of the account that has a role; returns its cookie. */
-async function signedIn(role: RoleName): Promise<string> {
-  const body = { username: role, password };
-  const { headers } = await auth().api.signInUsername({ body, returnHeaders: true });
-  return headers
-    .getSetCookie()
-    .map((cookie) => cookie.split(';')[0])
-    .join('; ');
-}
+const guest: Person = { name: 'guest' };
+const people: Person[] = [
+  ...roles.map((role) => ({ name: `deck-${role}`, deck: role })),
+  ...roles.map((role) => ({ name: `cluster-${role}`, own: role })),
+  { name: 'viewer-and-cluster-administrator', deck: 'viewer', own: 'administrator' },
+  { name: 'no-cluster' },
+];
+/** Tokens of a Deck-wide administrator that are limited to the permitted cluster. */
+const tokens: Person[] = roles.map((role) => ({ name: `token-${role}`, own: role }));
+const api = apiSurface();
+const limited = people.filter(({ deck }) => !deck);
+const missing: Target = { name: 'missing', clusterId: 'x', runId: 'x', alertId: 'x', hostId: 'x' };
+let permitted: Target;
+let forbidden: Target;
+let surface: Surface;
+let areas: Area[];
+let listed: [name: string, rule: Rule][];
 
 withDatabase();
 beforeAll(async () => {
-  for (const role of roles) {
-    await createUser({ username: role, password, role }, { userName: 'test' });
-    cookies.set(role, await signedIn(role));
+  [surface, areas] = [await loadSurface(), await loadAreas()];
+  listed = areas.flatMap(({ rules }) =>
+    Object.entries(rules).flatMap(([rule, names]) =>
+      names.map((name): [string, Rule] => [name, rule as Rule]),
+    ),
+  );
+  permitted = await storeTarget('equities', 1);
+  forbidden = await storeTarget('derivatives', 2);
+  await shareHost(permitted, forbidden);
+  for (const target of [permitted, forbidden]) for (const area of areas) await area.arrange?.(target);
+  for (const person of people) {
+    const clusters = person.own ? { [permitted.clusterId]: person.own } : {};
+    const { id, cookie } = await addUser({ username: person.name, role: person.deck ?? 'none', clusters });
+    Object.assign(person, {
+      cookie,
+      token: await addToken(id, higher(person.deck, person.own) ?? 'viewer', null),
+    });
+    if (person.deck === 'administrator')
+      for (const each of tokens) each.token = await addToken(id, each.own as RoleName, [permitted.clusterId]);
   }
-  for (const file of sources) {
-    if (file.endsWith('/route.ts')) {
-      const module = (await import(path.resolve(file))) as Record<string, Handler>;
-      for (const [method, handler] of Object.entries(module))
-        routes.set(`${method} ${addressOf(file)}`, handler);
-    } else if (/^'use server'/.test(readFileSync(file, 'utf8'))) {
-      const module = (await import(path.resolve(file))) as Record<string, Action>;
-      for (const [name, action] of Object.entries(module)) actions.set(name, action);
+});
+afterEach(() => {
+  probing.on = false;
+});
+
+async function ask(
+  name: string,
+  person: Person,
+  target: Target,
+  apiRoute = api.get(name)?.[0],
+): Promise<Answer> {
+  request.headers = new Headers(person.cookie ? { cookie: person.cookie } : {});
+  const { clusterId, runId, hostId } = target;
+  const more = areas.find(({ inputs }) => inputs?.[name])?.inputs?.[name]?.(target);
+  const input = { clusterId, runId, hostId, ...more };
+  if (apiRoute) return callApi(apiRoute, person.token, input);
+  const [route, action] = [surface.routes.get(name), surface.actions.get(name)];
+  if (action) {
+    const result = await action(input);
+    return { code: result.error?.code, text: JSON.stringify(result) };
+  }
+  if (route) {
+    const answer = await callRoute(name, route, input);
+    expect.soft(answer.headers.get('cache-control'), name).toContain('no-store');
+    return answer;
+  }
+  const page = surface.pages.get(name) ?? surface.layouts.get(name);
+  if (!page) throw new Error(`${name} does not exist`);
+  return render(name, page, input);
+}
+
+const closed = () => listed.filter(([, rule]) => rule !== 'public');
+const higher = (...held: (RoleName | undefined)[]) => roles.findLast((role) => held.includes(role));
+
+/** Returns the codes that may refuse a request, or else the role that it acts with. */
+function verdict(rule: Rule, person: Person, target: Target): string[] | RoleName {
+  if (person === guest) return ['AUTH-REQUIRED'];
+  const [needed, scope] = rule.split(' on ') as [RoleName, string];
+  const anywhere = higher(person.deck, person.own) ?? 'viewer';
+  if (scope === 'any') return hasRole(anywhere, needed) ? (person.deck ?? 'viewer') : ['AUTH-FORBIDDEN'];
+  const role = higher(person.deck, scope === 'cluster' && target === permitted ? person.own : undefined);
+  if (role) return hasRole(role, needed) ? role : ['AUTH-FORBIDDEN'];
+  return scope === 'cluster' && hasRole(anywhere, needed) ? ['NOT-FOUND'] : ['AUTH-FORBIDDEN', 'NOT-FOUND'];
+}
+
+test('every page, action and route has exactly one rule', () => {
+  const inline = sources.filter((file) => /\n.*'use server'/.test(readFileSync(file, 'utf8')));
+  expect(inline, 'actions must be in files of their own').toEqual([]);
+  const all = [...surface.routes.keys(), ...surface.actions.keys(), ...surface.pages.keys(), ...api.keys()];
+  expect(all.length).toBeGreaterThan(150);
+  expect(listed.map(([name]) => name).sort()).toEqual(all.sort());
+});
+
+test('everything admits exactly the roles of its rule, on a permitted and a forbidden cluster', async () => {
+  probing.on = true;
+  for (const [name, rule] of closed())
+    for (const apiRoute of api.get(name) ?? [undefined])
+      for (const person of [guest, ...people, ...(apiRoute ? tokens : [])])
+        for (const target of person.own ? [permitted, forbidden] : [forbidden]) {
+          const { code, text } = await ask(name, person, target, apiRoute);
+          const expected = verdict(rule, person, target);
+          const what = `${apiRoute?.id ?? name} as ${person.name} on ${target.name}`;
+          if (Array.isArray(expected)) expect.soft(expected, what).toContain(code);
+          else if (surface.pages.has(name) || (apiRoute && checksItself(apiRoute)))
+            expect.soft(code, what).toBeUndefined();
+          else expect.soft(text, what).toContain(`"actsAs":"${expected}"`);
+        }
+});
+
+test('a forbidden cluster looks like a missing one', async () => {
+  probing.on = true;
+  for (const [name] of closed().filter(([, rule]) => rule.endsWith('cluster')))
+    for (const person of limited.filter(({ own }) => own === 'administrator' || own === 'viewer')) {
+      const [one, other] = [await ask(name, person, forbidden), await ask(name, person, missing)];
+      expect.soft([one.code, one.text], `${name} as ${person.name}`).toEqual([other.code, other.text]);
     }
-  }
 });
 
-function as(role: RoleName | undefined): void {
-  request.headers = new Headers(role ? { cookie: cookies.get(role) ?? '' } : {});
-}
-
-/** Calls a route as a page would; without `init`, with nothing that could do something. */
-async function call(name: string, init: RequestInit = {}): Promise<Response> {
-  const [method = '', address] = name.split(' ');
-  const asked = new Request(`http://deck${address}`, { method, ...init });
-  const params = Promise.resolve({ clusterId: 'x', runId: 'x', number: 'x' });
-  return (routes.get(name) as Handler)(asked, { params });
-}
-
-async function codeOf(name: string): Promise<string | undefined> {
-  const action = actions.get(name);
-  if (action) return (await action()).error?.code;
-  const answer = await call(name);
-  expect(answer.headers.get('cache-control'), name).toContain('no-store');
-  if (answer.ok) return void (await answer.body?.cancel());
-  return (await answer.json()).error.code;
-}
-
-const closed = () => [...routes.keys(), ...actions.keys()].filter((name) => !forEverybody.includes(name));
-
-test('every server action is in a file that is looked at here', () => {
-  const inside = sources.filter((file) => /\n.*'use server'/.test(readFileSync(file, 'utf8')));
-  expect(inside).toEqual([]);
-  expect(actions.size).toBeGreaterThan(40);
-  expect(
-    [...forEverybody, ...needs.keys()].filter((name) => !routes.has(name) && !actions.has(name)),
-  ).toEqual([]);
-});
-
-/** Deck as its network sees it: the front, and behind it whatever a request names. Returns how to ask, and gets the code of the answer. */
-async function open() {
-  const behind: RequestListener = async ({ url = '', headers }, response) => {
-    request.headers = new Headers(headers.cookie ? { cookie: headers.cookie } : {});
-    const code = await codeOf(decodeURIComponent(url.slice(1))).catch(String);
-    response.end(JSON.stringify({ error: { code } }));
-  };
-  const server = createServer(guarded(behind, { deckUrl: 'https://deck.example' }));
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const ask = async (name: string, role: RoleName | undefined, origin: string | undefined) => {
-    const method = routes.has(name) ? name.split(' ')[0] : 'POST';
-    const headers = { ...(role && { cookie: cookies.get(role) }), ...(origin && { origin }) };
-    const answer = await fetch(`${url}/${encodeURIComponent(name)}`, { method, headers } as RequestInit);
-    return (await answer.json()).error.code as string | undefined;
-  };
-  return { url, ask, close: () => server.close() };
-}
-
-test('every route and every action answers nobody below the role that it needs, and no page of another origin', async () => {
-  const { url, ask, close } = await open();
-  for (const role of [undefined, ...roles])
-    for (const name of closed()) {
-      const may = role !== undefined && hasRole(role, needs.get(name) ?? 'operator');
-      const refused = role === undefined ? 'AUTH-REQUIRED' : 'AUTH-FORBIDDEN';
-      for (const origin of [undefined, url]) {
-        const code = await ask(name, role, origin);
-        const what = `${name} as ${role} from ${origin}`;
-        if (may) expect.soft(code ?? '', what).not.toMatch(/^(AUTH|UNEXPECTED|FOREIGN)-|Error/);
-        else expect.soft(code, what).toBe(refused);
-      }
-      for (const origin of ['null', 'https://elsewhere.example', 'http://127.0.0.1:1'])
-        expect.soft(await ask(name, role, origin), `${name} as ${role} from ${origin}`).toBe('FOREIGN-PAGE');
+/** Returns the names of the pages, layouts and reading routes whose real response has a trace of the forbidden cluster. */
+async function showingForbidden(person: Person): Promise<string[]> {
+  const reading = closed().flatMap(([name]) => (/^(page|GET|API GET) /.test(name) ? [name] : []));
+  const { name, clusterId, runId, alertId, hostId } = forbidden;
+  const traces = [name, clusterId, runId, alertId, hostId, '127.0.2.'];
+  const showing = new Set<string>();
+  for (const each of [...reading, ...surface.layouts.keys()])
+    for (const target of person.deck ? [permitted] : [permitted, forbidden]) {
+      const { text } = await ask(each, person, target);
+      if (traces.some((trace) => text.includes(trace))) showing.add(each);
     }
-  close();
-});
-
-test('what is no JSON, and more than anybody needs, is refused without being read to its end', async () => {
-  as('operator');
-  const raw = 'POST /api/packages/upload';
-  const taking = closed().filter((name) => /^(POST|PUT|PATCH|DELETE) /.test(name) && name !== raw);
-  expect(taking.length).toBeGreaterThan(3);
-  for (const name of taking) {
-    for (const body of ['{', '[]', 'null']) expect((await call(name, { body })).status, name).toBe(400);
-    let sent = 0;
-    const pull = (to: ReadableStreamDefaultController<Uint8Array>) =>
-      ++sent > 100 ? to.close() : to.enqueue(new Uint8Array(1_000_000).fill(32));
-    const endless = { body: new ReadableStream({ pull }), duplex: 'half' } as RequestInit;
-    expect((await call(name, endless)).status, name).toBe(413);
-    expect(sent).toBeLessThan(20);
-  }
-});
-
-test('the first administrator is made under no name that another site could have lead to Deck', async () => {
-  const codeUnder = async (host: string, forwarded = host) => {
-    request.headers = new Headers({ host, 'x-forwarded-host': forwarded });
-    return (await (actions.get('setupAction') as Action)({}, undefined)).error?.code;
-  };
-  for (const name of ['elsewhere.example', 'localhost.elsewhere.example:3000', '10.0.0.5.elsewhere.example'])
-    expect(await codeUnder(name), name).toBe('SETUP-NAME');
-  expect(await codeUnder('localhost:3000', 'elsewhere.example')).toBe('SETUP-NAME');
-  for (const name of ['localhost:3000', '10.0.0.5:3000', '[::1]:3000'])
-    expect(await codeUnder(name), name).toBe('INVALID');
-});
-
-/** Begins to read the live status; returns what waits for its end. */
-async function reads(): Promise<() => Promise<void>> {
-  const reader = ((await call('GET /api/live')).body as ReadableStream<Uint8Array>).getReader();
-  expect((await reader.read()).done).toBe(false);
-  return async () => {
-    while (!(await reader.read()).done);
-  };
+  return [...showing];
 }
 
-test('what is read in a session ends with it in every tab, and other sessions of the account read on', async () => {
-  as('operator');
-  const elsewhere = await reads();
-  request.headers = new Headers({ cookie: await signedIn('operator') });
-  const [tab, other] = [await reads(), await reads()];
-  await signOut();
-  await Promise.all([tab(), other()]);
-  const ended = vi.fn();
-  elsewhere().then(ended);
-  await new Promise((done) => setImmediate(done));
-  expect(ended).not.toHaveBeenCalled();
+test('no page, list, export or stream shows anything of a forbidden cluster', async () => {
+  for (const person of [...limited.filter(({ own }) => own !== 'operator'), ...tokens.slice(-1)])
+    expect.soft(await showingForbidden(person), person.name).toEqual([]);
+  // The same search finds the cluster where it may be seen.
+  expect(await showingForbidden(people[0] as Person)).toEqual(
+    expect.arrayContaining([
+      ...['/clusters', '/hosts', '/runs', '/alerts', '/alerts/history', '/alerts/rules'].map(
+        (at) => `page ${at}`,
+      ),
+      ...['/audit', '/connections', '/packages', '/settings'].map((at) => `page ${at}`),
+      ...['alerts', 'audit/export', 'hosts', 'live', 'live/now', 'runs'].map((at) => `GET /api/${at}`),
+      ...['alerts', 'audit', 'clusters', 'hosts', 'licences', 'runs'].map((at) => `API GET /${at}`),
+      'layout /',
+    ]),
+  );
 });
 
-test('what a user is reading ends when the account is disabled', async () => {
-  as('viewer');
-  const end = await reads();
-  const { id = '' } = (await listUsers()).find(({ role }) => role === 'viewer') ?? {};
-  await updateUser({ id, disabled: true }, { userName: 'test' });
-  await end();
+test('a user with one cluster still sees that cluster everywhere', async () => {
+  const person = limited[0] as Person;
+  for (const at of ['/clusters', '/hosts', '/runs', '/alerts', '/audit', '/connections', '/packages'])
+    expect.soft((await ask(`page ${at}`, person, permitted)).text, at).toContain(permitted.name);
+  const { alerts } = JSON.parse((await ask('GET /api/live/now', person, permitted)).text);
+  expect(alerts).toEqual({ open: 1, byCluster: { [permitted.clusterId]: 1 } });
 });

@@ -1,8 +1,10 @@
 import { LinkTabs } from '@/components/ui/link-tabs';
+import { pageUser } from '@/lib/auth/session';
 import { getT } from '@/lib/i18n/locale';
 import type { ClusterLayoutProps } from '../../../page-props';
 
 export default async function UpgradeLayout({ children, params }: ClusterLayoutProps) {
+  await pageUser('viewer', params);
   const [{ clusterId }, t] = await Promise.all([params, getT()]);
   const base = `/clusters/${clusterId}/upgrade`;
   const tabs = [

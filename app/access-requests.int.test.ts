@@ -1,0 +1,167 @@
+import { once } from 'node:events';
+import { createServer, type RequestListener } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { beforeAll, expect, test, vi } from 'vitest';
+import { signOut } from '@/lib/auth/sign-in';
+import { listUsers, updateUser } from '@/lib/auth/update-user';
+import { type RoleName, roles } from '@/lib/roles';
+import { statusHub } from '@/lib/status/hub';
+import { loadAreas } from '@/lib/testing/access/rules';
+import { addUser, signIn, storeTarget } from '@/lib/testing/access/scene';
+import { type Action, type Handler, loadSurface, type Surface } from '@/lib/testing/access/surface';
+import { withDatabase } from '@/lib/testing/runs/with-database';
+import { guarded } from '@/scripts/front.mjs';
+
+const request = vi.hoisted(() => ({ headers: new Headers() }));
+vi.mock('next/headers', () => ({
+  headers: async () => request.headers,
+  cookies: async () => ({ get: () => undefined }),
+}));
+
+let routes: Surface['routes'];
+let actions: Surface['actions'];
+let closed: string[];
+const cookies = new Map<RoleName, string>();
+
+withDatabase();
+beforeAll(async () => {
+  ({ routes, actions } = await loadSurface());
+  const forEverybody = (await loadAreas()).flatMap(({ rules }) => rules.public ?? []);
+  closed = [...routes.keys(), ...actions.keys()].filter((name) => !forEverybody.includes(name));
+  for (const role of roles) cookies.set(role, (await addUser({ username: role, role })).cookie);
+});
+
+function as(role: RoleName | undefined): void {
+  request.headers = new Headers(role ? { cookie: cookies.get(role) ?? '' } : {});
+}
+
+/** Calls a route as a page would; without `init`, with nothing that could do something. */
+async function call(name: string, init: RequestInit = {}): Promise<Response> {
+  const [method = '', address] = name.split(' ');
+  const asked = new Request(`http://deck${address}`, { method, ...init });
+  const params = Promise.resolve({ clusterId: 'x', runId: 'x', number: 'x' });
+  return (routes.get(name) as Handler)(asked, { params });
+}
+
+async function codeOf(name: string): Promise<string | undefined> {
+  const action = actions.get(name);
+  if (action) return (await action()).error?.code;
+  const answer = await call(name);
+  expect(answer.headers.get('cache-control'), name).toContain('no-store');
+  if (answer.ok) return void (await answer.body?.cancel());
+  return (await answer.json()).error.code;
+}
+
+/** Deck as its network sees it: the front, and behind it whatever a request names. Returns how to ask, and gets the code of the answer. */
+async function open() {
+  const behind: RequestListener = async ({ url = '', headers }, response) => {
+    request.headers = new Headers(headers.cookie ? { cookie: headers.cookie } : {});
+    const code = await codeOf(decodeURIComponent(url.slice(1))).catch(String);
+    response.end(JSON.stringify({ error: { code } }));
+  };
+  const server = createServer(guarded(behind, { deckUrl: 'https://deck.example' }));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const ask = async (name: string, role: RoleName | undefined, origin: string | undefined) => {
+    const method = routes.has(name) ? name.split(' ')[0] : 'POST';
+    const headers = { ...(role && { cookie: cookies.get(role) }), ...(origin && { origin }) };
+    const answer = await fetch(`${url}/${encodeURIComponent(name)}`, { method, headers } as RequestInit);
+    return (await answer.json()).error.code as string | undefined;
+  };
+  return { url, ask, close: () => server.close() };
+}
+
+test('no route or action answers a page of another origin, or fails on empty input', async () => {
+  const { url, ask, close } = await open();
+  for (const name of closed) {
+    for (const origin of [undefined, url]) {
+      expect.soft(await ask(name, undefined, origin), name).toBe('AUTH-REQUIRED');
+      expect
+        .soft((await ask(name, 'administrator', origin)) ?? '', name)
+        .not.toMatch(/^(AUTH|UNEXPECTED|FOREIGN)-|Error/);
+    }
+    for (const role of [undefined, 'administrator'] as const)
+      for (const origin of ['null', 'https://elsewhere.example', 'http://127.0.0.1:1'])
+        expect.soft(await ask(name, role, origin), `${name} as ${role} from ${origin}`).toBe('FOREIGN-PAGE');
+  }
+  close();
+});
+
+test('what is no JSON, and more than anybody needs, is refused without being read to its end', async () => {
+  as('operator');
+  const raw = 'POST /api/packages/upload';
+  const taking = closed.filter((name) => /^(POST|PUT|PATCH|DELETE) /.test(name) && name !== raw);
+  expect(taking.length).toBeGreaterThan(3);
+  for (const name of taking) {
+    for (const body of ['{', '[]', 'null']) expect((await call(name, { body })).status, name).toBe(400);
+    let sent = 0;
+    const pull = (to: ReadableStreamDefaultController<Uint8Array>) =>
+      ++sent > 100 ? to.close() : to.enqueue(new Uint8Array(1_000_000).fill(32));
+    const endless = { body: new ReadableStream({ pull }), duplex: 'half' } as RequestInit;
+    expect((await call(name, endless)).status, name).toBe(413);
+    expect(sent).toBeLessThan(20);
+  }
+});
+
+test('the first administrator is made under no name that another site could have lead to Deck', async () => {
+  const codeUnder = async (host: string, forwarded = host) => {
+    request.headers = new Headers({ host, 'x-forwarded-host': forwarded });
+    return (await (actions.get('setupAction') as Action)({}, undefined)).error?.code;
+  };
+  for (const name of ['elsewhere.example', 'localhost.elsewhere.example:3000', '10.0.0.5.elsewhere.example'])
+    expect(await codeUnder(name), name).toBe('SETUP-NAME');
+  expect(await codeUnder('localhost:3000', 'elsewhere.example')).toBe('SETUP-NAME');
+  for (const name of ['localhost:3000', '10.0.0.5:3000', '[::1]:3000'])
+    expect(await codeUnder(name), name).toBe('INVALID');
+});
+
+/** Begins to read the live status; returns what waits for its end. */
+async function reads(): Promise<() => Promise<void>> {
+  const reader = ((await call('GET /api/live')).body as ReadableStream<Uint8Array>).getReader();
+  expect((await reader.read()).done).toBe(false);
+  return async () => {
+    while (!(await reader.read()).done);
+  };
+}
+
+test('what is read in a session ends with it in every tab, and other sessions of the account read on', async () => {
+  as('operator');
+  const elsewhere = await reads();
+  request.headers = new Headers({ cookie: await signIn('operator') });
+  const [tab, other] = [await reads(), await reads()];
+  await signOut();
+  await Promise.all([tab(), other()]);
+  const ended = vi.fn();
+  elsewhere().then(ended);
+  await new Promise((done) => setImmediate(done));
+  expect(ended).not.toHaveBeenCalled();
+});
+
+test('what a user is reading ends when the account is disabled', async () => {
+  as('viewer');
+  const end = await reads();
+  const { id = '' } = (await listUsers()).find(({ role }) => role === 'viewer') ?? {};
+  await updateUser({ id, disabled: true }, { userName: 'test' });
+  await end();
+});
+
+test('a live stream carries only the reader’s clusters, and ends when their roles change', async () => {
+  const [own, other] = [await storeTarget('equities', 1), await storeTarget('derivatives', 2)];
+  const { id, cookie } = await addUser({
+    username: 'desk',
+    role: 'none',
+    clusters: { [own.clusterId]: 'viewer' },
+  });
+  request.headers = new Headers({ cookie });
+  const received = (await call('GET /api/live')).text();
+  const { events, glances, alerts } = statusHub();
+  for (const { clusterId, runId } of [other, own])
+    events.emit('run', { clusterId, runId, status: 'running' });
+  events.emit('glances', [...glances.values()], [other.clusterId]);
+  events.emit('alerts', alerts);
+  await updateUser({ id, clusters: {} }, { userName: 'test' });
+  const text = await received;
+  expect(text).toContain(own.runId);
+  for (const trace of [other.clusterId, other.runId, other.name, '"open":2'])
+    expect(text).not.toContain(trace);
+});

@@ -1,0 +1,114 @@
+import { beforeAll, expect, test, vi } from 'vitest';
+import { createAccount, resetAccountPassword } from '@/lib/accounts/accounts';
+import { createUser } from '@/lib/auth/create-user';
+import { endStreamsOfSession } from '@/lib/auth/streams';
+import { updateUser } from '@/lib/auth/update-user';
+import { typedPassword } from '@/lib/clusters/console-account';
+import { firstRows } from '@/lib/data/first-rows';
+import { db } from '@/lib/db/client';
+import { id, withDeployed } from '@/lib/testing/configured';
+import { outcome } from '@/lib/testing/outcome';
+import { admin } from '@/lib/testing/world';
+import { logIn, loginState, logOut, type Requester, requireMayRenew, setOwnAccounts } from './own-account';
+import { clusterDatabases, openClusterShell, runClusterScript, variablesOf } from './shell';
+import { functionWords } from './words';
+
+// No poller runs in this test, and all nodes are up.
+vi.mock('@/lib/status/working-nodes', async () => ({
+  workingNodes: (await import('@/lib/logs/nodes')).resolveNodes,
+}));
+
+const operator = { userName: 'otto', role: 'operator' } as const;
+const eve = { user: 'eve', password: 'Garnet-4711' };
+let otto: Requester;
+
+const node = () => ({ clusterId: id, alias: 'datanode1' });
+const run = (script: string, shellId?: string, who = otto) =>
+  runClusterScript({ ...node(), script, shellId }, who, operator);
+const whoAmI = async (shellId?: string) =>
+  JSON.stringify((await run('getCurrentSessionAndUser()', shellId)).result);
+const asEve = () => logIn({ clusterId: id, ...eve }, otto, operator);
+
+withDeployed();
+beforeAll(async () => {
+  const input = { username: 'otto', password: 'a-good-password', role: 'none' } as const;
+  otto = {
+    id: await createUser({ ...input, clusters: { [id]: 'operator' } }, admin),
+    sessionId: 's1',
+    name: 'otto',
+  };
+  await createAccount(
+    { clusterId: id, name: eve.user, password: eve.password, isAdmin: false, groups: [] },
+    admin,
+  );
+});
+
+test('once own accounts are required, nothing runs or reads with Deck’s account, not even in an open session', async () => {
+  const { shellId } = await openClusterShell(node(), otto);
+  expect(await whoAmI(shellId)).toContain('"admin"');
+  await setOwnAccounts({ clusterId: id, on: true }, operator);
+  expect(await outcome(variablesOf(shellId, otto.id))).toBe('SHELL-GONE');
+  for (const attempt of [
+    () => run('1', shellId),
+    () => openClusterShell(node(), otto),
+    () => clusterDatabases(node(), otto),
+    () => functionWords(node(), otto),
+    () => firstRows(id, { database: 'dfs://db', name: 't' }, otto, operator),
+  ])
+    expect(await outcome(attempt())).toBe('QUERY-LOGIN');
+});
+
+test('scripts run with the user’s permissions, in that browser session only, and the password is stored nowhere', async () => {
+  expect(await outcome(logIn({ clusterId: id, ...eve, password: 'wrong' }, otto, operator))).toBe(
+    'QUERY-LOGIN-REJECTED',
+  );
+  expect(await outcome(run('1'))).toBe('QUERY-LOGIN');
+  await asEve();
+  expect(await whoAmI()).toContain('"eve"');
+  expect(await outcome(run('createUser("mallory", "Secret-123")'))).toBe('DDB-NO-PRIVILEGE');
+  expect(await outcome(run('1', undefined, { ...otto, sessionId: 's2' }))).toBe('QUERY-LOGIN');
+  await run(`x = "${eve.password}"`);
+  const audit = await db().auditEntry.findMany({ orderBy: { id: 'asc' } });
+  expect(audit.at(-1)?.details).toMatchObject({ account: 'eve' });
+  expect(audit.filter(({ action }) => action === 'cluster.query-login').map((row) => row.outcome)).toEqual([
+    'failed',
+    'ok',
+  ]);
+  expect(JSON.stringify(audit)).not.toContain(eve.password);
+});
+
+test('logging out and signing out forget the password and close its sessions', async () => {
+  for (const leave of [() => logOut(id, otto), () => endStreamsOfSession(otto)]) {
+    await asEve();
+    const { shellId } = await run('x = 1');
+    await leave();
+    expect(await outcome(variablesOf(shellId, otto.id))).toBe('SHELL-GONE');
+    expect(await outcome(run('x', shellId))).toBe('QUERY-LOGIN');
+  }
+});
+
+test('a password that stops working is dropped at its first rejection', async () => {
+  await asEve();
+  await resetAccountPassword({ clusterId: id, name: 'eve', password: 'Another-4711' }, admin);
+  expect(await outcome(run('1'))).toBe('QUERY-LOGIN-REJECTED');
+  expect(await loginState(id, otto)).toEqual({ ownAccounts: true, user: undefined });
+  expect(await outcome(run('1'))).toBe('QUERY-LOGIN');
+});
+
+test('an operator can neither turn the setting off nor choose a new password for Deck’s account', async () => {
+  const { consolePasswordSealed } = await db().cluster.findUniqueOrThrow({ where: { id } });
+  await db().cluster.update({ where: { id }, data: typedPassword(id, 'Not-the-default-1', '*') });
+  expect(await outcome(requireMayRenew(id, operator))).toBe('AUTH-FORBIDDEN');
+  await db().cluster.update({ where: { id }, data: { consolePasswordSealed } });
+  expect(await outcome(setOwnAccounts({ clusterId: id, on: false }, operator))).toBe('AUTH-FORBIDDEN');
+  await setOwnAccounts({ clusterId: id, on: false }, admin);
+  expect(await whoAmI()).toContain('"admin"');
+});
+
+test('losing the operator role on a cluster closes the user’s sessions there', async () => {
+  const { shellId } = await run('x = 1');
+  await updateUser({ id: otto.id, role: 'viewer' }, admin);
+  expect(await outcome(variablesOf(shellId, otto.id))).toBe('done');
+  await updateUser({ id: otto.id, clusters: {} }, admin);
+  expect(await outcome(variablesOf(shellId, otto.id))).toBe('SHELL-GONE');
+});

@@ -1,0 +1,42 @@
+import type { Area } from '../rules';
+
+const cluster = '/clusters/{clusterId}';
+const get = (...paths: string[]) => paths.map((path) => `API GET ${path}`);
+const post = (...paths: string[]) => paths.map((path) => `API POST ${path}`);
+
+export default {
+  rules: {
+    'viewer on any': [
+      ...['createTokenAction', 'revokeTokenAction', 'page /settings/tokens'],
+      ...get(
+        '/token',
+        '/clusters',
+        '/operations',
+        '/runs',
+        '/hosts',
+        '/packages',
+        '/licences',
+        '/alerts',
+        '/audit',
+      ),
+      ...get('/requests'),
+    ],
+    'viewer on cluster': [
+      ...get(`${cluster}/requests/{requestId}`),
+      ...get(cluster, `${cluster}/status`, `${cluster}/nodes`, `${cluster}/backups`, `${cluster}/upgrades`),
+      ...get(`${cluster}/config`, `${cluster}/config/drift`, `${cluster}/config/revisions`),
+      ...get(`${cluster}/config/revisions/{number}`, '/runs/{runId}', '/runs/{runId}/log', '/hosts/{hostId}'),
+    ],
+    'operator on cluster': [
+      ...post(...['approve', 'reject', 'withdraw'].map((verb) => `${cluster}/requests/{requestId}/${verb}`)),
+      ...post(...['review', 'dry-run', 'start'].map((verb) => `${cluster}/operations/*/${verb}`)),
+      ...post(
+        '/runs/{runId}/resume',
+        '/runs/{runId}/pause',
+        '/runs/{runId}/cancel',
+        '/alerts/{alertId}/acknowledge',
+      ),
+    ],
+  },
+  inputs: { 'API POST /alerts/{alertId}/acknowledge': ({ alertId }) => ({ alertId }) },
+} satisfies Area;
