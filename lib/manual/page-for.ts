@@ -17,9 +17,10 @@ const PAGES: [pattern: RegExp, page: string][] = [
   [/^\/hosts/, 'hosts'],
   [/^\/connections/, 'hardened-clusters'],
   [/^\/alerts/, 'alerts'],
-  [/^\/(audit|forbidden)/, 'security'],
   [/^\/settings\/tokens/, 'api'],
   [/^\/settings\/audit-forwarding/, 'audit-forwarding'],
+  [/^\/forbidden/, 'access'],
+  [/^\/audit/, 'security'],
   [/^\/settings/, 'running-deck'],
 ];
 
