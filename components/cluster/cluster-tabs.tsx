@@ -20,7 +20,7 @@ export function ClusterTabs({ clusterId, mayOperate }: { clusterId: string; mayO
     tab('work', { en: 'Jobs & sessions', zh: '作业与会话' }),
     { href: `${base}/config/controller`, under: `${base}/config`, label: t({ en: 'Config', zh: '配置' }) },
     tab('logs', { en: 'Logs', zh: '日志' }),
-    tab('backups', { en: 'Backups', zh: '备份' }),
+    { ...tab('backups', { en: 'Backups', zh: '备份' }), href: `${base}/backups/tables` },
     tab('services', { en: 'Services', zh: '系统服务' }),
     ...(mayOperate ? [tab('accounts', { en: 'Accounts', zh: '账户' })] : []),
     tab('licence', { en: 'Licence', zh: '授权许可' }),

@@ -193,7 +193,10 @@ export default function ProblemList({ clusterId, nodes, problems, hostIds, mayOp
   const raised = alerts.filter(
     ({ rule, acknowledgedAt }) => !toldElsewhere.includes(rule) && !acknowledgedAt,
   );
-  const blocker = useStartBlocker(clusterId, mayOperate && away.length > 0 && !run);
+  const blocker = useStartBlocker(
+    clusterId,
+    mayOperate && away.length > 0 && (!run || run.background === true),
+  );
   if (away.length + raised.length === 0) return null;
   return (
     <section

@@ -36,7 +36,8 @@ export function ClusterActions({
   const t = useT();
   const starting = useBegin();
   const status = useLiveCluster(id);
-  const isBusy = useLiveGlance(id)?.activeRun !== undefined;
+  const run = useLiveGlance(id)?.activeRun;
+  const isBusy = run !== undefined && !run.background;
   const [choice, setChoice] = useState<(typeof choices)[number]['choice']>();
   const close = () => setChoice(undefined);
   const complete = status?.nodes.every(({ health }) => health === 'running') ?? true;

@@ -11,6 +11,11 @@ export interface JobRequest {
   resource: string;
 }
 
+const JOB_PREFIX = 'deck_job_';
+
+/** True for a job that Deck submitted. Its run reports the failures, and retries most of them. */
+export const isDeckJob = (id: string): boolean => id.startsWith(JOB_PREFIX);
+
 const options = { urgent: true, timeoutMs: 30_000 };
 
 /** Returns a text, or a list of texts, as a literal for a script. */
@@ -29,7 +34,7 @@ const describe = (job: JobRequest) => `${resourceTag(job)} ${nameOf(job)} ${sha2
 export async function submitJob(session: DdbSession, job: JobRequest): Promise<string> {
   const name = nameOf(job);
   const args = job.call.slice(name.length + 1, -1);
-  const script = `submitJob(${literal(`deck_${name}`)}, ${literal(describe(job))}, ${name}, ${args})`;
+  const script = `submitJob(${literal(JOB_PREFIX + name)}, ${literal(describe(job))}, ${name}, ${args})`;
   return String(scalar(await session.run(script, options)));
 }
 

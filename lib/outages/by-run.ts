@@ -27,7 +27,13 @@ const unplanned: Pick<Outage, 'why' | 'remedy'> = {
 
 async function lastRuns(where: Prisma.RunWhereInput) {
   const select = { id: true, plan: true, requestedBy: true, steps: true, lostNodes: true } as const;
-  const runs = await db().run.findMany({ where, orderBy: { createdAt: 'desc' }, take: RUNS, select });
+  const runs = await db().run.findMany({
+    // Background runs stop no nodes, and hourly backups would push the runs that did out of the list.
+    where: { ...where, lane: { not: 'background' } },
+    orderBy: { createdAt: 'desc' },
+    take: RUNS,
+    select,
+  });
   return runs.map(({ id, plan, requestedBy: by, steps, lostNodes }) => {
     const byKey = new Map(steps.map((step) => [step.key, step]));
     return { id, plan: plan as unknown as Plan, by, byKey, lost: (lostNodes ?? []) as unknown as LostNode[] };

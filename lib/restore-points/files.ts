@@ -1,11 +1,25 @@
 import { Writable } from 'node:stream';
 import { shell } from '@/lib/commands/quote';
 import { sha256 } from '@/lib/sha256';
-import type { ConnectOptions, HostConnection } from '@/lib/ssh/types';
+import { cancelled, timedOut } from '@/lib/ssh/errors';
+import type { ConnectOptions, ExecOptions, HostConnection } from '@/lib/ssh/types';
 import { FILE_LIST, MANIFEST_FILE } from './layout';
 import { damagedPoint, type Manifest, type PointFile, parseFileLine, parseManifest } from './manifest';
 
-async function readWhole(conn: HostConnection, path: string, options: ConnectOptions): Promise<Buffer> {
+/** Only a command that ran to its end can show that a restore point is damaged. */
+async function inspect(conn: HostConnection, command: string, options: ExecOptions & { label: string }) {
+  const result = await conn.exec(command, { ...options, check: false });
+  if (result.cancelled) throw cancelled(conn.address, options.label);
+  if (result.timedOut) throw timedOut(conn.address, options.label, options.timeoutMs);
+  return result;
+}
+
+/** Reads a file of any size. Throws RESTORE-POINT-DAMAGED if it cannot be read. */
+export async function readWhole(
+  conn: HostConnection,
+  path: string,
+  options: ConnectOptions,
+): Promise<Buffer> {
   const parts: Buffer[] = [];
   const into = new Writable({
     write(part: Buffer, _encoding, done) {
@@ -13,8 +27,11 @@ async function readWhole(conn: HostConnection, path: string, options: ConnectOpt
       done();
     },
   });
-  const { exitCode, stderr } = await conn.exec(shell`cat ${path}`, { ...options, into, check: false });
-  options.signal?.throwIfAborted();
+  const { exitCode, stderr } = await inspect(conn, shell`cat ${path}`, {
+    ...options,
+    into,
+    label: `cat ${path}`,
+  });
   if (exitCode !== 0) throw damagedPoint(stderr.trim() || path);
   return Buffer.concat(parts);
 }
@@ -52,9 +69,7 @@ export async function verifyFiles(
 ): Promise<void> {
   const select = 'index($3, below) == 1 || below == "" { print $1 "  " $3 }';
   const command = shell`cd ${path} && { echo ${`${manifest.files.sha256}  ${FILE_LIST}`}; awk -F '\t' -v ${`below=${below}`} ${select} ${FILE_LIST}; } | LC_ALL=C sha256sum -c --quiet --strict 2>&1`;
-  const result = await conn.exec(command, { ...options, check: false, label: 'sha256sum -c' });
-  options.signal?.throwIfAborted();
-  if (result.timedOut) throw new Error('sha256sum did not finish in time');
+  const result = await inspect(conn, command, { ...options, label: 'sha256sum -c' });
   if (result.exitCode !== 0)
     throw damagedPoint(`${result.stdout}${result.stderr}`.trim().split('\n').slice(0, 10).join('\n'));
 }

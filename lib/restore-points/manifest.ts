@@ -34,6 +34,8 @@ const Database = z.object({
   whole: z.boolean(),
   /** When the final call began. Every write acknowledged before then is included. */
   takenAt: z.iso.datetime(),
+  /** How long the final call blocked writes. */
+  lockMs: Count.optional(),
   tables: z.array(Table),
 });
 
@@ -52,7 +54,13 @@ export const Manifest = z.object({
   /** The output of `backupSettings`, if the restore point has it. */
   settingsFile: z.literal('settings.bin').nullable(),
   /** Totals and hash of `files.tsv`. The list is a file of its own because it can have millions of lines. */
-  files: z.object({ count: Count, bytes: Count, sha256: Sha256 }),
+  files: z.object({
+    count: Count,
+    bytes: Count,
+    sha256: Sha256,
+    /** The part that was not linked from the previous restore point. */
+    newBytes: Count.optional(),
+  }),
 });
 export type Manifest = z.infer<typeof Manifest>;
 export type ManifestDatabase = Manifest['databases'][number];
@@ -62,13 +70,15 @@ export type ManifestTable = ManifestDatabase['tables'][number];
 export interface DatabaseSummary {
   path: string;
   whole: boolean;
+  lockMs?: number | undefined;
   tables: { name: string; partitions: number; rows: number; bytes: number }[];
 }
 
 export function summarise({ databases }: Pick<Manifest, 'databases'>): DatabaseSummary[] {
-  return databases.map(({ path, whole, tables }) => ({
+  return databases.map(({ path, whole, lockMs, tables }) => ({
     path,
     whole,
+    lockMs,
     tables: tables.map(({ name, partitions }) => ({
       name,
       partitions: partitions.length,

@@ -89,11 +89,12 @@ export class NodeLink {
    * A job left by an earlier attempt is awaited first. Aborting cancels the job, and so does an error from `onPoll`. Throws SERVER-JOB-FAILED,
    * SERVER-JOB-DISK-FULL and as `ask`.
    */
-  async runJob(job: JobRequest, onPoll?: () => Promise<void>): Promise<DdbValue> {
+  async runJob(job: JobRequest, onPoll?: () => Promise<void>, onAttempt?: () => void): Promise<DdbValue> {
     const { alias } = this.node;
     let lost = 0;
     let blockedSince: number | undefined;
     for (let attempt = 0; ; attempt++) {
+      onAttempt?.();
       const { result, error } = await this.attempt(job, onPoll);
       if (result) return result;
       if (error === undefined) {

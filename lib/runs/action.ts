@@ -3,6 +3,7 @@ import type { Finding } from '@/lib/finding';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { Text } from '@/lib/text';
 import type { Plan, PlanStep } from './plan';
+import type { StepProgress } from './view';
 
 /** What a step would do, for the dry run and the downloadable script; never a secret. */
 export interface StepPreview {
@@ -21,7 +22,12 @@ export interface ActionContext {
   /** Adds to the run's log (redacted before it is stored): a sentence of Deck's, or what a program has printed. */
   log(text: string | Text, stream?: 'out' | 'err' | 'info'): void;
   /** Shows progress in the step's own units without storing a line for each change. */
-  progress(done: number, total: number, unit: 'bytes' | 'nodes' | 'files' | 'chunks'): void;
+  progress(
+    done: number,
+    total: number,
+    unit: StepProgress['unit'],
+    partitions?: StepProgress['partitions'],
+  ): void;
   /** The run's one connection to this host; throws the SSH errors of lib/ssh. */
   connect(hostId: string): Promise<HostConnection>;
 }

@@ -94,7 +94,8 @@ function contextOf(run: RunScope, step: PlanStep, signal: AbortSignal): ActionCo
     ...runContext(run, signal),
     step,
     log: (text, stream = 'info') => run.log.write(step.key, text, stream),
-    progress: (done, total, unit) => touchStep(run.runId, step.key, { done, total, unit }),
+    progress: (done, total, unit, partitions) =>
+      touchStep(run.runId, step.key, { done, total, unit, ...(partitions && { partitions }) }),
   };
 }
 

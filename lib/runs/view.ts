@@ -32,6 +32,8 @@ export interface StepProgress {
   done: number;
   total: number;
   unit: 'bytes' | 'nodes' | 'files' | 'chunks';
+  /** For a copy that counts partitions as well as bytes. */
+  partitions?: { done: number; total: number };
   /** Units a second since this count began; absent in its first second. */
   rate?: number;
 }

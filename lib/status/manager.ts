@@ -67,9 +67,12 @@ async function readClusters(): Promise<void> {
 async function readRuns(): Promise<void> {
   const runs = await db().run.findMany({
     where: { status: { in: activeStatuses } },
+    // Of two overlapping runs, the last one is shown: the urgent one.
+    orderBy: { lane: 'asc' },
     select: {
       id: true,
       clusterId: true,
+      lane: true,
       plan: true,
       requestedBy: true,
       steps: { where: { attempt: { gt: 0 } }, select: { key: true, status: true } },
@@ -79,7 +82,10 @@ async function readRuns(): Promise<void> {
     runs.map(({ id, clusterId, requestedBy: by, steps, ...run }) => {
       const plan = run.plan as unknown as Plan;
       const away = heldAway(plan, new Map(steps.map(({ key, status }) => [key, isDone(status)])));
-      return [clusterId, { id, title: plan.title, by, away }];
+      return [
+        clusterId,
+        { id, title: plan.title, by, away, ...(run.lane === 'background' && { background: true }) },
+      ];
     }),
   );
   for (const id of hub().pollers.keys()) glance(id);

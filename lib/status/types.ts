@@ -87,5 +87,7 @@ export interface ClusterGlance {
     by: string;
     /** Aliases of the nodes that it keeps out of service now. */
     away: string[];
+    /** Nodes can be started while it runs. */
+    background?: true;
   };
 }

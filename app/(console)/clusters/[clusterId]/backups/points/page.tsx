@@ -1,0 +1,47 @@
+import type { Metadata } from 'next';
+import { RefreshOnRun } from '@/components/live/refresh-on-run';
+import { PointsTable } from '@/components/table-backup/points-table';
+import { buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
+import { EmptyState, Panel } from '@/components/ui/panel';
+import { pageUser } from '@/lib/auth/session';
+import { getT } from '@/lib/i18n/locale';
+import { pointRows } from '@/lib/protection/point-rows';
+import { hasRole } from '@/lib/roles';
+import { clusterOr404 } from '../../cluster';
+import { pinRestorePointAction } from '../tables/actions';
+
+export const metadata: Metadata = { title: 'Restore points · 恢复点' };
+
+export default async function RestorePointsPage({ params }: { params: Promise<{ clusterId: string }> }) {
+  const user = await pageUser('viewer', params);
+  const { id } = await clusterOr404((await params).clusterId);
+  const [t, points] = await Promise.all([getT(), pointRows(id)]);
+  return (
+    <Panel title={t({ en: `Restore points (${points.length})`, zh: `恢复点（${points.length}）` })}>
+      <RefreshOnRun clusterId={id} />
+      {points.length > 0 ? (
+        <PointsTable
+          clusterId={id}
+          points={points}
+          mayOperate={hasRole(user.role, 'operator')}
+          pin={pinRestorePointAction}
+        />
+      ) : (
+        <EmptyState
+          title={t({ en: 'No restore points yet', zh: '还没有恢复点' })}
+          action={
+            <Link className={buttonClass()} href={`/clusters/${id}/backups/tables`}>
+              {t({ en: 'Go to backup policies', zh: '前往备份策略' })}
+            </Link>
+          }
+        >
+          {t({
+            en: 'Each table backup creates a restore point. Later backups never change it.',
+            zh: '每次库表备份都会生成一个恢复点，之后的备份不会改动它。',
+          })}
+        </EmptyState>
+      )}
+    </Panel>
+  );
+}

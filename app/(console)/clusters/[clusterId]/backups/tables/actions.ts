@@ -1,0 +1,36 @@
+'use server';
+
+import { revalidatePath } from 'next/cache';
+import { z } from 'zod';
+import { defineAction } from '@/lib/auth/action';
+import { deletePolicy, pinPoint, savePolicy } from '@/lib/protection/policies';
+import { PolicyInput } from '@/lib/protection/policy-input';
+
+const Id = z.string().max(64);
+
+export const saveBackupPolicyAction = defineAction(
+  'administrator',
+  z.object({ clusterId: Id, policyId: Id.optional(), policy: PolicyInput }),
+  async ({ policy, ...which }, { actor }) => {
+    await savePolicy(which, policy, actor);
+    revalidatePath(`/clusters/${which.clusterId}/backups/tables`);
+  },
+);
+
+export const deleteBackupPolicyAction = defineAction(
+  'administrator',
+  z.object({ clusterId: Id, policyId: Id }),
+  async ({ clusterId, policyId }, { actor }) => {
+    await deletePolicy(clusterId, policyId, actor);
+    revalidatePath(`/clusters/${clusterId}/backups/tables`);
+  },
+);
+
+export const pinRestorePointAction = defineAction(
+  'operator',
+  z.object({ clusterId: Id, pointId: Id, pinned: z.boolean() }),
+  async ({ clusterId, pointId, pinned }, { actor }) => {
+    await pinPoint(clusterId, pointId, pinned, actor);
+    revalidatePath(`/clusters/${clusterId}/backups/points`);
+  },
+);

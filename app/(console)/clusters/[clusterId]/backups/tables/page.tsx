@@ -1,0 +1,33 @@
+import type { Metadata } from 'next';
+import { RefreshOnRun } from '@/components/live/refresh-on-run';
+import { PoliciesPanel } from '@/components/table-backup/policies-panel';
+import { ProtectionPanel } from '@/components/table-backup/protection-panel';
+import { pageUser } from '@/lib/auth/session';
+import { protectionView } from '@/lib/protection/view';
+import { hasRole } from '@/lib/roles';
+import { clusterOr404 } from '../../cluster';
+import { FeatureGate } from '../../feature-gate';
+import { deleteBackupPolicyAction, saveBackupPolicyAction } from './actions';
+
+export const metadata: Metadata = { title: 'Table backups · 库表备份' };
+
+export default async function ProtectionPage({ params }: { params: Promise<{ clusterId: string }> }) {
+  const user = await pageUser('viewer', params);
+  const { id } = await clusterOr404((await params).clusterId);
+  const view = await protectionView(id);
+  return (
+    <div className="flex flex-col gap-3">
+      <RefreshOnRun clusterId={id} />
+      <FeatureGate clusterId={id} feature="tableBackup" />
+      <PoliciesPanel
+        clusterId={id}
+        policies={view.policies}
+        choices={hasRole(user.role, 'administrator') ? view.choices : undefined}
+        mayOperate={hasRole(user.role, 'operator')}
+        save={saveBackupPolicyAction}
+        remove={deleteBackupPolicyAction}
+      />
+      <ProtectionPanel databases={view.databases} checkedAt={view.checkedAt} current={view.current} />
+    </div>
+  );
+}

@@ -1,0 +1,84 @@
+'use client';
+
+import { OperationDialog } from '@/components/operation/operation-dialog';
+import { Table, Td } from '@/components/ui/table';
+import { formatBytes, formatDuration } from '@/lib/format/units';
+import { useT } from '@/lib/i18n/client';
+import type { BackupReview } from '@/lib/operations/table-backup/operation';
+
+function Estimate({ databases, destination, neededBytes, freeBytes }: BackupReview) {
+  const t = useT();
+  if (databases.length === 0) return null;
+  const [needed, free] = [formatBytes(neededBytes), formatBytes(freeBytes)];
+  return (
+    <div className="flex flex-col gap-2">
+      <Table
+        label={t({ en: 'Estimate', zh: '预估' })}
+        heads={[
+          t({ en: 'Database', zh: '数据库' }),
+          t({ en: 'Tables', zh: '表' }),
+          t({ en: 'Partitions', zh: '分区' }),
+          t({ en: 'Size', zh: '大小' }),
+          t({ en: 'To copy, at least', zh: '至少需复制' }),
+          t({ en: 'Writes blocked', zh: '写入阻塞时间' }),
+        ]}
+      >
+        {databases.map(
+          ({ path, tables, partitions, bytes, copyBytes, batchLockMs, finalLockMs, measured }) => {
+            const [batch, final] = [formatDuration(batchLockMs), formatDuration(finalLockMs)];
+            return (
+              <tr key={path}>
+                <Td className="font-mono text-[13px]">{path}</Td>
+                <Td>{tables}</Td>
+                <Td>{partitions.toLocaleString('en')}</Td>
+                <Td>{formatBytes(bytes)}</Td>
+                <Td>{formatBytes(copyBytes)}</Td>
+                <Td>
+                  {t({ en: `Each batch of partitions: about ${batch}`, zh: `每批分区：约 ${batch}` })}
+                  <br />
+                  {measured
+                    ? t({ en: `Whole database, once: ${final} last time`, zh: `整库一次：上次为 ${final}` })
+                    : t({ en: `Whole database, once: about ${final}`, zh: `整库一次：约 ${final}` })}
+                </Td>
+              </tr>
+            );
+          },
+        )}
+      </Table>
+      <p>
+        {t({
+          en: `The backup needs at least ${needed} in ${destination}. Free space: ${free}.`,
+          zh: `本次备份至少需要 ${destination} 中 ${needed} 的空间，当前可用 ${free}。`,
+        })}
+      </p>
+      <p className="text-muted">
+        {t({
+          en: 'Queries are not affected. A blocked write fails with error S00002, and the writer must retry it.',
+          zh: '查询不受影响。被阻塞的写入会报错 S00002，需要写入程序重试。',
+        })}
+      </p>
+    </div>
+  );
+}
+
+interface Props {
+  clusterId: string;
+  policyId: string;
+  name: string;
+  onClose: () => void;
+}
+
+export default function BackupDialog({ clusterId, policyId, name, onClose }: Props) {
+  const t = useT();
+  return (
+    <OperationDialog
+      kind="table-backup"
+      input={{ clusterId, policyId }}
+      title={t({ en: `Back up now: ${name}`, zh: `立即备份：${name}` })}
+      verb={{ en: 'Start backup', zh: '开始备份' }}
+      onClose={onClose}
+    >
+      {(shown) => <Estimate {...shown} />}
+    </OperationDialog>
+  );
+}

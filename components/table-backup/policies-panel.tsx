@@ -1,0 +1,192 @@
+'use client';
+
+import { useState } from 'react';
+import { RemoveDialog } from '@/components/form/remove-dialog';
+import type { Action } from '@/components/form/use-action';
+import { Badge, type Tone } from '@/components/ui/badge';
+import { Button } from '@/components/ui/button';
+import { lazily } from '@/components/ui/lazily';
+import { Link } from '@/components/ui/link';
+import { EmptyState, Panel } from '@/components/ui/panel';
+import { Table, Td } from '@/components/ui/table';
+import { useWhen } from '@/components/ui/time';
+import { useT } from '@/lib/i18n/client';
+import type { Attempt } from '@/lib/protection/state';
+import type { PolicyChoices, PolicyRow } from '@/lib/protection/view';
+import type { Text } from '@/lib/text';
+import type { SavePolicy } from './policy-dialog';
+import { describeSchedule } from './schedule';
+
+const PolicyDialog = lazily(() => import('./policy-dialog'));
+const BackupDialog = lazily(() => import('./backup-dialog'));
+
+interface Props {
+  clusterId: string;
+  policies: PolicyRow[];
+  /** Absent for users who may not edit policies. */
+  choices: PolicyChoices | undefined;
+  mayOperate: boolean;
+  save: SavePolicy;
+  remove: Action<{ clusterId: string; policyId: string }, void>;
+}
+
+const states: Record<Attempt['state'], { tone: Tone; text: Text }> = {
+  running: { tone: 'starting', text: { en: 'running', zh: '执行中' } },
+  succeeded: { tone: 'running', text: { en: 'succeeded', zh: '成功' } },
+  failed: { tone: 'failed', text: { en: 'failed', zh: '失败' } },
+  cancelled: { tone: 'stopped', text: { en: 'cancelled', zh: '已取消' } },
+};
+
+function ScheduleCell({
+  cron,
+  next,
+  last,
+}: {
+  cron: string;
+  next: number | undefined;
+  last: Attempt | undefined;
+}) {
+  const t = useT();
+  const when = useWhen();
+  const due = next && when.time(new Date(next));
+  const badge = last && <Badge tone={states[last.state].tone}>{t(states[last.state].text)}</Badge>;
+  return (
+    <Td className="max-w-72">
+      {t(describeSchedule(cron))}
+      {due ? (
+        <div className="text-[13px] text-muted">{t({ en: `Next: ${due}`, zh: `下次：${due}` })}</div>
+      ) : null}
+      {last ? (
+        <div className="text-[13px] text-muted">
+          {t({ en: 'Last: ', zh: '上次：' })}
+          {last.runId ? <Link href={`/runs/${last.runId}`}>{badge}</Link> : badge}
+        </div>
+      ) : null}
+      {last?.error ? <div className="text-[13px] text-failed">{t(last.error.text)}</div> : null}
+    </Td>
+  );
+}
+
+function SettingsCells({ row }: { row: PolicyRow }) {
+  const t = useT();
+  const { name, enabled, selection, nodeAlias, directory, cron, drillCron, timeZone } = row.settings;
+  const { keepDaily, keepWeekly, keepMonthly } = row.settings;
+  const scope = selection.map(({ database, tables }) =>
+    tables ? `${database} (${tables.join(', ')})` : database,
+  );
+  return (
+    <>
+      <Td className="max-w-64 break-words">
+        <span className="font-medium">{name}</span>{' '}
+        {enabled ? null : <Badge tone="attention">{t({ en: 'paused', zh: '已暂停' })}</Badge>}
+        <div className="line-clamp-3 text-[13px] text-muted" title={scope.join('\n')}>
+          {scope.join(', ') || t({ en: 'All databases', zh: '全部数据库' })}
+        </div>
+        <div className="text-[13px] text-muted">{timeZone}</div>
+      </Td>
+      <ScheduleCell cron={cron} next={row.nextBackupAt} last={row.backup} />
+      <ScheduleCell cron={drillCron} next={row.nextDrillAt} last={row.drill} />
+      <Td className="max-w-64">
+        {t({
+          en: `${keepDaily} daily, ${keepWeekly} weekly, ${keepMonthly} monthly`,
+          zh: `每日 ${keepDaily} 个、每周 ${keepWeekly} 个、每月 ${keepMonthly} 个`,
+        })}
+        <div className="break-all font-mono text-[13px] text-muted">{`${nodeAlias}:${directory}`}</div>
+      </Td>
+    </>
+  );
+}
+
+export function PoliciesPanel({ clusterId, policies, choices, mayOperate, save, remove }: Props) {
+  const t = useT();
+  const [open, setOpen] = useState<{ dialog: 'edit' | 'backup' | 'delete'; row?: PolicyRow }>();
+  const close = () => setOpen(undefined);
+  const title = t({ en: 'Backup policies', zh: '备份策略' });
+  const add = choices && (
+    <Button kind="primary" small onClick={() => setOpen({ dialog: 'edit' })}>
+      {t({ en: 'New policy…', zh: '新建策略…' })}
+    </Button>
+  );
+  return (
+    <Panel title={title} actions={add}>
+      {policies.length === 0 ? (
+        <EmptyState title={t({ en: 'Table data is not backed up', zh: '库表数据尚未备份' })}>
+          {t({
+            en: 'A policy sets which tables Deck backs up, when, and where to. An administrator can create one with “New policy”.',
+            zh: '备份策略规定备份哪些表、何时备份以及存放位置。管理员可通过“新建策略”创建。',
+          })}
+        </EmptyState>
+      ) : (
+        <Table
+          label={t({ en: 'Policies', zh: '策略' })}
+          heads={[
+            t({ en: 'Policy', zh: '策略' }),
+            t({ en: 'Backup', zh: '备份' }),
+            t({ en: 'Restore drill', zh: '恢复演练' }),
+            t({ en: 'Retention and location', zh: '保留与位置' }),
+            ...(mayOperate ? [t({ en: 'Actions', zh: '操作' })] : []),
+          ]}
+        >
+          {policies.map((row) => (
+            <tr key={row.id}>
+              <SettingsCells row={row} />
+              {mayOperate ? (
+                <Td>
+                  <div className="flex flex-wrap gap-1">
+                    <Button
+                      small
+                      blocked={
+                        row.backup?.state === 'running' &&
+                        t({ en: 'A backup is running.', zh: '备份正在执行。' })
+                      }
+                      onClick={() => setOpen({ dialog: 'backup', row })}
+                    >
+                      {t({ en: 'Back up now…', zh: '立即备份…' })}
+                    </Button>
+                    {choices ? (
+                      <>
+                        <Button small onClick={() => setOpen({ dialog: 'edit', row })}>
+                          {t({ en: 'Edit…', zh: '编辑…' })}
+                        </Button>
+                        <Button small kind="danger" onClick={() => setOpen({ dialog: 'delete', row })}>
+                          {t({ en: 'Delete…', zh: '删除…' })}
+                        </Button>
+                      </>
+                    ) : null}
+                  </div>
+                </Td>
+              ) : null}
+            </tr>
+          ))}
+        </Table>
+      )}
+      {open?.dialog === 'edit' && choices ? (
+        <PolicyDialog {...{ clusterId, choices, save }} row={open.row} onClose={close} />
+      ) : null}
+      {open?.dialog === 'backup' && open.row ? (
+        <BackupDialog
+          clusterId={clusterId}
+          policyId={open.row.id}
+          name={open.row.settings.name}
+          onClose={close}
+        />
+      ) : null}
+      <RemoveDialog
+        row={open?.dialog === 'delete' ? open.row : undefined}
+        remove={({ id }) => remove({ clusterId, policyId: id })}
+        title={{
+          en: `Delete policy ${open?.row?.settings.name}?`,
+          zh: `删除策略 ${open?.row?.settings.name}？`,
+        }}
+        action={{ en: 'Delete', zh: '删除' }}
+        success={{ en: 'Policy deleted', zh: '策略已删除' }}
+        onClose={close}
+      >
+        {t({
+          en: 'Its scheduled backups and drills stop. Its restore points stay until you delete them.',
+          zh: '其定时备份和演练将停止。已有的恢复点会保留，直到手动删除。',
+        })}
+      </RemoveDialog>
+    </Panel>
+  );
+}

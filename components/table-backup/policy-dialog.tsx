@@ -1,0 +1,186 @@
+'use client';
+
+import { useState } from 'react';
+import { type Action, useAction } from '@/components/form/use-action';
+import { Button } from '@/components/ui/button';
+import { Dialog } from '@/components/ui/dialog';
+import { DialogFooter } from '@/components/ui/dialog-footer';
+import { CheckboxField, NamedOptions, Options, SelectField, TextField } from '@/components/ui/field';
+import { Form } from '@/components/ui/form';
+import { useT, useZone } from '@/lib/i18n/client';
+import type { PolicyInput } from '@/lib/protection/policy-input';
+import type { PolicyChoices, PolicyRow } from '@/lib/protection/view';
+import { ScheduleField } from './schedule-field';
+import { SelectionField } from './selection-field';
+
+export type SavePolicy = Action<{ clusterId: string; policyId?: string; policy: PolicyInput }, void>;
+
+interface Props {
+  clusterId: string;
+  /** Absent for a new policy. */
+  row: PolicyRow | undefined;
+  choices: PolicyChoices;
+  save: SavePolicy;
+  onClose: () => void;
+}
+
+const backupLabels = {
+  schedule: { en: 'Back up', zh: '备份周期' },
+  time: { en: 'Backup time', zh: '备份时间' },
+  cron: { en: 'Cron expression for backups', zh: '备份的 cron 表达式' },
+};
+const drillLabels = {
+  schedule: { en: 'Restore drill', zh: '恢复演练周期' },
+  time: { en: 'Drill time', zh: '演练时间' },
+  cron: { en: 'Cron expression for drills', zh: '演练的 cron 表达式' },
+};
+const retention = [
+  ['keepDaily', { en: 'Daily restore points to keep', zh: '保留每日恢复点（个）' }],
+  ['keepWeekly', { en: 'Weekly restore points to keep', zh: '保留每周恢复点（个）' }],
+  ['keepMonthly', { en: 'Monthly restore points to keep', zh: '保留每月恢复点（个）' }],
+] as const;
+
+const defaults = ({ nodes, directory }: PolicyChoices, timeZone: string): PolicyInput => ({
+  name: '',
+  enabled: true,
+  selection: [],
+  includeSettings: true,
+  nodeAlias: nodes[0]?.alias ?? '',
+  directory,
+  cron: '0 2 * * *',
+  timeZone,
+  keepDaily: 7,
+  keepWeekly: 4,
+  keepMonthly: 12,
+  drillCron: '',
+  offsiteTargetId: '',
+});
+
+export default function PolicyDialog({ clusterId, row, choices, save, onClose }: Props) {
+  const t = useT();
+  const zone = useZone();
+  const [policy, setPolicy] = useState(row?.settings ?? defaults(choices, zone));
+  const [selection, setSelection] = useState(policy.selection.length > 0 ? policy.selection : undefined);
+  const set = (change: Partial<PolicyInput>) => setPolicy((before) => ({ ...before, ...change }));
+  const { run, busy, error } = useAction(save, {
+    done: onClose,
+    success: { en: 'Policy saved', zh: '策略已保存' },
+  });
+  const problem = (field: keyof PolicyInput) => {
+    const text = error?.fields?.[field];
+    return text && t(text);
+  };
+  const text = (field: 'name' | 'directory' | 'timeZone' | 'nodeAlias' | 'offsiteTargetId') => ({
+    value: policy[field],
+    error: problem(field),
+    onChange: (event: { target: { value: string } }) => set({ [field]: event.target.value }),
+  });
+  const title = row
+    ? { en: 'Edit backup policy', zh: '编辑备份策略' }
+    : { en: 'New backup policy', zh: '新建备份策略' };
+  return (
+    <Dialog open wide onClose={onClose} title={t(title)}>
+      <Form
+        onSubmit={() =>
+          run({ clusterId, policyId: row?.id, policy: { ...policy, selection: selection ?? [] } })
+        }
+      >
+        <TextField
+          required
+          maxLength={60}
+          className="max-w-xs"
+          label={t({ en: 'Name', zh: '名称' })}
+          {...text('name')}
+        />
+        <SelectionField databases={choices.databases} value={selection} onChange={setSelection} />
+        <CheckboxField
+          small
+          checked={policy.includeSettings}
+          onChange={(includeSettings) => set({ includeSettings })}
+        >
+          {t({ en: 'Include users, permissions and function views', zh: '同时备份用户、权限和函数视图' })}
+        </CheckboxField>
+        <div className="grid grid-cols-3 gap-x-4 gap-y-3">
+          <SelectField required label={t({ en: 'Data node', zh: '数据节点' })} {...text('nodeAlias')}>
+            {choices.nodes.some(({ alias }) => alias === policy.nodeAlias) ? null : (
+              <option value={policy.nodeAlias}>–</option>
+            )}
+            <NamedOptions
+              of={choices.nodes.map(({ alias, address }) => ({ id: alias, name: `${alias} (${address})` }))}
+            />
+          </SelectField>
+          <TextField
+            mono
+            required
+            className="col-span-2"
+            label={t({ en: 'Directory on its host', zh: '该节点主机上的目录' })}
+            help={t({
+              en: 'It needs space for two copies of the tables, plus the changes. A separate disk is best.',
+              zh: '需要能容纳两份库表数据及之后的增量，建议使用独立的磁盘。',
+            })}
+            {...text('directory')}
+          />
+          <ScheduleField
+            labels={backupLabels}
+            value={policy.cron}
+            error={problem('cron')}
+            onChange={(cron) => set({ cron })}
+          />
+          <TextField
+            required
+            list="time-zones"
+            label={t({ en: 'Time zone', zh: '时区' })}
+            {...text('timeZone')}
+          />
+          <p className="col-span-3 -mt-2 text-[13px] text-muted">
+            {t({
+              en: 'A backup briefly blocks writes, so writers must retry. Choose a time outside trading and loading hours.',
+              zh: '备份会短暂阻塞写入，写入程序需能重试。请避开交易和数据导入时段。',
+            })}
+          </p>
+          {retention.map(([field, label]) => (
+            <TextField
+              key={field}
+              type="number"
+              min={0}
+              required
+              label={t(label)}
+              error={problem(field)}
+              defaultValue={policy[field]}
+              onChange={(event) => set({ [field]: Number(event.target.value) })}
+            />
+          ))}
+          <ScheduleField
+            labels={drillLabels}
+            value={policy.drillCron}
+            error={problem('drillCron')}
+            onChange={(drillCron) => set({ drillCron })}
+          />
+          <SelectField label={t({ en: 'Off-site copy', zh: '异地副本' })} {...text('offsiteTargetId')}>
+            <option value="">{t({ en: 'None', zh: '无' })}</option>
+            <NamedOptions of={choices.offsiteTargets} />
+          </SelectField>
+        </div>
+        <datalist id="time-zones">
+          <Options of={Intl.supportedValuesOf('timeZone')} />
+        </datalist>
+        <CheckboxField small checked={!policy.enabled} onChange={(paused) => set({ enabled: !paused })}>
+          {t({ en: 'Pause this policy', zh: '暂停该策略' })}
+        </CheckboxField>
+        <DialogFooter onClose={onClose} error={error}>
+          <Button
+            type="submit"
+            kind="primary"
+            busy={busy}
+            blocked={
+              selection?.length === 0 &&
+              t({ en: 'Select at least one database.', zh: '请至少选择一个数据库。' })
+            }
+          >
+            {t({ en: 'Save', zh: '保存' })}
+          </Button>
+        </DialogFooter>
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,70 @@
+'use client';
+
+import { useState } from 'react';
+import { SelectField, TextField } from '@/components/ui/field';
+import { useT } from '@/lib/i18n/client';
+import type { Text } from '@/lib/text';
+import { cronOf, onDemand, type Preset, presetOf, presets } from './schedule';
+
+interface Props {
+  labels: { schedule: Text; time: Text; cron: Text };
+  value: string;
+  error: string | undefined;
+  onChange: (cron: string) => void;
+}
+
+type Mode = Preset | 'none' | 'cron';
+
+/** Two cells of a grid: how often, and then the time of day or a cron expression. */
+export function ScheduleField({ labels, value, error, onChange }: Props) {
+  const t = useT();
+  const [mode, setMode] = useState<Mode>(presetOf(value)?.preset ?? (value ? 'cron' : 'none'));
+  const [time, setTime] = useState(presetOf(value)?.time ?? '04:00');
+  const choose = (chosen: Mode) => {
+    setMode(chosen);
+    if (chosen === 'none') onChange('');
+    else onChange(chosen === 'cron' ? value || cronOf('daily', time) : cronOf(chosen, time));
+  };
+  return (
+    <>
+      <SelectField
+        label={t(labels.schedule)}
+        value={mode}
+        onChange={(event) => choose(event.target.value as Mode)}
+      >
+        {Object.entries(presets).map(([preset, { text }]) => (
+          <option key={preset} value={preset}>
+            {t(text)}
+          </option>
+        ))}
+        <option value="cron">{t({ en: 'Cron expression', zh: 'cron 表达式' })}</option>
+        <option value="none">{t(onDemand)}</option>
+      </SelectField>
+      {mode === 'none' ? <div /> : null}
+      {mode === 'cron' ? (
+        <TextField
+          mono
+          required
+          label={t(labels.cron)}
+          help={t({ en: 'Minute, hour, day, month, weekday.', zh: '依次为分、时、日、月、星期。' })}
+          error={error}
+          value={value}
+          onChange={(event) => onChange(event.target.value)}
+        />
+      ) : null}
+      {mode !== 'none' && mode !== 'cron' ? (
+        <TextField
+          type="time"
+          required
+          label={t(labels.time)}
+          error={error}
+          value={time}
+          onChange={(event) => {
+            setTime(event.target.value);
+            onChange(cronOf(mode, event.target.value));
+          }}
+        />
+      ) : null}
+    </>
+  );
+}

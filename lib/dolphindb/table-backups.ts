@@ -1,0 +1,139 @@
+import { pathOf } from './dfs-path';
+import { literal } from './server-jobs';
+import type { CallOptions, DdbSession } from './session';
+import type { DdbValue } from './value';
+import { dictionary, records } from './values';
+
+/** Lists with one row per chunk are read whole. */
+const ALL = { page: { limit: 10_000_000 } };
+/** Chunks per database and node whose files are measured for an estimate. */
+const SAMPLE = 1000;
+
+/** Returns the call that copies some partitions of one table. `force` also copies those that look unchanged. */
+export function batchCall(
+  dir: string,
+  database: string,
+  table: string,
+  paths: string[],
+  force: boolean,
+): string {
+  return `backup(${literal(dir)}, ${literal(database)}, ${force}, true, false, ${literal(table)}, ${literal(paths)})`;
+}
+
+/** Returns the call that copies a whole table again. */
+export function renewCall(dir: string, database: string, table: string): string {
+  return `backup(${literal(dir)}, ${literal(database)}, true, true, false, ${literal(table)})`;
+}
+
+/** Returns the call that brings the backup to one point in time and mirrors deletions. It locks all that it covers. */
+export function finalCall(dir: string, database: string, tables?: string[]): string {
+  return tables
+    ? `backup(${literal(dir)}, ${literal(database)}, false, true, true, ${literal(tables)})`
+    : `backup(${literal(dir)}, ${literal(database)}, false, true, true)`;
+}
+
+/** Returns the call that reads every file of a backup and compares checksums. Pass its result to `badChunks`. */
+export function checkBackupCall(dir: string, database: string): string {
+  return `checkBackup(${literal(dir)}, ${literal(database)})`;
+}
+
+export function badChunks(result: DdbValue): { table: string; chunkPath: string }[] {
+  return records(result).map(({ tableName, chunkPath }) => ({
+    table: String(tableName),
+    chunkPath: String(chunkPath),
+  }));
+}
+
+export interface BackedUpChunk {
+  chunkId: string;
+  chunkPath: string;
+  rows: number;
+}
+
+/** Returns the chunks that a backup has of one table. Ask the node whose host has the directory. */
+export async function backupList(
+  session: DdbSession,
+  dir: string,
+  { database, name }: { database: string; name: string },
+  options: CallOptions,
+): Promise<BackedUpChunk[]> {
+  const list = await session.call('getBackupList', [dir, database, name], { ...ALL, ...options });
+  return records(list).map(({ chunkID, chunkPath, rows }) => ({
+    chunkId: String(chunkID),
+    chunkPath: String(chunkPath),
+    rows: Number(rows ?? 0),
+  }));
+}
+
+export interface Tablet {
+  chunkId: string;
+  dfsPath: string;
+  table: string;
+  version: number;
+  rows: number;
+  /** 0 unless sizes were requested. */
+  bytes: number;
+}
+
+const below = (database: string) => literal(`${pathOf(database)}/%`);
+
+/** Returns a data node's replicas of one database. Chunks without rows are left out. With `sizes`, the node looks at every file. */
+export async function tablets(
+  session: DdbSession,
+  database: string,
+  { sizes, ...options }: CallOptions & { sizes: boolean },
+): Promise<Tablet[]> {
+  const script = `getTabletsMeta(chunkPath=${below(database)}, diskUsage=${sizes}, top=-1)`;
+  return records(await session.run(script, { ...ALL, ...options })).map((row) => ({
+    chunkId: String(row.chunkId),
+    dfsPath: String(row.dfsPath),
+    table: String(row.tableName),
+    version: Number(row.version ?? 0),
+    rows: Number(row.rowNum ?? 0),
+    bytes: Number(row.diskUsage ?? 0),
+  }));
+}
+
+export interface TableSize {
+  table: string;
+  partitions: number;
+  rows: number;
+  bytes: number;
+}
+
+/** Returns what a data node holds of each table of a database. Above 1,000 chunks, bytes are extrapolated from a sample, which keeps the call fast. */
+export async function tableSizes(
+  session: DdbSession,
+  database: string,
+  options: CallOptions,
+): Promise<TableSize[]> {
+  const sums = async (script: string): Promise<TableSize[]> =>
+    records(await session.run(script, options)).map(({ tableName, n, rowSum, bytes }) => ({
+      table: String(tableName),
+      partitions: Number(n ?? 0),
+      rows: Number(rowSum ?? 0),
+      bytes: Number(bytes ?? 0),
+    }));
+  const sample = await sums(`select count(*) as n, sum(rowNum) as rowSum, sum(diskUsage) as bytes
+from getTabletsMeta(chunkPath=${below(database)}, diskUsage=true, top=${SAMPLE}) group by tableName`);
+  const total = (field: 'partitions' | 'rows' | 'bytes') =>
+    sample.reduce((sum, each) => sum + each[field], 0);
+  if (total('partitions') < SAMPLE) return sample;
+  const all = await sums(`select count(*) as n, sum(rowNum) as rowSum
+from getTabletsMeta(chunkPath=${below(database)}, diskUsage=false, top=-1) group by tableName`);
+  return all.map((size) => {
+    const own = sample.find(({ table }) => table === size.table);
+    const perRow = own ? own.bytes / own.rows : total('bytes') / total('rows');
+    return { ...size, bytes: Math.round(size.rows * perRow) };
+  });
+}
+
+/** True for a database whose tables share chunks, as all made before 2.00.4 do. It cannot be backed up by files. */
+export async function sharesChunks(
+  session: DdbSession,
+  { database, name }: { database: string; name: string },
+  options: CallOptions,
+): Promise<boolean> {
+  const schema = await session.run(`schema(loadTable(${literal(database)}, ${literal(name)}))`, options);
+  return dictionary(schema).chunkGranularity === 'DATABASE';
+}

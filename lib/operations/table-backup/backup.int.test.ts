@@ -1,0 +1,210 @@
+import { beforeAll, expect, test } from 'vitest';
+import { db } from '@/lib/db/client';
+import { withHost } from '@/lib/hosts/check-hosts';
+import { startDueBackups } from '@/lib/protection/backups';
+import { pinPoint } from '@/lib/protection/policies';
+import { protectionOf } from '@/lib/protection/state';
+import { readManifest, verifyFiles } from '@/lib/restore-points/files';
+import { backupDirOf } from '@/lib/restore-points/layout';
+import { getPolicy, type Point, pointsOf } from '@/lib/restore-points/store';
+import { resumeRun } from '@/lib/runs/resume';
+import { id as clusterId, withDeployed } from '@/lib/testing/configured';
+import { askNode } from '@/lib/testing/data';
+import { afterTest, faultInTest } from '@/lib/testing/faults';
+import { anna, ended } from '@/lib/testing/runs/plans';
+import { addresses } from '@/lib/testing/sandbox';
+import { crash, onHost, until } from '@/lib/testing/ssh/sandbox';
+import { newPolicy } from '@/lib/testing/table-backups';
+import { beginAccepting, logOf } from '@/lib/testing/world';
+import { operate } from '../operate/operation';
+import { begin, review } from '../operation';
+import { deletePoint } from './delete';
+import { tableBackup } from './operation';
+
+const DB = 'dfs://market/l2';
+const HOOKS = '/opt/dolphindb/server/standin-backup';
+const options = { timeoutMs: 60_000 };
+const ask = (script: string) => askNode(addresses[0], 8802, script);
+const write = (keys: string) => ask(`loadTable("${DB}", "ticks").append!(table(${keys} as k, ${keys} as v))`);
+const hook = (value: object) =>
+  onHost(0, `rm -f ${HOOKS}.held; echo '${JSON.stringify(value)}' > ${HOOKS}.json`);
+const start = (policyId: string) => begin(tableBackup, { clusterId, policyId }, { accepted: [] }, anna);
+const newest = async (policyId: string) => (await pointsOf({ clusterId, policyId }))[0] as Point;
+const rowsOf = ({ databases }: Point) =>
+  Object.fromEntries(databases.flatMap(({ tables }) => tables.map(({ name, rows }) => [name, rows])));
+
+async function succeeded(runId: string, policyId: string): Promise<Point> {
+  const run = await ended(runId);
+  expect(run.status, await logOf(runId)).toBe('succeeded');
+  return newest(policyId);
+}
+const backUp = async (policyId: string) => succeeded(await start(policyId), policyId);
+
+const intact = (point: Point) =>
+  withHost(point.hostId, async (conn) => {
+    const manifest = await readManifest(conn, point, options);
+    await verifyFiles(conn, point.path, manifest, options);
+    return manifest;
+  });
+
+let policyId: string;
+let first: Point;
+
+withDeployed();
+beforeAll(async () => {
+  await ask(`db = database("${DB}", VALUE, 1..60)
+t = table(1..60 as k, 1..60 as v)
+db.createPartitionedTable(t, "ticks", "k").append!(t)
+db.createPartitionedTable(t, "empty", "k")
+db.createPartitionedTable(t, "orders", "k").append!(table(1..3 as k, 1..3 as v))
+db.createTable(t, "codes").append!(t)`);
+  policyId = await newPolicy(clusterId, { directory: '/opt/dolphindb/备份' });
+});
+
+test('a backup shows its size first, and leaves a restore point that describes itself', async () => {
+  const { shown } = await review(tableBackup, { clusterId, policyId });
+  expect(shown?.databases).toMatchObject([{ path: DB, tables: 4, partitions: 64 }]);
+  expect(shown?.freeBytes).toBeGreaterThan(0);
+  first = await backUp(policyId);
+  expect(await logOf(first.runId ?? '')).toMatch(/Copying 63 of 64 partitions .* in 3 batches/);
+  expect(rowsOf(first)).toEqual({ codes: 60, empty: 0, orders: 3, ticks: 60 });
+  const manifest = await intact(first);
+  const orders = manifest.databases[0]?.tables.find(({ name }) => name === 'orders');
+  expect(orders?.partitions.map(({ path }) => path).sort()).toEqual(['/1', '/2', '/3']);
+  expect(orders?.partitions.every(({ bytes }) => bytes > 0)).toBe(true);
+  expect(manifest).toMatchObject({ cluster: { name: 'demo' }, databases: [{ whole: true }] });
+  expect(await onHost(0, `cd ${first.path} && find . -type f | wc -l`)).toBe(
+    String(manifest.files.count + 2),
+  );
+});
+
+test('a backup after a mistaken drop shares unchanged files and harms nothing', async () => {
+  await ask(`dropTable(database("${DB}"), "orders")`);
+  await write('1..2');
+  const second = await backUp(policyId);
+  expect(rowsOf(second)).toEqual({ codes: 60, empty: 0, ticks: 62 });
+  expect(await logOf(second.runId ?? '')).toContain('Copying 2 of 61 partitions');
+  const copied = `cd ${second.path}/data && find . -type f -links 1 -path '*-*-*-*-*/*' -printf '%h\\n' | sort -u | wc -l`;
+  expect(await onHost(0, copied)).toBe('2');
+  await intact(first);
+  await ask(`restoreTable("${backupDirOf(first.path, DB)}", "${DB}", "orders", "dfs://back", "orders")`);
+  expect(Number(await ask('exec sum(v) from loadTable("dfs://back", "orders")'))).toBe(6);
+  await ask('dropDatabase("dfs://back")');
+});
+
+test('a damaged file is not inherited by the next restore point', async () => {
+  const before = await newest(policyId);
+  const file = `$(find ${before.path}/data -type f -path '*/ticks/*-*-*-*-*/*' -size +0 | sort | tail -n 1)`;
+  await onHost(
+    0,
+    `f=${file}; touch -r "$f" /tmp/stamp; printf Z | dd of="$f" bs=1 seek=1 conv=notrunc 2>&1; touch -r /tmp/stamp "$f"`,
+  );
+  await expect(intact(before)).rejects.toThrow('RESTORE-POINT-DAMAGED');
+  const healed = await backUp(policyId);
+  expect(await logOf(healed.runId ?? '')).toContain('bad checksum');
+  await intact(healed);
+});
+
+test('an empty metadata file never becomes a restore point', async () => {
+  afterTest(0, `rm -f ${HOOKS}.*`);
+  const other = await newPolicy(clusterId, {
+    name: 'codes',
+    selection: [{ database: DB, tables: ['codes'] }],
+  });
+  await hook({ emptyMeta: true });
+  const runId = await start(other);
+  expect((await ended(runId)).error).toMatchObject({ code: 'TABLE-BACKUP-INCOMPLETE' });
+  expect(await pointsOf({ clusterId, policyId: other })).toEqual([]);
+  await hook({});
+  await resumeRun({ runId, actor: anna });
+  const point = await succeeded(runId, other);
+  expect([rowsOf(point), point.databases[0]?.whole]).toEqual([{ codes: 60 }, false]);
+});
+
+test('a node that dies during a backup can be started, and the backup goes on', async () => {
+  afterTest(0, `rm -f ${HOOKS}.*`);
+  const before = await newest(policyId);
+  await write('1..10');
+  await hook({ hold: { backup: 4 } });
+  const runId = await start(policyId);
+  await until(() => onHost(0, `ls ${HOOKS}.held 2>/dev/null || true`), 'a backup that is under way');
+  await expect(beginAccepting(operate('stop'), { clusterId }, anna)).rejects.toThrow('RUN-ACTIVE');
+  await onHost(0, crash("pgrep -f 'localSite [^ ]*:datanode1 '"));
+  await hook({});
+  await until(async () => (await logOf(runId)).includes('is not responding'), 'the backup to notice');
+  expect((await ended(await beginAccepting(operate('start'), { clusterId }, anna))).status).toBe('succeeded');
+  const point = await succeeded(runId, policyId);
+  expect(await logOf(runId)).toContain('lost the job');
+  expect(rowsOf(point).ticks).toBe(72);
+  await Promise.all([intact(before), intact(point)]);
+});
+
+test('a disk that fills up stops the backup with a clear error, and it resumes', async () => {
+  afterTest(0, `rm -f ${HOOKS}.*`);
+  await faultInTest(0, 'smalldisk', '20m', '/srv/small');
+  const small = await newPolicy(clusterId, { name: 'small', directory: '/srv/small' });
+  const before = await backUp(small);
+  await write('1..30');
+  await hook({ hold: { backup: 4 } });
+  const runId = await start(small);
+  await until(() => onHost(0, `ls ${HOOKS}.held 2>/dev/null || true`), 'a backup that is under way');
+  await onHost(0, 'cat /dev/zero > /srv/small/filler 2>/dev/null || true');
+  await hook({});
+  expect((await ended(runId)).error?.code).toMatch(/^(TABLE-BACKUP-SPACE|SERVER-JOB-DISK-FULL)$/);
+  await intact(before);
+  const { findings } = await review(tableBackup, { clusterId, policyId: small });
+  expect(findings.map(({ rule }) => rule)).toContain('TABLE-BACKUP-SPACE');
+  await write('1..1');
+  await onHost(0, 'rm /srv/small/filler');
+  await resumeRun({ runId, actor: anna });
+  const point = await succeeded(runId, small);
+  expect(rowsOf(point).ticks).toBe(103);
+  await intact(point);
+});
+
+test('a scheduled backup runs once, and retention then deletes what has expired', async () => {
+  const points = await pointsOf({ clusterId, policyId });
+  const [latest, pinned, expired] = points as [Point, Point, Point];
+  for (const [at, { id }] of points.entries())
+    await db().restorePoint.update({
+      where: { id },
+      data: { takenAt: new Date(Date.now() - (at + 30) * 86_400_000) },
+    });
+  await pinPoint(clusterId, pinned.id, true, anna);
+  const missed = new Date(Date.now() - 3 * 86_400_000);
+  await db().backupPolicy.update({
+    where: { id: policyId },
+    data: { cron: '0 2 * * *', nextBackupAt: missed, keepDaily: 2 },
+  });
+  await startDueBackups(new Date());
+  const { lastRunId, nextBackupAt } = await getPolicy(clusterId, policyId);
+  const point = await succeeded(lastRunId ?? '', policyId);
+  await startDueBackups(new Date());
+  expect([point.createdBy, nextBackupAt?.getUTCHours()]).toEqual(['schedule', 18]);
+  expect((await pointsOf({ clusterId, policyId })).map(({ id }) => id)).toEqual([
+    point.id,
+    latest.id,
+    pinned.id,
+  ]);
+  expect(await onHost(0, `ls -d ${expired.path} 2>/dev/null || true`)).toBe('');
+  await expect(beginAccepting(deletePoint, { clusterId, pointId: pinned.id }, anna)).rejects.toThrow(
+    'PINNED',
+  );
+  await ended(await beginAccepting(deletePoint, { clusterId, pointId: latest.id }, anna));
+  expect(await onHost(0, `ls ${point.path}/..`)).toBe([pinned.id, point.id].sort().join('\n'));
+  await intact(point);
+});
+
+test('a scheduled backup that cannot start counts as failed', async () => {
+  const gone = await newPolicy(clusterId, {
+    name: 'gone',
+    cron: '* * * * *',
+    selection: [{ database: 'dfs://gone' }],
+  });
+  await startDueBackups(new Date(Date.now() + 60_000));
+  const { policies } = await protectionOf(clusterId);
+  expect(policies.find(({ policy }) => policy.id === gone)?.backup).toMatchObject({
+    state: 'failed',
+    error: { code: 'TABLE-BACKUP-EMPTY' },
+  });
+});

@@ -1,0 +1,161 @@
+import 'server-only';
+import { dequal } from 'dequal';
+import { closeAfter } from '@/lib/closing';
+import { oneLine, shell } from '@/lib/commands/quote';
+import { batchCall, finalCall, type Tablet } from '@/lib/dolphindb/table-backups';
+import { formatBytes, formatDuration } from '@/lib/format/units';
+import { workDir } from '@/lib/restore-points/layout';
+import { NodeLink } from '@/lib/restore-points/node-job';
+import type { Action, ActionContext } from '@/lib/runs/action';
+import { counted } from '@/lib/text';
+import { DatabaseArgs } from './args';
+import { type Batch, obsoleteTables, planBatches } from './batches';
+import { onBackupHost, requireSpace, spaceWatch } from './disk';
+import { keepsChanging } from './errors';
+import { liveChunks, liveTables } from './inventory';
+import { type ExpectedChunk, readWorkState, type WorkState, writeWorkState } from './work-state';
+
+/** Later passes copy what was written during the pass before, so that the final call has little left. */
+const PASSES = 3;
+const QUICK_PASS_MS = 10_000;
+const SAVE_MS = 30_000;
+const FINAL_ATTEMPTS = 3;
+
+/** Copies one database into its working directory. */
+export class DatabaseCopy {
+  private readonly dir: string;
+  private readonly watch: () => Promise<void>;
+
+  constructor(
+    private readonly ctx: ActionContext,
+    private readonly link: NodeLink,
+    private readonly args: DatabaseArgs,
+    private readonly state: WorkState,
+  ) {
+    this.dir = workDir(args.root, args.database);
+    this.watch = spaceWatch(ctx, args);
+  }
+
+  /** Runs a backup call on the working directory. */
+  async job(call: string): Promise<number> {
+    let began = performance.now();
+    const onSubmit = () => {
+      began = performance.now();
+    };
+    await this.link.runJob({ call, resource: this.args.root }, this.watch, onSubmit);
+    return Math.round(performance.now() - began);
+  }
+
+  /** Copies the changed partitions, each batch under a short lock of its own. */
+  async copyBatches(): Promise<void> {
+    const { ctx, link, args, state } = this;
+    for (let pass = 0; pass < PASSES; pass++) {
+      const { tables } = await liveTables(link, args);
+      const chunks = await liveChunks(ctx, link, args, { tables, sizes: true });
+      await this.discard(obsoleteTables(tables, chunks, state.copied));
+      for (const { name } of tables) state.copied[name] ??= {};
+      await writeWorkState(ctx, args, state);
+      const began = performance.now();
+      await this.copyAll(planBatches(args.database, tables, chunks, state.copied), chunks.length);
+      if (performance.now() - began < QUICK_PASS_MS) return;
+    }
+  }
+
+  /** Brings the working copy to one point in time, and records what it must hold. */
+  async finish(): Promise<void> {
+    const { ctx, link, args, state, dir } = this;
+    for (let attempt = 0; attempt < FINAL_ATTEMPTS; attempt++) {
+      const live = await liveTables(link, args);
+      const { tables, whole } = live;
+      const names = tables.map(({ name }) => name);
+      const before = await liveChunks(ctx, link, args, { tables, sizes: false });
+      await this.discard(Object.keys(state.copied).filter((name) => !names.includes(name)));
+      for (const name of names) state.copied[name] ??= {};
+      const takenAt = new Date().toISOString();
+      const lockMs =
+        names.length > 0 ? await this.job(finalCall(dir, args.database, whole ? undefined : names)) : 0;
+      // The manifest must describe the tables as they were during the call.
+      if (!dequal(await liveTables(link, args), live)) continue;
+      const after = await liveChunks(ctx, link, args, { tables, sizes: false });
+      state.copied = Object.fromEntries(names.map((name) => [name, {}]));
+      this.noteCopied(before);
+      state.final = { takenAt, lockMs, whole, tables, chunks: expectedChunks(before, after) };
+      await writeWorkState(ctx, args, state);
+      ctx.log({
+        en: `The final call blocked writes for at most ${formatDuration(lockMs)}.`,
+        zh: `最后一次调用阻塞写入不超过 ${formatDuration(lockMs)}。`,
+      });
+      return;
+    }
+    throw keepsChanging(args.database);
+  }
+
+  private async copyAll(batches: Batch[], all: number): Promise<void> {
+    const { ctx, args, state } = this;
+    const total = batches.reduce((sum, { chunks }) => sum + chunks.length, 0);
+    const totalBytes = batches.reduce((sum, { bytes }) => sum + bytes, 0);
+    ctx.log({
+      en: `Copying ${total} of ${counted(all, 'partition')} (${formatBytes(totalBytes)}) in ${counted(batches.length, 'batch', 'batches')}.`,
+      zh: `共 ${all} 个分区，分 ${batches.length} 批复制其中 ${total} 个（${formatBytes(totalBytes)}）。`,
+    });
+    let [done, doneBytes, saved] = [0, 0, performance.now()];
+    for (const { table, chunks, paths, bytes } of batches) {
+      ctx.progress(doneBytes, totalBytes, 'bytes', { done, total });
+      await requireSpace(ctx, args, bytes);
+      await this.job(batchCall(this.dir, args.database, table, paths, false));
+      this.noteCopied(chunks);
+      done += chunks.length;
+      doneBytes += bytes;
+      if (performance.now() - saved < SAVE_MS) continue;
+      await writeWorkState(ctx, args, state);
+      saved = performance.now();
+    }
+    if (total > 0) ctx.progress(totalBytes, totalBytes, 'bytes', { done, total });
+  }
+
+  private noteCopied(chunks: Tablet[]): void {
+    for (const { table, chunkId, version } of chunks) {
+      const versions = this.state.copied[table];
+      if (versions) versions[chunkId] = version;
+    }
+  }
+
+  /** Removes tables from the working copy. A table's directory is the one with its name that has a `domain` file. */
+  async discard(tables: string[]): Promise<void> {
+    for (const table of tables) {
+      const script = shell`[ ! -d ${this.dir} ] || find ${this.dir} -mindepth 2 -type d -name ${table} -exec test -e '{}/domain' \\; -prune -exec rm -rf {} +`;
+      await onBackupHost(this.ctx, this.args, 'remove a table from the working copy', script);
+      delete this.state.copied[table];
+    }
+  }
+}
+
+/** A chunk that existed before and after the final call existed during it. */
+function expectedChunks(before: Tablet[], after: Tablet[]): ExpectedChunk[] {
+  const later = new Map(after.map((chunk) => [chunk.chunkId, chunk]));
+  return before.flatMap(({ table, chunkId, dfsPath, version, rows }) => {
+    const now = later.get(chunkId);
+    const isSame = now?.version === version && now.rows === rows;
+    return now ? [{ table, chunkId, dfsPath, ...(isSame && { rows }) }] : [];
+  });
+}
+
+export const copyDatabase: Action<DatabaseArgs> = {
+  name: 'table-backup-copy',
+  args: DatabaseArgs,
+  describe: ({ node, root, database, tables }) => ({
+    commands: [
+      `on ${node.alias}, as a job for each batch of changed partitions:`,
+      batchCall(workDir(root, database), database, 'TABLE', ['/PARTITION'], false),
+      'then once:',
+      finalCall(workDir(root, database), database, tables),
+    ].map((line) => `# ${oneLine(line)}`),
+  }),
+  apply: (ctx, args) =>
+    closeAfter(new NodeLink(ctx, args.node), async (link) => {
+      const { copied } = await readWorkState(ctx, args);
+      const copy = new DatabaseCopy(ctx, link, args, { pointId: args.pointId, copied });
+      await copy.copyBatches();
+      await copy.finish();
+    }),
+};

@@ -1,0 +1,58 @@
+import { AppError } from '@/lib/errors';
+import type { Text } from '@/lib/text';
+
+const backUpAgain: Text = {
+  en: 'Start a new backup. Earlier restore points are not affected.',
+  zh: '请重新发起备份。已有的恢复点不受影响。',
+};
+
+export function diskFull(address: string, dir: string, seen: string): AppError {
+  return new AppError('TABLE-BACKUP-SPACE', {
+    en: `The backup stopped because the disk that holds ${dir} on ${address} is full or nearly full.`,
+    zh: `${address} 上 ${dir} 所在磁盘已满或即将写满，备份已停止。`,
+    seen,
+    remedy: {
+      en: 'Free up space on that disk, then resume the run. Earlier restore points are not affected.',
+      zh: '请释放该磁盘的空间，然后继续执行该任务。已有的恢复点不受影响。',
+    },
+  });
+}
+
+export function superseded(): AppError {
+  return new AppError('TABLE-BACKUP-SUPERSEDED', {
+    en: 'This backup cannot continue because its unfinished files are gone. A later backup may have replaced them.',
+    zh: '该备份未完成的文件已不存在，可能已被之后的备份替换，因此无法继续。',
+    remedy: backUpAgain,
+  });
+}
+
+export function incomplete(database: string, problems: string[]): AppError {
+  return new AppError('TABLE-BACKUP-INCOMPLETE', {
+    en: `The backup of ${database} failed verification twice, so Deck did not create a restore point.`,
+    zh: `${database} 的备份两次均未通过校验，Deck 未创建恢复点。`,
+    seen: problems.slice(0, 20).join('\n'),
+    remedy: {
+      en: 'Check the backup disk and the replicas of the listed partitions. Then resume the run.',
+      zh: '请检查备份磁盘以及所列分区的副本，然后继续执行该任务。',
+    },
+  });
+}
+
+export function keepsChanging(database: string): AppError {
+  return new AppError('TABLE-BACKUP-CHANGING', {
+    en: `Tables of ${database} were created, dropped or altered during each of three backup attempts.`,
+    zh: `连续三次备份期间，${database} 中都有表被创建、删除或修改结构。`,
+    remedy: {
+      en: 'Resume the run when the tables have stopped changing. You can also limit the policy to the permanent tables.',
+      zh: '请在表结构不再变动时继续执行该任务，或将策略限定为长期存在的表。',
+    },
+  });
+}
+
+export function nothingLeft(): AppError {
+  return new AppError('TABLE-BACKUP-DROPPED', {
+    en: 'All selected tables were dropped during the backup, so Deck did not create a restore point.',
+    zh: '所选的表在备份期间已全部被删除，Deck 未创建恢复点。',
+    remedy: backUpAgain,
+  });
+}

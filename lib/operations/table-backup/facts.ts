@@ -1,0 +1,136 @@
+import 'server-only';
+import type { NodeArgs } from '@/lib/clusters/node';
+import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
+import { db } from '@/lib/db/client';
+import { databaseTree } from '@/lib/dolphindb/catalogue';
+import { version } from '@/lib/dolphindb/nodes';
+import type { DdbSession } from '@/lib/dolphindb/session';
+import { sharesChunks, type TableSize, tableSizes } from '@/lib/dolphindb/table-backups';
+import { withHost } from '@/lib/hosts/check-hosts';
+import { policyRoot } from '@/lib/restore-points/layout';
+import type { DatabaseSummary } from '@/lib/restore-points/manifest';
+import { missingFrom, selectedTables, userDatabases } from '@/lib/restore-points/selection';
+import { getPolicy, type Policy, pointsOf } from '@/lib/restore-points/store';
+import { placementsOf } from '@/lib/topology/replicas';
+import { type Disk, diskOf } from './disk';
+import { dataNodesOf, ifRunning } from './inventory';
+
+const options = { timeoutMs: 60_000 };
+
+export interface ServerFacts {
+  version: string;
+  /** One copy of each selected table. */
+  databases: { path: string; tables: TableSize[] }[];
+  /** Selected, but dropped. */
+  missing: string[];
+  /** Databases that DolphinDB cannot back up by files. */
+  unsupported: string[];
+  /** Aliases of other data nodes that do not respond. */
+  down: string[];
+}
+
+export interface BackupFacts {
+  policy: Policy;
+  /** Absent if the policy's node has left the cluster. */
+  node?: NodeArgs | undefined;
+  /** Absent if that node is down. */
+  server?: ServerFacts | undefined;
+  disk?: (Disk & { holdsNode: boolean }) | undefined;
+  /** The newest restore point in the same place. */
+  previous: DatabaseSummary[];
+  /** The hosts that have restore points of the policy. */
+  hostIds: string[];
+}
+
+async function selected(session: DdbSession, { selection }: Policy) {
+  const tree = userDatabases(await databaseTree(session, options));
+  const databases: { path: string; names: string[] }[] = [];
+  const unsupported: string[] = [];
+  for (const entry of tree) {
+    const names = selectedTables(selection, entry);
+    if (!names[0]) continue;
+    if (await sharesChunks(session, { database: entry.path, name: names[0] }, options))
+      unsupported.push(entry.path);
+    else databases.push({ path: entry.path, names });
+  }
+  const { number } = await version(session);
+  return { version: number, databases, unsupported, missing: missingFrom(selection, tree) };
+}
+
+async function serverFacts(
+  cluster: ResolvedCluster,
+  node: NodeArgs,
+  policy: Policy,
+): Promise<ServerFacts | undefined> {
+  const found = await ifRunning(cluster.id, node, (session) => selected(session, policy));
+  if (!found) return undefined;
+  const nodes = dataNodesOf(cluster);
+  const sizesOn = async (session: DdbSession) => {
+    const sizes: TableSize[][] = [];
+    for (const { path } of found.databases) sizes.push(await tableSizes(session, path, options));
+    return sizes;
+  };
+  const answers = await Promise.all(nodes.map((each) => ifRunning(cluster.id, each, sizesOn)));
+  const down = nodes.filter((_, at) => !answers[at]).map(({ alias }) => alias);
+  const copies = placementsOf(cluster.spec).reduce((sum, placement) => sum + placement.copies, 0);
+  const copiesSeen = (copies * (nodes.length - down.length)) / nodes.length;
+  const databases = found.databases.map(({ path, names }, at) => ({
+    path,
+    tables: names.map((table) => {
+      const held = answers.flatMap((sizes) => sizes?.[at]?.filter((size) => size.table === table) ?? []);
+      // No node holds more than one copy, whatever the replication factor says.
+      const oneCopy = (field: 'partitions' | 'rows' | 'bytes') => {
+        const values = held.map((size) => size[field]);
+        return Math.max(
+          Math.round(values.reduce((sum, value) => sum + value, 0) / copiesSeen) || 0,
+          ...values,
+        );
+      };
+      return { table, partitions: oneCopy('partitions'), rows: oneCopy('rows'), bytes: oneCopy('bytes') };
+    }),
+  }));
+  return { ...found, databases, down };
+}
+
+async function diskFacts(
+  cluster: ResolvedCluster,
+  node: NodeArgs,
+  root: string,
+): Promise<BackupFacts['disk']> {
+  if (cluster.installations.some(({ hostId, watchedOnly }) => watchedOnly && hostId === node.hostId))
+    return undefined;
+  return withHost(node.hostId, async (conn) => {
+    const [disk, own] = await Promise.all([diskOf(conn, root), diskOf(conn, node.places?.data ?? node.dir)]);
+    return { ...disk, holdsNode: disk.device === own.device };
+  });
+}
+
+export async function gatherBackupFacts(cluster: ResolvedCluster, policyId: string): Promise<BackupFacts> {
+  const policy = await getPolicy(cluster.id, policyId);
+  const node = dataNodesOf(cluster).find(({ alias }) => alias === policy.nodeAlias);
+  if (!node) return { policy, previous: [], hostIds: [] };
+  const root = policyRoot(policy);
+  const [server, disk, points] = await Promise.all([
+    serverFacts(cluster, node, policy),
+    // The preflight check reports a host that cannot be reached.
+    diskFacts(cluster, node, root).catch(() => undefined),
+    pointsOf({ clusterId: cluster.id, policyId }),
+  ]);
+  const previous = points.find(
+    ({ status, hostId, path }) =>
+      status === 'verified' && hostId === node.hostId && path.startsWith(`${root}/`),
+  );
+  const hosts = await db().host.findMany({
+    where: { id: { in: points.map(({ hostId }) => hostId) } },
+    select: { id: true },
+    orderBy: { id: 'asc' },
+  });
+  return {
+    policy,
+    node,
+    server,
+    disk,
+    previous: previous?.databases ?? [],
+    hostIds: hosts.map(({ id }) => id),
+  };
+}

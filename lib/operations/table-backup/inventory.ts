@@ -1,0 +1,77 @@
+import 'server-only';
+import { consoleAccount } from '@/lib/clusters/console-account';
+import { ledOf } from '@/lib/clusters/layout';
+import type { NodeArgs } from '@/lib/clusters/node';
+import { type ResolvedCluster, resolveCluster } from '@/lib/clusters/resolve-cluster';
+import { databaseTree } from '@/lib/dolphindb/catalogue';
+import { isDdbError } from '@/lib/dolphindb/errors';
+import type { DdbSession } from '@/lib/dolphindb/session';
+import { type Tablet, tablets } from '@/lib/dolphindb/table-backups';
+import { tableSchema } from '@/lib/dolphindb/tables';
+import { onNode } from '@/lib/installations/sessions/login-session';
+import type { NodeLink } from '@/lib/restore-points/node-job';
+import { selectedTables, userDatabases } from '@/lib/restore-points/selection';
+import type { ActionContext } from '@/lib/runs/action';
+import { MINUTE } from '@/lib/runs/steps';
+import type { DatabaseArgs } from './args';
+import { newestReplicas } from './batches';
+import type { TableShape } from './work-state';
+
+const CONNECT_MS = 5000;
+
+export const dataNodesOf = (cluster: ResolvedCluster): NodeArgs[] =>
+  ledOf(cluster).filter(({ role }) => role === 'datanode');
+
+/** Runs `work` on a data node. Returns undefined if the node is down. */
+export async function ifRunning<T>(
+  clusterId: string,
+  node: NodeArgs,
+  work: (session: DdbSession) => Promise<T>,
+): Promise<T | undefined> {
+  try {
+    return await onNode(node, await consoleAccount(clusterId, [node]), CONNECT_MS, work);
+  } catch (error) {
+    if (isDdbError(error, 'DDB-UNREACHABLE', 'DDB-TIMEOUT', 'DDB-CLOSED', 'DDB-NOT-READY')) return undefined;
+    throw error;
+  }
+}
+
+/** Returns the selected tables as they are now. `whole` is true if the database has no others. */
+export function liveTables(
+  link: NodeLink,
+  { database, tables }: DatabaseArgs,
+): Promise<{ tables: TableShape[]; whole: boolean }> {
+  return link.ask(async (session) => {
+    const options = { timeoutMs: MINUTE };
+    const tree = (await databaseTree(session, options)).filter(({ path }) => path === database);
+    const names = userDatabases(tree).flatMap((entry) => selectedTables([{ database, tables }], entry));
+    const shapes: TableShape[] = [];
+    for (const name of names) {
+      const { engine, columns, partitionedBy, sortColumns } = await tableSchema(
+        session,
+        { database, name },
+        options,
+      );
+      shapes.push({ name, engine, columns, partitionedBy, sortColumns });
+    }
+    return { tables: shapes, whole: names.length === tree[0]?.tables.length };
+  });
+}
+
+/** Returns the chunks of these tables that have rows, from all data nodes that run. */
+export async function liveChunks(
+  ctx: ActionContext,
+  link: NodeLink,
+  { database, node }: DatabaseArgs,
+  { tables, sizes }: { tables: TableShape[]; sizes: boolean },
+): Promise<Tablet[]> {
+  const list = (session: DdbSession) =>
+    tablets(session, database, { sizes, timeoutMs: 30 * MINUTE, signal: ctx.signal });
+  const others = dataNodesOf(await resolveCluster(ctx.clusterId)).filter(({ alias }) => alias !== node.alias);
+  const replicas = await Promise.all([
+    link.ask(list),
+    ...others.map(async (other) => (await ifRunning(ctx.clusterId, other, list)) ?? []),
+  ]);
+  const names = new Set(tables.map(({ name }) => name));
+  return newestReplicas(replicas.flat().filter(({ table }) => names.has(table)));
+}

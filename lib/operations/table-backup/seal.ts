@@ -1,0 +1,147 @@
+import 'server-only';
+import { about, writeAudit } from '@/lib/audit/write';
+import { closeAfter } from '@/lib/closing';
+import { shell } from '@/lib/commands/quote';
+import { db } from '@/lib/db/client';
+import { version } from '@/lib/dolphindb/nodes';
+import { isAppError } from '@/lib/errors';
+import { formatBytes } from '@/lib/format/units';
+import { readWhole } from '@/lib/restore-points/files';
+import { FILE_LIST, MANIFEST_FILE, pointDir, SETTINGS_FILE } from '@/lib/restore-points/layout';
+import { Manifest, parseManifest, summarise } from '@/lib/restore-points/manifest';
+import { NodeLink } from '@/lib/restore-points/node-job';
+import type { Action, ActionContext } from '@/lib/runs/action';
+import { json } from '@/lib/runs/store';
+import { sha256 } from '@/lib/sha256';
+import { SealArgs, stagingDir } from './args';
+import type { CheckedDatabase } from './check';
+import { onBackupHost, writeOnBackupHost } from './disk';
+import { nothingLeft, superseded } from './errors';
+import { partsOf } from './freeze';
+
+/** Prints the hash of the file list, its number of files, their bytes, and 1 if it has the settings. */
+const listScript = (
+  args: SealArgs,
+) => shell`cd ${stagingDir(args)}; cat parts/*.tsv > ${FILE_LIST}; settings=0
+if [ -f ${SETTINGS_FILE} ]; then settings=1; printf '%s\\t%s\\t%s\\n' "$(sha256sum ${SETTINGS_FILE} | cut -c1-64)" "$(stat -c %s ${SETTINGS_FILE})" ${SETTINGS_FILE} >> ${FILE_LIST}; fi
+echo "$(sha256sum ${FILE_LIST} | cut -c1-64) $(awk -F '\\t' '{ bytes += $2 } END { printf "%d %.0f", NR, bytes }' ${FILE_LIST}) $settings"`;
+
+/** The files reach the disk before the name does, so a power failure cannot leave a restore point that only looks complete. */
+const renameScript = (args: SealArgs) => shell`flush() { sync -f ${args.root} 2>/dev/null || sync; }
+cd ${stagingDir(args)}; chmod a-w ${[MANIFEST_FILE, FILE_LIST]}; flush
+mv -T ${stagingDir(args)} ${pointDir(args.root, args.pointId)}; flush`;
+
+async function read(ctx: ActionContext, { node }: SealArgs, path: string): Promise<string | undefined> {
+  try {
+    const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal };
+    return (await readWhole(await ctx.connect(node.hostId), path, options)).toString('utf8');
+  } catch (error) {
+    if (isAppError(error) && error.code === 'RESTORE-POINT-DAMAGED') return undefined;
+    throw error;
+  }
+}
+
+const runOf = ({ runId }: ActionContext) =>
+  db().run.findUniqueOrThrow({
+    where: { id: runId },
+    select: { requestedBy: true, requestedById: true, cluster: { select: { id: true, name: true } } },
+  });
+
+/** Writes the manifest, gives the restore point its name, and returns the manifest's text. */
+async function complete(ctx: ActionContext, args: SealArgs): Promise<string> {
+  const parts: CheckedDatabase[] = [];
+  for (const database of args.databases) {
+    const text = await read(ctx, args, `${partsOf(args, database)}.json`);
+    if (!text) throw superseded();
+    parts.push(JSON.parse(text) as CheckedDatabase);
+  }
+  const databases = parts.flatMap(({ database }) => database ?? []);
+  if (databases.length === 0) throw nothingLeft();
+  const [hash, count, bytes, settings] = (
+    await onBackupHost(ctx, args, 'list files', listScript(args))
+  ).split(/\s+/);
+  const server = await closeAfter(new NodeLink(ctx, args.node), (link) =>
+    link.ask((session) => version(session)),
+  );
+  const { cluster, requestedBy } = await runOf(ctx);
+  const manifest = Manifest.parse({
+    format: 'dolphindb-deck-restore-point',
+    version: 1,
+    id: args.pointId,
+    takenAt: databases.map(({ takenAt }) => takenAt).sort()[0],
+    createdBy: requestedBy,
+    cluster,
+    policy: args.policy,
+    serverVersion: server.number,
+    settingsFile: settings === '1' ? SETTINGS_FILE : null,
+    files: {
+      count: Number(count),
+      bytes: Number(bytes),
+      sha256: hash,
+      newBytes: parts.reduce((sum, { newBytes }) => sum + newBytes, 0),
+    },
+    databases,
+  });
+  const text = `${JSON.stringify(manifest)}\n`;
+  await writeOnBackupHost(ctx, args, `${stagingDir(args)}/${MANIFEST_FILE}`, text);
+  await onBackupHost(ctx, args, 'finish the restore point', renameScript(args));
+  return text;
+}
+
+async function record(ctx: ActionContext, args: SealArgs, text: string): Promise<void> {
+  const manifest = parseManifest(text);
+  const { bytes, newBytes = bytes } = manifest.files;
+  const { cluster, requestedBy, requestedById } = await runOf(ctx);
+  await db().$transaction(async (tx) => {
+    const policy = await tx.backupPolicy.findUnique({ where: { id: args.policy.id }, select: { id: true } });
+    await tx.restorePoint.create({
+      data: {
+        id: manifest.id,
+        clusterId: cluster.id,
+        policyId: policy?.id ?? null,
+        runId: ctx.runId,
+        hostId: args.node.hostId,
+        nodeAlias: args.node.alias,
+        path: pointDir(args.root, args.pointId),
+        serverVersion: manifest.serverVersion,
+        databases: json(summarise(manifest)),
+        hasSettings: manifest.settingsFile !== null,
+        manifestSha256: sha256(text),
+        sizeBytes: bytes,
+        newBytes,
+        takenAt: new Date(manifest.takenAt),
+        createdBy: requestedBy,
+      },
+    });
+    await writeAudit(
+      tx,
+      { userName: requestedBy, ...(requestedById && { userId: requestedById }) },
+      {
+        action: 'restore-point.create',
+        ...about('cluster', cluster.id, cluster.name),
+        details: { point: manifest.id, runId: ctx.runId },
+      },
+    );
+  });
+  ctx.log({
+    en: `Restore point ${manifest.id} holds ${formatBytes(bytes)}, of which ${formatBytes(newBytes)} is new.`,
+    zh: `恢复点 ${manifest.id} 共 ${formatBytes(bytes)}，其中新增 ${formatBytes(newBytes)}。`,
+  });
+}
+
+export const sealPoint: Action<SealArgs> = {
+  name: 'table-backup-seal',
+  args: SealArgs,
+  describe: (args) => ({
+    commands: [listScript(args), `# Deck writes ${MANIFEST_FILE}`, renameScript(args)],
+  }),
+  check: async (_ctx, { pointId }) =>
+    (await db().restorePoint.count({ where: { id: pointId } })) > 0 ? 'done' : 'needed',
+  async apply(ctx, args) {
+    const path = pointDir(args.root, args.pointId);
+    // An earlier attempt may have ended between the rename and the record.
+    const text = (await read(ctx, args, `${path}/${MANIFEST_FILE}`)) ?? (await complete(ctx, args));
+    await onBackupHost(ctx, args, 'remove temporary lists', shell`rm -rf ${path}/parts`);
+    await record(ctx, args, text);
+  },
+};

@@ -1,0 +1,4 @@
+import { resumeInterruptedBackups, startDueBackups } from './backups';
+
+/** What the scheduler does every few seconds, in order of priority: a cluster takes one background run at a time. */
+export const duties: ((now: Date) => Promise<void>)[] = [resumeInterruptedBackups, startDueBackups];

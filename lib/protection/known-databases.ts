@@ -1,0 +1,39 @@
+import 'server-only';
+import { resolveCluster } from '@/lib/clusters/resolve-cluster';
+import { db } from '@/lib/db/client';
+import { type DatabaseEntry, databaseTree } from '@/lib/dolphindb/catalogue';
+import { dataNodesOf, ifRunning } from '@/lib/operations/table-backup/inventory';
+import { userDatabases } from '@/lib/restore-points/selection';
+import { json } from '@/lib/runs/store';
+
+/** `since` is when Deck first saw the database, in ms since 1970. */
+export type KnownDatabase = DatabaseEntry & { since: number };
+
+export async function knownDatabases(
+  clusterId: string,
+): Promise<{ databases: KnownDatabase[]; checkedAt: Date } | undefined> {
+  const row = await db().knownDatabases.findUnique({ where: { clusterId } });
+  return row
+    ? { databases: row.databases as unknown as KnownDatabase[], checkedAt: row.checkedAt }
+    : undefined;
+}
+
+/** Lists the cluster's databases and stores the list. Returns false if no data node responds. Throws errors of signing in. */
+export async function refreshDatabases(clusterId: string): Promise<boolean> {
+  for (const node of dataNodesOf(await resolveCluster(clusterId))) {
+    const tree = await ifRunning(clusterId, node, (session) => databaseTree(session));
+    if (!tree) continue;
+    const checkedAt = new Date();
+    const known = new Map(
+      (await knownDatabases(clusterId))?.databases.map(({ path, since }) => [path, since]),
+    );
+    const databases = userDatabases(tree).map((entry) => ({
+      ...entry,
+      since: known.get(entry.path) ?? checkedAt.getTime(),
+    }));
+    const data = { databases: json(databases), checkedAt };
+    await db().knownDatabases.upsert({ where: { clusterId }, create: { clusterId, ...data }, update: data });
+    return true;
+  }
+  return false;
+}

@@ -1,0 +1,64 @@
+import 'server-only';
+import { db } from '@/lib/db/client';
+import { type KeepReason, keepReasons } from '@/lib/restore-points/retention';
+import { pointsOf, policiesOf } from '@/lib/restore-points/store';
+
+/** Tables that a row lists by name. */
+const LISTED = 30;
+
+export interface PointRow {
+  id: string;
+  takenAt: number;
+  status: string;
+  /** Absent once the policy is deleted. */
+  policy?: string | undefined;
+  location: string;
+  serverVersion: string;
+  hasSettings: boolean;
+  sizeBytes: number;
+  newBytes: number;
+  databases: number;
+  tableCount: number;
+  tables: { name: string; partitions: number; rows: number }[];
+  pinned: boolean;
+  drilled: boolean;
+  /** Empty if the policy's next backup deletes it. */
+  keptFor: KeepReason[];
+}
+
+/** Returns a cluster's restore points for their page, newest first. */
+export async function pointRows(clusterId: string): Promise<PointRow[]> {
+  const [points, policies] = await Promise.all([pointsOf({ clusterId }), policiesOf(clusterId)]);
+  const hosts = await db().host.findMany({
+    where: { id: { in: [...new Set(points.map(({ hostId }) => hostId))] } },
+    select: { id: true, address: true },
+  });
+  const now = new Date();
+  const kept = new Map(
+    policies.flatMap((policy) => [
+      ...keepReasons(
+        points.filter(({ policyId }) => policyId === policy.id),
+        policy,
+        now,
+      ),
+    ]),
+  );
+  return points.map((point) => {
+    const { id, status, serverVersion, hasSettings, pinned, drilled } = point;
+    const tables = point.databases.flatMap(({ path, tables }) =>
+      tables.map(({ name, partitions, rows }) => ({ name: `${path}/${name}`, partitions, rows })),
+    );
+    return {
+      ...{ id, status, serverVersion, hasSettings, pinned, drilled },
+      takenAt: point.takenAt.getTime(),
+      policy: policies.find((policy) => policy.id === point.policyId)?.name,
+      location: `${hosts.find((host) => host.id === point.hostId)?.address ?? point.nodeAlias}:${point.path}`,
+      sizeBytes: Number(point.sizeBytes),
+      newBytes: Number(point.newBytes),
+      databases: point.databases.length,
+      tableCount: tables.length,
+      tables: tables.slice(0, LISTED),
+      keptFor: kept.get(id) ?? [],
+    };
+  });
+}

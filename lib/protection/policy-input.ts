@@ -1,0 +1,77 @@
+import { z } from 'zod';
+import { isZone } from '@/lib/format/zones';
+import { nextOccurrence } from '@/lib/restore-points/schedule';
+import type { Text } from '@/lib/text';
+
+const Name = z.string().min(1).max(300);
+const Schedule = z.string().trim().max(200);
+
+/** A policy as the form sends it. Empty schedules and an empty target mean none. */
+export const PolicyInput = z.object({
+  name: z.string().trim().max(1000),
+  enabled: z.boolean(),
+  selection: z
+    .array(
+      z.object({ database: Name.startsWith('dfs://'), tables: z.array(Name).min(1).max(5000).optional() }),
+    )
+    .max(2000),
+  includeSettings: z.boolean(),
+  nodeAlias: z.string().max(200),
+  directory: z
+    .string()
+    .trim()
+    .max(1000)
+    .transform((path) => path.replace(/\/+$/, '')),
+  cron: Schedule,
+  timeZone: z.string().trim().max(100),
+  keepDaily: z.number(),
+  keepWeekly: z.number(),
+  keepMonthly: z.number(),
+  drillCron: Schedule,
+  offsiteTargetId: z.string().max(64),
+});
+export type PolicyInput = z.infer<typeof PolicyInput>;
+
+const DIRECTORY = /^(\/[\p{L}\p{N}_][\p{L}\p{N}._+-]*)+$/u;
+/** Their contents do not survive a restart. */
+const TEMPORARY = /^\/(dev|proc|sys|run)(\/|$)/;
+const LIMITS = { keepDaily: 366, keepWeekly: 520, keepMonthly: 360 } as const;
+
+const badSchedule: Text = {
+  en: 'Enter five cron fields that match at least one date, such as 30 2 * * *.',
+  zh: '请输入能匹配到日期的五段式 cron 表达式，例如 30 2 * * *。',
+};
+
+/** Returns what is wrong with each field. `dataNodes` are the aliases of the cluster's data nodes. */
+export function policyProblems(input: PolicyInput, dataNodes: string[]): Record<string, Text> {
+  const problems: Record<string, Text> = {};
+  if (!/^\P{Cc}{1,60}$/u.test(input.name))
+    problems.name = { en: 'Enter a name of at most 60 characters.', zh: '请输入不超过 60 个字符的名称。' };
+  if (new Set(input.selection.map(({ database }) => database)).size < input.selection.length)
+    problems.selection = { en: 'Select each database only once.', zh: '每个数据库只能选择一次。' };
+  if (!dataNodes.includes(input.nodeAlias))
+    problems.nodeAlias = { en: 'Choose a data node of this cluster.', zh: '请选择本集群的数据节点。' };
+  if (!DIRECTORY.test(input.directory) || input.directory.length > 200 || TEMPORARY.test(input.directory)) {
+    problems.directory = {
+      en: 'Enter an absolute path on a disk, such as /backup/dolphindb. Use only letters, digits and . _ + -',
+      zh: '请输入磁盘上的绝对路径，例如 /backup/dolphindb。只能包含文字、数字和 . _ + -',
+    };
+  }
+  const zone = input.timeZone && isZone(input.timeZone) ? input.timeZone : undefined;
+  if (!zone)
+    problems.timeZone = {
+      en: 'Enter a time zone, such as Asia/Shanghai.',
+      zh: '请输入时区，例如 Asia/Shanghai。',
+    };
+  for (const field of ['cron', 'drillCron'] as const)
+    if (input[field] && !nextOccurrence(input[field], zone ?? 'UTC', new Date()))
+      problems[field] = badSchedule;
+  for (const [field, max] of Object.entries(LIMITS) as [keyof typeof LIMITS, number][]) {
+    if (!Number.isInteger(input[field]) || input[field] < 0 || input[field] > max)
+      problems[field] = {
+        en: `Enter a whole number from 0 to ${max}.`,
+        zh: `请输入 0 到 ${max} 之间的整数。`,
+      };
+  }
+  return problems;
+}

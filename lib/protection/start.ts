@@ -1,0 +1,30 @@
+import 'server-only';
+import type { Actor } from '@/lib/audit/write';
+import { db } from '@/lib/db/client';
+import { isAppError } from '@/lib/errors';
+import { begin, type Operation } from '@/lib/operations/operation';
+import { activeStatuses } from '@/lib/runs/transitions';
+
+export const scheduler: Actor = { userName: 'schedule' };
+
+export async function isBusy(clusterId: string): Promise<boolean> {
+  return (await db().run.count({ where: { clusterId, status: { in: activeStatuses } } })) > 0;
+}
+
+/** True for a rejection that only means "not now". */
+export const isWait = (error: unknown): boolean =>
+  isAppError(error) && ['RUN-ACTIVE', 'CHANGE-FROZEN'].includes(error.code);
+
+/** Starts an operation for a schedule and returns the run's id. Returns undefined while the cluster is busy or frozen. Otherwise throws as `begin`. */
+export async function startScheduled<I extends { clusterId: string }, F, S>(
+  operation: Operation<I, F, S>,
+  input: I,
+): Promise<string | undefined> {
+  if (await isBusy(input.clusterId)) return undefined;
+  try {
+    return await begin(operation, input, { accepted: [] }, scheduler);
+  } catch (error) {
+    if (isWait(error)) return undefined;
+    throw error;
+  }
+}

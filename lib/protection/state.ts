@@ -1,0 +1,95 @@
+import 'server-only';
+import { db } from '@/lib/db/client';
+import { type Policy, pointsOf, policiesOf } from '@/lib/restore-points/store';
+import { activeStatuses } from '@/lib/runs/transitions';
+import type { RunError, RunStatus } from '@/lib/runs/view';
+import { assess, type DatabaseProtection, GRACE_HOURS, type PassedDrill } from './assess';
+import { knownDatabases } from './known-databases';
+import { willResume } from './resume';
+
+/** How the latest backup or drill of a policy went. */
+export interface Attempt {
+  state: 'running' | 'succeeded' | 'failed' | 'cancelled';
+  runId?: string | undefined;
+  error?: RunError | undefined;
+}
+
+export interface PolicyState {
+  policy: Policy;
+  backup?: Attempt | undefined;
+  drill?: Attempt | undefined;
+}
+
+export interface Protection {
+  databases: DatabaseProtection[];
+  policies: PolicyState[];
+  /** The cluster has a policy or a restore point. Only then does Deck alert on unprotected databases. */
+  inUse: boolean;
+  /** When the list of databases was read from the cluster. */
+  checkedAt?: number | undefined;
+}
+
+const DRILLS = 500;
+
+async function attemptOf(runId: string | null): Promise<Attempt | undefined> {
+  const run = runId && (await db().run.findUnique({ where: { id: runId }, omit: { plan: true } }));
+  if (!run) return undefined;
+  const status = run.status as RunStatus;
+  if (activeStatuses.includes(status) || willResume(run, new Date()))
+    return { state: 'running', runId: run.id };
+  if (status === 'succeeded' || status === 'cancelled') return { state: status, runId: run.id };
+  return { state: 'failed', runId: run.id, error: (run.error as unknown as RunError | null) ?? undefined };
+}
+
+async function policyState(policy: Policy): Promise<PolicyState> {
+  const error = policy.startError as unknown as RunError | null;
+  const backup = error ? { state: 'failed' as const, error } : await attemptOf(policy.lastRunId);
+  const last = await db().restoreDrill.findFirst({
+    where: { clusterId: policy.clusterId, policyId: policy.id },
+    orderBy: { startedAt: 'desc' },
+    select: { status: true, runId: true },
+  });
+  if (!last) return { policy, backup };
+  const run = await attemptOf(last.runId);
+  if (last.status === 'passed') return { policy, backup, drill: { state: 'succeeded', runId: run?.runId } };
+  const isOpen = run?.state === 'running' || run?.state === 'cancelled';
+  return { policy, backup, drill: isOpen ? run : { ...run, state: 'failed' } };
+}
+
+/** Returns how a cluster's databases are protected. It reads only Deck's own database. */
+export async function protectionOf(clusterId: string): Promise<Protection> {
+  const [known, policies, points] = await Promise.all([
+    knownDatabases(clusterId),
+    policiesOf(clusterId),
+    pointsOf({ clusterId }),
+  ]);
+  const inUse = policies.length + points.length > 0;
+  const passed = inUse
+    ? await db().restoreDrill.findMany({
+        where: { clusterId, status: 'passed' },
+        orderBy: { startedAt: 'desc' },
+        select: { policyId: true, databases: true, startedAt: true, endedAt: true },
+        take: DRILLS,
+      })
+    : [];
+  const drills: PassedDrill[] = passed.map(({ policyId, databases, startedAt, endedAt }) => ({
+    policyId,
+    databases: databases as string[],
+    at: (endedAt ?? startedAt).getTime(),
+  }));
+  return {
+    databases: assess({ databases: known?.databases ?? [], policies, points, drills }),
+    policies: await Promise.all(policies.map(policyState)),
+    inUse,
+    checkedAt: known?.checkedAt.getTime(),
+  };
+}
+
+/** Returns the limits of the two alert rules, so that the page and the metrics agree with the alerts. */
+export async function graceHours(): Promise<{ backup: number; drill: number }> {
+  const limit = async (kind: string) => (await db().alertRule.findUnique({ where: { kind } }))?.threshold;
+  return {
+    backup: (await limit('table-backup-overdue')) ?? GRACE_HOURS.backup,
+    drill: (await limit('restore-drill-overdue')) ?? GRACE_HOURS.drill,
+  };
+}

@@ -1,0 +1,92 @@
+import 'server-only';
+import { resolveCluster } from '@/lib/clusters/resolve-cluster';
+import type { DatabaseEntry } from '@/lib/dolphindb/catalogue';
+import { within } from '@/lib/dolphindb/deadline';
+import { dataNodesOf } from '@/lib/operations/table-backup/inventory';
+import { type DatabaseProtection, isOverdue } from './assess';
+import { knownDatabases, refreshDatabases } from './known-databases';
+import type { PolicyInput } from './policy-input';
+import { type Attempt, graceHours, type PolicyState, protectionOf } from './state';
+
+/** How long the page waits for the cluster's list of databases: with a stored list to show instead, and without. */
+const WAIT_MS = 1000;
+const FIRST_WAIT_MS = 8000;
+
+export type DatabaseRow = DatabaseProtection & { backupOverdue: boolean; drillOverdue: boolean };
+
+export interface PolicyRow {
+  id: string;
+  settings: PolicyInput;
+  nextBackupAt?: number | undefined;
+  nextDrillAt?: number | undefined;
+  backup?: Attempt | undefined;
+  drill?: Attempt | undefined;
+}
+
+/** What the policy form offers. */
+export interface PolicyChoices {
+  databases: DatabaseEntry[];
+  nodes: { alias: string; address: string }[];
+  directory: string;
+  offsiteTargets: { id: string; name: string }[];
+}
+
+function policyRow({ policy, backup, drill }: PolicyState): PolicyRow {
+  const { name, enabled, selection, includeSettings, nodeAlias, directory, timeZone } = policy;
+  const { keepDaily, keepWeekly, keepMonthly } = policy;
+  return {
+    id: policy.id,
+    settings: {
+      ...{ name, enabled, selection, includeSettings, nodeAlias, directory, timeZone },
+      ...{ keepDaily, keepWeekly, keepMonthly },
+      cron: policy.cron ?? '',
+      drillCron: policy.drillCron ?? '',
+      offsiteTargetId: policy.offsiteTargetId ?? '',
+    },
+    nextBackupAt: policy.nextBackupAt?.getTime(),
+    nextDrillAt: policy.nextDrillAt?.getTime(),
+    backup,
+    drill,
+  };
+}
+
+export interface ProtectionView {
+  databases: DatabaseRow[];
+  policies: PolicyRow[];
+  choices: PolicyChoices;
+  checkedAt: number | undefined;
+  /** False if the cluster did not list its databases in time. */
+  current: boolean;
+}
+
+export async function protectionView(clusterId: string): Promise<ProtectionView> {
+  const waitMs = (await knownDatabases(clusterId)) ? WAIT_MS : FIRST_WAIT_MS;
+  const current =
+    (await within(
+      refreshDatabases(clusterId).catch(() => false),
+      waitMs,
+    )) === true;
+  const [cluster, known, protection, grace] = await Promise.all([
+    resolveCluster(clusterId),
+    knownDatabases(clusterId),
+    protectionOf(clusterId),
+    graceHours(),
+  ]);
+  const now = Date.now();
+  return {
+    databases: protection.databases.map((database) => ({
+      ...database,
+      backupOverdue: isOverdue(database.backupDueAt, grace.backup, now),
+      drillOverdue: isOverdue(database.drillDueAt, grace.drill, now),
+    })),
+    policies: protection.policies.map(policyRow),
+    choices: {
+      databases: known?.databases ?? [],
+      nodes: dataNodesOf(cluster).map(({ alias, address }) => ({ alias, address })),
+      directory: `${cluster.installDir.replace(/\/+$/, '')}/table-backups`,
+      offsiteTargets: [],
+    },
+    checkedAt: protection.checkedAt,
+    current,
+  };
+}

@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import { keepReasons, type RetainedPoint } from './retention';
+
+const point = (id: string, more: Partial<RetainedPoint> = {}, tables = ['t']): RetainedPoint => ({
+  id,
+  takenAt: new Date(id),
+  status: 'verified',
+  pinned: false,
+  drilled: false,
+  databases: [
+    {
+      path: 'dfs://a',
+      whole: true,
+      tables: tables.map((name) => ({ name, partitions: 1, rows: 1, bytes: 1 })),
+    },
+  ],
+  ...more,
+});
+const none = { keepDaily: 0, keepWeekly: 0, keepMonthly: 0, timeZone: 'UTC' };
+const kept = (points: RetainedPoint[], rules = {}, now = '2026-03-20T12:00Z') =>
+  [...keepReasons(points, { ...none, ...rules }, new Date(now)).keys()].sort();
+
+test('keeps the newest restore point of each day, week and month', () => {
+  const days = Array.from({ length: 78 }, (_, day) =>
+    point(new Date(Date.UTC(2026, 0, 1 + day)).toISOString().slice(0, 10)),
+  );
+  expect(kept(days, { keepDaily: 2, keepWeekly: 3, keepMonthly: 3 })).toEqual([
+    ...['2026-01-31', '2026-02-28', '2026-03-08', '2026-03-15', '2026-03-18', '2026-03-19'],
+  ]);
+});
+
+test('counts days in the policy’s time zone', () => {
+  const points = ['2026-03-01T15:00Z', '2026-03-01T17:00Z'].map((at) => point(at));
+  expect(kept(points, { keepDaily: 2 })).toHaveLength(1);
+  expect(kept(points, { keepDaily: 2, timeZone: 'Asia/Shanghai' })).toHaveLength(2);
+});
+
+test('never deletes the last verified one, the last drilled one, or a pinned one', () => {
+  const points = [
+    point('2020-01-01', { pinned: true }),
+    point('2020-01-02', { drilled: true }),
+    point('2020-01-03', { drilled: true }),
+    point('2020-01-04'),
+    point('2020-01-05'),
+    point('2020-01-06', { status: 'damaged', drilled: true }),
+  ];
+  expect(kept(points)).toEqual(['2020-01-01', '2020-01-03', '2020-01-05']);
+});
+
+test('a second backup on the same day does not replace the first', () => {
+  expect(kept([point('2026-03-20T01:00Z'), point('2026-03-20T11:00Z')], { keepDaily: 1 })).toHaveLength(2);
+});
+
+test('keeps the last copy of a dropped table for the longest retention period', () => {
+  const points = [point('2026-03-10T01:00Z', {}, ['t', 'dropped']), point('2026-03-10T02:00Z')];
+  expect(kept(points, { keepMonthly: 1 })).toHaveLength(2);
+  expect(kept(points, { keepMonthly: 1 }, '2026-04-20')).toHaveLength(1);
+});

@@ -1,0 +1,68 @@
+import 'server-only';
+import { db } from '@/lib/db/client';
+import type { BackupPolicy, RestorePoint } from '@/lib/db/generated/client';
+import { AppError } from '@/lib/errors';
+import { activeStatuses } from '@/lib/runs/transitions';
+import type { DatabaseSummary } from './manifest';
+import type { Selection } from './selection';
+
+export type Policy = Omit<BackupPolicy, 'selection'> & { selection: Selection };
+export type Point = Omit<RestorePoint, 'databases'> & { databases: DatabaseSummary[]; drilled: boolean };
+
+/** A restore that failed longer ago than this no longer holds on to its restore point. */
+const RESUMABLE_MS = 7 * 86_400_000;
+
+export async function policiesOf(clusterId: string): Promise<Policy[]> {
+  return (await db().backupPolicy.findMany({ where: { clusterId }, orderBy: { name: 'asc' } })) as Policy[];
+}
+
+/** Throws NOT-FOUND. */
+export async function getPolicy(clusterId: string, id: string): Promise<Policy> {
+  const policy = await db().backupPolicy.findFirst({ where: { id, clusterId } });
+  if (policy) return policy as Policy;
+  throw new AppError('NOT-FOUND', { en: 'This backup policy does not exist.', zh: '该备份策略不存在。' });
+}
+
+/** Returns restore points, newest first. */
+export async function pointsOf(where: {
+  clusterId: string;
+  policyId?: string;
+  id?: string;
+}): Promise<Point[]> {
+  const points = await db().restorePoint.findMany({ where, orderBy: [{ takenAt: 'desc' }, { id: 'desc' }] });
+  const drills = await db().restoreDrill.findMany({
+    where: { status: 'passed', restorePointId: { in: points.map(({ id }) => id) } },
+    select: { restorePointId: true },
+  });
+  const drilled = new Set(drills.map(({ restorePointId }) => restorePointId));
+  return points.map((point) => ({
+    ...point,
+    databases: point.databases as unknown as DatabaseSummary[],
+    drilled: drilled.has(point.id),
+  }));
+}
+
+/** Throws NOT-FOUND. */
+export async function getPoint(clusterId: string, id: string): Promise<Point> {
+  const [point] = await pointsOf({ clusterId, id });
+  if (point) return point;
+  throw new AppError('NOT-FOUND', { en: 'This restore point does not exist.', zh: '该恢复点不存在。' });
+}
+
+/** Returns those of the restore points that a run of any cluster reads. With `resumable`, runs that stopped recently count too. */
+export async function pointsInUse(ids: string[], resumable: boolean): Promise<Set<string>> {
+  if (ids.length === 0) return new Set();
+  const stopped = {
+    status: { in: ['failed', 'interrupted'] },
+    endedAt: { gt: new Date(Date.now() - RESUMABLE_MS) },
+  };
+  const runs = await db().run.findMany({
+    where: {
+      kind: { notIn: ['table-backup', 'delete-restore-point'] },
+      OR: [{ status: { in: [...activeStatuses, 'paused'] } }, ...(resumable ? [stopped] : [])],
+    },
+    select: { plan: true },
+  });
+  const plans = JSON.stringify(runs);
+  return new Set(ids.filter((id) => plans.includes(id)));
+}
