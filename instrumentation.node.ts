@@ -18,6 +18,7 @@ import { startBackupJob } from '@/lib/operations/backup/job';
 import { registerOperations } from '@/lib/operations/register';
 import { wireSources } from '@/lib/operations/sources';
 import { clearHalfUploads } from '@/lib/packages/receive';
+import { startProtection } from '@/lib/protection/scheduler';
 import { startConfigurationJob } from '@/lib/revisions/job';
 import { startEngine } from '@/lib/runs/boot';
 import { stopEngine } from '@/lib/runs/shutdown';
@@ -75,6 +76,7 @@ async function bringUp(): Promise<void> {
   startConfigurationJob();
   startCompatibilityJob();
   startBackupJob();
+  startProtection();
   startDailyBackup();
   startAuditForwarding();
   await announceSetupToken();

@@ -17,6 +17,8 @@ export type RunKind =
   | 'verify-backup'
   | 'delete-backup'
   | 'restore'
+  | 'table-backup'
+  | 'delete-restore-point'
   | `services-${'install' | 'enable' | 'disable' | 'remove'}`
   | 'upgrade'
   | 'upgrade-rollback'

@@ -44,17 +44,23 @@ function subjectHref(alert: AlertRow): string | undefined {
   if (rule === 'log-line') return lineHref(cluster.id, alert);
   if (rule === 'job-failed') return `/clusters/${cluster.id}/work`;
   if (rule === 'backup-missing') return `/clusters/${cluster.id}/backups`;
+  if (/^(table-backup|restore-drill|database-unprotected)/.test(rule))
+    return `/clusters/${cluster.id}/backups/tables`;
   if (rule === 'run-failed' || rule === 'run-ended') return `/clusters/${cluster.id}/runs`;
   return subject ? `/clusters/${cluster.id}/logs?node=${encodeURIComponent(subject)}` : undefined;
 }
 
 const configuration: Text = { en: 'Configuration', zh: '配置' };
+const backups: Text = { en: 'Backups', zh: '备份' };
 const runs: Text = { en: 'Runs', zh: '任务' };
 const connections: Text = { en: 'Connections', zh: '连接' };
 const pages: Partial<Record<AlertRow['rule'], Text>> = {
   'login-rejected': connections,
   'certificate-changed': connections,
-  'backup-missing': { en: 'Backups', zh: '备份' },
+  'backup-missing': backups,
+  'table-backup-overdue': backups,
+  'restore-drill-overdue': backups,
+  'database-unprotected': backups,
   'run-failed': runs,
   'run-ended': runs,
 };

@@ -128,6 +128,12 @@ function StepCell({
         <span className="w-full">
           <Progress value={step.progress.done} max={step.progress.total} label={t(step.title)} />
           <span className="text-[12px] text-muted">{progressText(step.progress)}</span>
+          {step.progress.partitions ? (
+            <span className="block text-[12px] text-muted">
+              {t({ en: 'Partitions: ', zh: '分区：' })}
+              {step.progress.partitions.done} / {step.progress.partitions.total}
+            </span>
+          ) : null}
         </span>
       ) : null}
       {silence > silenceShownMs ? (

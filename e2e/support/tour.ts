@@ -24,6 +24,8 @@ export const clusterPages = [
   '/licence',
   '/services',
   '/backups',
+  '/backups/tables',
+  '/backups/points',
   '/upgrade',
   '/upgrade/compatibility',
   '/runs',

@@ -4,6 +4,7 @@ import { db } from '@/lib/db/client';
 import { forNodes } from '@/lib/hosts/node-address';
 import { HostFacts } from '@/lib/hosts/probe/facts-schema';
 import { scheduleState } from '@/lib/operations/backup/schedule-state';
+import { protectionOf } from '@/lib/protection/state';
 import type { DriftItem } from '@/lib/revisions/types';
 import type { Plan } from '@/lib/runs/plan';
 import { activeStatuses } from '@/lib/runs/transitions';
@@ -37,6 +38,7 @@ export async function readFacts(clusterId: string, now: number): Promise<Facts |
     ...(expires && day.test(expires) ? { licenceExpires: expires } : {}),
     connections: await connectionProblems(clusterId),
     backups: await scheduleState(clusterId),
+    protection: await protectionOf(clusterId),
     ...(failedJobs && { failedJobs }),
     ...(logHits && { logHits }),
     ...(drift ? { drift: differences(drift.items) } : {}),
@@ -54,7 +56,7 @@ export async function readFacts(clusterId: string, now: number): Promise<Facts |
 
 async function lastRunOf(clusterId: string): Promise<Facts['lastRun']> {
   const run = await db().run.findFirst({
-    where: { clusterId, kind: { not: 'scheduled-backup' } },
+    where: { clusterId, kind: { notIn: ['scheduled-backup', 'table-backup'] } },
     orderBy: { createdAt: 'desc' },
     select: { status: true, plan: true, createdAt: true, endedAt: true, error: true },
   });

@@ -1,5 +1,6 @@
 import 'server-only';
 import { onLeader } from '@/lib/accounts/on-leader';
+import { isDeckJob } from '@/lib/dolphindb/server-jobs';
 import { logger } from '@/lib/logger';
 import { singleton } from '@/lib/singleton';
 import { workOf } from '@/lib/work/work';
@@ -36,7 +37,7 @@ async function inspect(clusterId: string): Promise<void> {
   const silent = new Set(missed.map(({ node }) => node));
   const before = failedJobsOf(clusterId)?.filter(({ node }) => silent.has(node)) ?? [];
   const failed = jobs.flatMap(({ node, id, text, state, endedAt, error = '' }) =>
-    state === 'failed' && endedAt ? [{ node, id, text, at: endedAt, error }] : [],
+    state === 'failed' && endedAt && !isDeckJob(id) ? [{ node, id, text, at: endedAt, error }] : [],
   );
   seen().set(clusterId, [...before, ...failed]);
 }

@@ -1,5 +1,6 @@
 import type { Text } from '@/lib/text';
 import { connectionKinds } from './kinds-connections';
+import { protectionKinds } from './kinds-protection';
 import type { AlertKind, Rule } from './types';
 
 export interface Limit {
@@ -259,6 +260,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     standard: standard('warning', 0, 0, 24),
   },
   ...connectionKinds,
+  ...protectionKinds,
 };
 
 /** Returns the rule that Deck brings for a kind. */

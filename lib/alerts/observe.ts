@@ -1,4 +1,5 @@
 import { connectionKinds } from './kinds-connections';
+import { protectionKinds } from './kinds-protection';
 import { observeBackups } from './observe-backups';
 import {
   observeAge,
@@ -14,6 +15,7 @@ import { observeConnections } from './observe-connections';
 import { observeJobs } from './observe-jobs';
 import { observeLogLines } from './observe-log-lines';
 import { observeDisk, observeDown, observeHosts, observeMemory, observeRestarts } from './observe-nodes';
+import { observeProtection } from './observe-protection';
 import { observeEndedRun, observeFailedRun } from './observe-runs';
 import type { AlertKind, Observation, Observed, Rule, Scene } from './types';
 
@@ -32,6 +34,11 @@ const observers: Record<AlertKind, (scene: Scene, rule: Rule) => Iterable<Observ
   'config-drift': observeDrift,
   'restart-pending': observeRestarts,
   'backup-missing': observeBackups,
+  'table-backup-failed': observeProtection,
+  'table-backup-overdue': observeProtection,
+  'restore-drill-failed': observeProtection,
+  'restore-drill-overdue': observeProtection,
+  'database-unprotected': observeProtection,
   'run-failed': observeFailedRun,
   'run-ended': observeEndedRun,
   'job-failed': observeJobs,
@@ -60,9 +67,10 @@ const named: AlertKind[] = [
 ];
 
 /** Returns whether nothing but a look at these events would tell of them, and there was one. */
-const isEvent = (kind: AlertKind, { failedJobs, logHits, connections }: Scene['facts']) =>
+const isEvent = (kind: AlertKind, { failedJobs, logHits, protection, connections }: Scene['facts']) =>
   (kind === 'job-failed' && failedJobs) ||
   (kind === 'log-line' && logHits) ||
+  (kind in protectionKinds && protection) ||
   (kind in connectionKinds && connections);
 
 /**

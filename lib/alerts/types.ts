@@ -1,5 +1,6 @@
 import type { ConnectionProblem } from '@/lib/clusters/connection-problems';
 import type { ScheduleState } from '@/lib/operations/backup/types';
+import type { Protection } from '@/lib/protection/state';
 import type { RunStatus } from '@/lib/runs/view';
 import type { ClusterStatus } from '@/lib/status/types';
 import type { Text } from '@/lib/text';
@@ -23,6 +24,11 @@ export const alertKinds = [
   'config-drift',
   'restart-pending',
   'backup-missing',
+  'table-backup-failed',
+  'table-backup-overdue',
+  'restore-drill-failed',
+  'restore-drill-overdue',
+  'database-unprotected',
   'run-failed',
   'run-ended',
   'job-failed',
@@ -88,6 +94,7 @@ export interface Facts {
   drift?: string[];
   restartMarks?: { alias: string; since: number }[];
   backups: ScheduleState;
+  protection?: Protection;
   failedJobs?: FailedJob[];
   /** Absent while a run is under way. */
   lastRun?: EndedRun;

@@ -67,6 +67,8 @@ const words: Record<string, Text> = {
   node: { en: 'Node', zh: '节点' },
   nodeAddress: { en: 'Address for nodes', zh: '节点地址' },
   nodes: { en: 'Nodes', zh: '节点' },
+  point: { en: 'Restore point', zh: '恢复点' },
+  policy: { en: 'Policy', zh: '策略' },
   note: { en: 'Note', zh: '备注' },
   object: { en: 'On', zh: '对象' },
   ok: { en: 'Complete', zh: '完整' },

@@ -95,7 +95,17 @@ const table = {
   },
   tableBackup: {
     title: { en: 'Backing up tables', zh: '备份库表' },
-    functions: ['submitJob', 'getRecentJobs', 'getJobReturn', 'cancelJob'],
+    functions: [
+      'backup',
+      'checkBackup',
+      'getBackupList',
+      'getTabletsMeta',
+      'submitJob',
+      'getRecentJobs',
+      'getJobReturn',
+      'cancelJob',
+    ],
+    actions: ['table-backup-copy'],
   },
   licence: {
     title: { en: 'Replacing the licence without a restart', zh: '在线更新授权许可' },

@@ -28,6 +28,8 @@ const AFTER_2_00_11: Since = ['2.00.12'];
 const V2_00_7: Since = ['1.30.19', '2.00.7'];
 const V3_00_1: Since = ['2.00.13', '3.00.1'];
 const V3_00_2: Since = ['3.00.2'];
+/** Earlier releases back up only by SQL statement, which Deck does not use. */
+const FILE_BACKUP: Since = ['1.30.20', '2.00.8'];
 const SETTINGS_BACKUP: Since = ['2.00.12.2', '3.00.0.2'];
 
 const fromConfig: Text = { en: 'Deck reads the value with getConfig.', zh: '改用 getConfig 读取该值。' };
@@ -145,9 +147,13 @@ const table = {
   getClusterDFSDatabases: dataNode(0),
   getClusterDFSTables: dataNode(0),
   getTabletsMeta: {
-    ...dataNode(2, 4),
+    ...dataNode(2, 3, 4),
     columns: { dfsPath: 'text', tableName: 'text', rowNum: 'number', diskUsage: 'number' },
+    optional: any('chunkId version'),
   },
+  backup: { ...dataNode(5, 6, 7), since: FILE_BACKUP },
+  checkBackup: { ...dataNode(2), since: FILE_BACKUP, columns: any('tableName chunkPath') },
+  getBackupList: { ...dataNode(3), since: FILE_BACKUP, columns: any('chunkID chunkPath rows') },
   loadTable: dataNode(2),
   schema: {
     ...dataNode(1),

@@ -7,6 +7,7 @@ const PAGES: [pattern: RegExp, page: string][] = [
   [/^\/clusters\/[^/]+\/(query|accounts|data)/, 'query-and-accounts'],
   [/^\/clusters\/[^/]+\/services/, 'start-stop'],
   [/^\/clusters\/[^/]+\/logs/, 'logs'],
+  [/^\/clusters\/[^/]+\/backups\/(tables|points)/, 'table-backups'],
   [/^\/clusters\/[^/]+\/backups/, 'backups'],
   [/^\/clusters\/[^/]+\/licence/, 'licence'],
   [/^\/clusters\/[^/]+\/(upgrade\/)?compatibility/, 'compatibility'],

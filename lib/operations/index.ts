@@ -56,6 +56,7 @@ import { removeNodes } from './nodes/remove-nodes';
 import { makeRoom, recallFiles, replaceFiles } from './nodes/replace-files';
 import { saveRowsAction } from './nodes/save-rows';
 import { disableUnit, enableUnit, installUnit, removeUnit } from './services/units';
+import { tableBackupActions } from './table-backup/actions';
 import { markInstallation } from './take-over/mark-installation';
 import { checkContainers, copyContainers, endContainers, lendAddresses } from './take-over/old-containers';
 import { checkRollback } from './upgrade/actions/check-rollback';
@@ -155,6 +156,7 @@ export const allActions: readonly Action<unknown>[] = [
   deleteBackup,
   forgetBackup,
   discoverBackups,
+  ...tableBackupActions,
   markInstallation,
   recordLaunch,
   checkContainers,

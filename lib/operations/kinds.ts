@@ -10,6 +10,8 @@ import { restoreReplicas } from './nodes/replicas';
 import { operate } from './operate/operation';
 import type { Operation } from './operation';
 import { services } from './services/operation';
+import { deletePoint } from './table-backup/delete';
+import { tableBackup } from './table-backup/operation';
 import { continueUpgrade } from './upgrade/continue';
 import { end } from './upgrade/end';
 import { finalize } from './upgrade/finalize';
@@ -33,6 +35,8 @@ export const operations = {
   'verify-backup': verify,
   'delete-backup': remove,
   restore,
+  'table-backup': tableBackup,
+  'delete-restore-point': deletePoint,
   'services-install': services('install'),
   'services-enable': services('enable'),
   'services-disable': services('disable'),
