@@ -6,6 +6,7 @@ import { readConditionsFrom } from './chunk-conditions.ts';
 import type { Controller } from './controller.ts';
 import { ServerError } from './errors.ts';
 import type { Node } from './node.ts';
+import { faultOf } from './replica-faults.ts';
 import type { ChunkMeta, DatabaseMeta } from './script/host.ts';
 import type { ChunkCopy } from './script/serve.ts';
 import { current } from './script/store/append.ts';
@@ -41,6 +42,10 @@ function delayMs(serverDir: string): number {
   return Number(given?.trim() || DELAY_MS);
 }
 
+/** Returns the nodes whose replicas missed writes. Those that a test has damaged wait for a repair. */
+const lagging = (chunk: ChunkMeta): string[] =>
+  Object.keys(chunk.behind ?? {}).filter((alias) => !faultOf(chunk, alias));
+
 const taskFor = (url: string, chunk: ChunkMeta, dest: string): RecoveryTask => ({
   id: randomUUID(),
   chunk: chunk.id,
@@ -75,13 +80,13 @@ export class Recovery {
 
   /** True while one of the replicas is behind although its node is there. */
   recovering(chunk: ChunkMeta): boolean {
-    return Object.keys(chunk.behind ?? {}).some((alias) => this.controller.online(alias));
+    return lagging(chunk).some((alias) => this.controller.online(alias));
   }
 
   /** Begins what is due. */
   look(): void {
     for (const database of Object.values(this.controller.group.state.databases)) {
-      const behind = new Set(database.chunks.flatMap((chunk) => Object.keys(chunk.behind ?? {})));
+      const behind = new Set(database.chunks.flatMap(lagging));
       for (const alias of behind)
         if (this.controller.online(alias) && !this.busy.has(`${database.url} ${alias}`))
           void this.catchUp(database, alias);
@@ -120,7 +125,9 @@ export class Recovery {
   private async catchUp({ url, chunks }: DatabaseMeta, alias: string): Promise<void> {
     const key = `${url} ${alias}`;
     this.busy.add(key);
-    const tasks = chunks.filter((chunk) => chunk.behind?.[alias]).map((chunk) => taskFor(url, chunk, alias));
+    const tasks = chunks
+      .filter((chunk) => lagging(chunk).includes(alias))
+      .map((chunk) => taskFor(url, chunk, alias));
     await this.run(tasks, alias, 'data.chunk.recover', { url });
     this.busy.delete(key);
   }

@@ -4,6 +4,7 @@ import { type Heartbeat, RemoteCluster } from './cluster.ts';
 import { StartRefused } from './errors.ts';
 import { BROKEN, type Node } from './node.ts';
 import { publicNameOf } from './public-name.ts';
+import { registerFaults } from './replica-faults.ts';
 import { createRuntimeFiles } from './runtime-files.ts';
 import { registerStorage } from './script/serve.ts';
 import type { NodeServer } from './server.ts';
@@ -97,6 +98,7 @@ export async function startWorker(node: Node, listen: () => Promise<NodeServer>)
     );
   const cluster = join(node);
   if (stores) registerStorage(node.host);
+  if (stores) registerFaults(node.host);
   const server = await listen();
   createRuntimeFiles(node.role, node.home, node.config);
   if (stores) log.info('ChunkMgmt initialization completed.');

@@ -2,21 +2,24 @@ import { hasArrived } from '../../../../lib/dolphindb/releases.ts';
 import { chunkConditions } from '../chunk-conditions.ts';
 import type { Node } from '../node.ts';
 import type { RecoveryTask } from '../recovery.ts';
+import { faultOf, versionOn } from '../replica-faults.ts';
 import type { ChunkMeta } from '../script/host.ts';
 import { openChunks } from '../script/store/lock.ts';
 import { T, table, type Value, vectorOf } from '../script/values.ts';
 import { dfsFiles } from './dfs-files.ts';
+
+const listed = (chunk: ChunkMeta) => chunk.replicas.filter((alias) => faultOf(chunk, alias) !== 'unreported');
 
 function replicasText(
   chunk: ChunkMeta & { file: string },
   { stale, corrupted }: ReturnType<typeof chunkConditions>,
 ): string {
   const applies = (start: string | undefined) => start !== undefined && chunk.file.startsWith(start);
-  return chunk.replicas
+  return listed(chunk)
     .map((alias) => {
-      const own = chunk.behind?.[alias]?.version ?? chunk.version;
+      const own = versionOn(chunk, alias);
       const version = applies(stale?.[alias]) ? Math.max(0, own - 2) : own;
-      return `${alias}:${version}:${Number(applies(corrupted?.[alias]))}:false:0:0`;
+      return `${alias}:${version}:${Number(applies(corrupted?.[alias]) || faultOf(chunk, alias) === 'corrupted')}:false:0:0`;
     })
     .join(',');
 }
@@ -41,8 +44,8 @@ export function chunkTable(node: Node): Value {
     versionChain: column(T.STRING, () => ''),
     state: column(T.STRING, stateOf),
     replicas: column(T.STRING, (chunk) => replicasText(chunk, conditions)),
-    replicaCount: column(T.INT, (chunk) => chunk.replicas.length),
-    lastUpdated: column(T.TIMESTAMP, () => null),
+    replicaCount: column(T.INT, (chunk) => listed(chunk).length),
+    lastUpdated: column(T.TIMESTAMP, ({ updatedAt }) => (updatedAt ? BigInt(updatedAt) : null)),
     permission: column(T.STRING, () => 'READ_WRITE'),
   });
 }
@@ -50,7 +53,9 @@ export function chunkTable(node: Node): Value {
 /** Answer of getRecoveryTaskStatus. */
 export function recoveryTable({ controller }: Node, release: string): Value {
   const tasks = controller?.recovery.list() ?? [];
-  const aborted = hasArrived(release, ['1.30.22', '2.00.10']) ? 'Aborted' : 'Abort';
+  const older: Record<string, string> = hasArrived(release, ['1.30.22', '2.00.10'])
+    ? {}
+    : { Aborted: 'Abort', Finished: 'Finish' };
   type Cell = string | number | bigint | null;
   const column = (type: number, cell: (task: RecoveryTask) => Cell) => vectorOf(type, tasks.map(cell));
   const time = (of: (task: RecoveryTask) => number | null) =>
@@ -65,7 +70,7 @@ export function recoveryTable({ controller }: Node, release: string): Value {
     ChunkPath: column(T.STRING, ({ path }) => path),
     Source: column(T.STRING, ({ source }) => source),
     Dest: column(T.STRING, ({ dest }) => dest),
-    Status: column(T.STRING, ({ status }) => (status === 'Aborted' ? aborted : status)),
+    Status: column(T.STRING, ({ status }) => older[status] ?? status),
     AttemptCount: column(T.INT, ({ attempts }) => attempts),
     DeleteSource: column(T.BOOL, ({ deleteSource }) => Number(deleteSource)),
     StartTime: time(({ startedAt }) => startedAt),

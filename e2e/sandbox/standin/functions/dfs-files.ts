@@ -8,9 +8,10 @@ import { intVector, longVector, stringVector, table, type Value } from '../scrip
 type DfsFile = ChunkMeta & { file: string; size: number };
 
 /** The definitions of a database and its tables; they lie where its first partition lies. */
-function fileChunks(database: DatabaseMeta): DfsFile[] {
+export function fileChunks(database: DatabaseMeta): DfsFile[] {
   const { url, chunks, definition } = definitionOf(database);
-  const replicas = chunks.toSorted((a, b) => dfsPath(url, a).localeCompare(dfsPath(url, b)))[0]?.replicas;
+  const held = chunks.filter((chunk) => chunk.replicas.length > 0);
+  const replicas = held.toSorted((a, b) => dfsPath(url, a).localeCompare(dfsPath(url, b)))[0]?.replicas;
   if (!replicas) return [];
   const chunk = (name: string, content: unknown): DfsFile => {
     const file = `${url.slice('dfs:/'.length)}/${name}`;
