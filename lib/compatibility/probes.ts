@@ -16,6 +16,7 @@ export const probes: Partial<Record<ServerFunctionName, Probe>> = {
   getRecoveryTaskStatus: (session, options) =>
     session.run('select top 1 * from getRecoveryTaskStatus()', options),
   getTabletsMeta: (session, options) => session.run('getTabletsMeta(diskUsage=true, top=1)', options),
+  getChunksMeta: (session, options) => session.run('getChunksMeta(top=1)', options),
   objs: (session, options) => session.call('objs', [true], options),
   getConsoleJobs: (session, options) => session.call('getConsoleJobs', [], options),
   getRecentJobs: (session, options) => session.call('getRecentJobs', [1], options),

@@ -70,6 +70,21 @@ const anyOf = (conditions: string[]) => `(${conditions.join(' || ') || 'false'})
 const holdsAny = (aliases: string[]) => anyOf(aliases.map(holds));
 const currentOnAny = (aliases: string[]) => anyOf(aliases.map(isCurrent));
 
+/** Returns the condition for chunks that are not complete, have a replica that is corrupted or of another version, or are in fewer groups than a placement asks for. */
+export function isSuspect(placements: { copies: number; groups: { alias: string }[][] }[]): string {
+  const odd = ({ alias }: { alias: string }) =>
+    `(${holds(alias)} and not like("," + replicas, "%,${checked(alias)}:" + string(version) + ":0%"))`;
+  const short = placements.map(({ copies, groups }) => {
+    const held = groups.map((group) => `iif(${holdsAny(group.map(({ alias }) => alias))}, 1, 0)`);
+    return `(permission != "READ_ONLY" and (${held.join(' + ') || 0}) < ${copies})`;
+  });
+  return anyOf([
+    '(state != "COMPLETE")',
+    ...short,
+    ...placements.flatMap(({ groups }) => groups.flat().map(odd)),
+  ]);
+}
+
 /** Returns the chunks for which a condition is true. */
 async function chunksWhere(
   session: DdbSession,

@@ -1,0 +1,124 @@
+import { expect, test } from 'vitest';
+import { observeReplicas } from './alert';
+import { diagnose, repairsOf, type Snapshot, STUCK_MS } from './diagnose';
+import { confirm } from './summary';
+
+interface Copy {
+  /** The version in the leader's list; null if it is not listed. */
+  listed?: number | null;
+  /** The version on the node; null if the node does not have it. */
+  local?: number | null;
+  corrupted?: boolean;
+  state?: number;
+  rows?: number;
+}
+
+interface More {
+  version?: number;
+  state?: string;
+  offline?: string[];
+  readOnly?: boolean;
+}
+
+/** One chunk of a cluster with two replicas on the hosts a, b and c. The node a2 shares a host with a. */
+function snapshot(
+  copies: Record<string, Copy>,
+  { version = 5, state = 'COMPLETE', offline = [], readOnly = false }: More = {},
+): Snapshot {
+  const replicas = Object.entries(copies).flatMap(([alias, { listed = version, corrupted = false }]) =>
+    listed === null ? [] : [{ alias, version: listed, corrupted }],
+  );
+  const nodes = ['a', 'a2', 'b', 'c']
+    .filter((alias) => !offline.includes(alias))
+    .map((alias) => {
+      const {
+        listed,
+        local = listed ?? version,
+        state: own = 0,
+        rows = 10,
+      } = copies[alias] ?? { local: null };
+      const chunks = new Map(local === null ? [] : [['x', { version: local, state: own, path: '/x' }]]);
+      return [alias, { chunks, tablets: new Map([['x', { tables: ['t'], rows, bytes: 0 }]]) }] as const;
+    });
+  const groups = [['a', 'a2'], ['b'], ['c']].map((group) =>
+    group.map((alias) => ({ alias, host: alias.charAt(0) })),
+  );
+  const chunks = [{ id: 'x', path: '/db/1/t', version, state, replicas, readOnly, updated: '' }];
+  return { chunks, nodes: new Map(nodes), offline, placements: [{ copies: 2, groups }] };
+}
+
+const twice = (first: Snapshot, second = first) => confirm(diagnose(first), diagnose(second), [], 0);
+
+test.each<[string, Record<string, Copy>, string]>([
+  ['corrupted', { a: { corrupted: true }, b: {} }, 'recopy'],
+  ['corrupted', { a: { corrupted: true }, b: { corrupted: true } }, ''],
+  ['stale', { a: { listed: 4 }, b: {} }, 'report recopy'],
+  ['stale', { a: { local: 4 }, b: {} }, 'report recopy'],
+  ['behind', { a: { listed: 4 }, b: { listed: 3 } }, 'report lower-version'],
+  ['ahead', { a: { listed: 6 }, b: { listed: 6 } }, 'report adopt'],
+  ['different', { a: { rows: 9 }, b: {} }, 'recopy'],
+  ['missing', { a: {} }, 'copy'],
+  ['missing', { a: {}, a2: {} }, 'copy'],
+  ['missing', { a: {}, removed: {} }, 'copy'],
+  ['missing', { a: {}, b: { listed: null } }, 'report copy'],
+  ['missing', { a: {}, b: { local: null } }, 'report recopy'],
+  ['missing', { a: { listed: null } }, 'report'],
+  ['stuck', { a: { state: 3 }, b: {} }, 'report'],
+  ['lost', { a: { local: null } }, 'report forget'],
+])('%s: %j offers “%s”', (kind, copies, repairs) => {
+  const { problems } = twice(snapshot(copies));
+  expect(problems.map((problem) => [problem.kind, repairsOf(problem).join(' ')])).toEqual([[kind, repairs]]);
+});
+
+test.each<[string, Snapshot, Snapshot?]>([
+  ['a healthy chunk', snapshot({ a: {}, b: {} })],
+  [
+    'a commit that has reached only some nodes',
+    snapshot({ a: { listed: 4, state: 1 }, b: { local: 6, state: 2 } }, { state: 'CONSTRUCTING' }),
+  ],
+  ['the first write to a new chunk', snapshot({}, { version: 0, state: 'CONSTRUCTING' })],
+  [
+    'writes between the questions to the leader and to the nodes',
+    snapshot({ a: { local: 6 }, b: { local: 7 } }),
+    snapshot({ a: { local: 10 }, b: { local: 11 } }, { version: 9 }),
+  ],
+  [
+    'a difference that is gone at the second look',
+    snapshot({ a: { rows: 9 }, b: {} }),
+    snapshot({ a: {}, b: {} }),
+  ],
+  ['replicas on stopped nodes, listed or not', snapshot({ a: { listed: 3 } }, { offline: ['a', 'b'] })],
+  ['a chunk in S3', snapshot({ a: {} }, { readOnly: true })],
+])('%s raises no alarm', (_, first, second) => {
+  expect(twice(first, second).counts).toEqual({});
+});
+
+test('continuous writes do not hide a stale replica', () => {
+  const at = (version: number) => snapshot({ a: { listed: 2 }, b: { local: version + 1 } }, { version });
+  expect(twice(at(5), at(9)).counts).toEqual({ stale: 1 });
+});
+
+test('a transaction is stuck after half an hour at the same version', () => {
+  const at = (version: number) =>
+    diagnose(snapshot({ a: { state: 1 }, b: { state: 1 } }, { version, state: 'CONSTRUCTING' }));
+  const { watched } = confirm(at(5), at(5), [], 0);
+  expect(confirm(at(5), at(5), watched, STUCK_MS - 1).counts).toEqual({});
+  expect(confirm(at(5), at(5), watched, STUCK_MS).counts).toEqual({ stuck: 1 });
+  expect(confirm(at(6), at(6), watched, STUCK_MS).counts).toEqual({});
+});
+
+test('the alert waits for DolphinDB’s own recovery, is critical without a good replica, and clears only after a complete check', () => {
+  const base = { chunks: 1, nodes: [], offline: [] };
+  const stale = diagnose(snapshot({ a: { listed: 4 }, b: {} }, { state: 'RECOVERING' }));
+  const early = confirm(stale, stale, [], 0);
+  expect(observeReplicas({ ...base, ...early })).toMatchObject([{ state: 'between' }]);
+  const [late] = observeReplicas({ ...base, ...confirm(stale, stale, early.problems, STUCK_MS) });
+  expect([late?.state, late?.severity]).toEqual(['bad', undefined]);
+  expect(observeReplicas({ ...base, ...twice(snapshot({})) })).toMatchObject([
+    { state: 'bad', severity: 'critical' },
+  ]);
+  const healthy = { ...base, ...twice(snapshot({ a: {}, b: {} })) };
+  expect(observeReplicas(healthy)).toMatchObject([{ state: 'good' }]);
+  expect(observeReplicas({ ...healthy, offline: ['a'] })).toMatchObject([{ state: 'between' }]);
+  expect(observeReplicas({ ...healthy, failure: { en: '', zh: '' } })).toEqual([]);
+});

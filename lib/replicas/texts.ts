@@ -1,0 +1,121 @@
+import type { Text } from '@/lib/text';
+import type { ProblemKind, RepairKind, Replica } from './types';
+
+export const problemTexts: Record<ProblemKind, { name: Text; explanation: Text }> = {
+  lost: {
+    name: { en: 'No replica left', zh: '副本全部丢失' },
+    explanation: {
+      en: 'No data node has these chunks, so queries that read them fail. Check that every volume is mounted. If the files are gone, remove the chunks from the metadata and restore them from a backup.',
+      zh: '所有数据节点上都没有这些 chunk，涉及它们的查询会失败。请确认各数据卷均已挂载。若文件确已丢失，请从元数据中移除这些 chunk，再从备份恢复。',
+    },
+  },
+  behind: {
+    name: { en: 'All replicas are stale', zh: '所有副本版本落后' },
+    explanation: {
+      en: 'The leader recorded a write that no usable replica has. DolphinDB cannot repair this by itself. Restore these partitions from a backup if you have a recent one.',
+      zh: 'leader 记录的某次写入在所有可用副本上都不存在，DolphinDB 无法自行修复。如有较新的备份，请优先从备份恢复这些分区。',
+    },
+  },
+  ahead: {
+    name: { en: 'Replica newer than the leader', zh: '副本版本高于 leader' },
+    explanation: {
+      en: 'A replica has a write that the leader did not record. This can follow a crash during a commit, or a restore of older metadata. DolphinDB cannot repair this by itself.',
+      zh: '副本中存在 leader 未记录的写入，常见于提交过程中宕机或恢复了较旧的元数据。DolphinDB 无法自行修复。',
+    },
+  },
+  corrupted: {
+    name: { en: 'Corrupted replica', zh: '副本损坏' },
+    explanation: {
+      en: 'DolphinDB found damaged files in a replica. Check the disk of that node. If a chunk has no good replica, restore its partition from a backup.',
+      zh: 'DolphinDB 发现副本文件已损坏，请检查该节点的磁盘。若 chunk 已无完好副本，请从备份恢复对应分区。',
+    },
+  },
+  different: {
+    name: { en: 'Row counts differ', zh: '副本行数不一致' },
+    explanation: {
+      en: 'The replicas have the same version but different numbers of rows. A query’s result depends on which replica it reads. You must choose the replica to keep.',
+      zh: '各副本版本相同但行数不同，查询结果取决于读取的副本。需要由你选择保留哪个副本。',
+    },
+  },
+  stale: {
+    name: { en: 'Stale replica', zh: '副本版本落后' },
+    explanation: {
+      en: 'A replica missed writes, usually while its node was down. DolphinDB normally brings it up to date within half an hour.',
+      zh: '副本缺少部分写入，通常因节点曾经离线。DolphinDB 一般会在半小时内自动追平。',
+    },
+  },
+  missing: {
+    name: { en: 'Missing replica', zh: '缺少副本' },
+    explanation: {
+      en: 'These chunks have fewer replicas than the configuration requires. By default, DolphinDB does not replace a missing replica.',
+      zh: '这些 chunk 的副本数少于配置要求。默认情况下 DolphinDB 不会自动补齐。',
+    },
+  },
+  stuck: {
+    name: { en: 'Stuck chunk', zh: 'chunk 状态停滞' },
+    explanation: {
+      en: 'A transaction or recovery on these chunks has not finished, so writes to them can fail. If a new report does not help, restart the data nodes that hold them.',
+      zh: '这些 chunk 上的事务或恢复迟迟未结束，写入可能失败。若重新汇报无效，请重启其所在的数据节点。',
+    },
+  },
+};
+
+export const repairTexts: Record<RepairKind, { name: Text; effect: Text }> = {
+  report: {
+    name: { en: 'Request a new report', zh: '重新汇报' },
+    effect: {
+      en: 'The data nodes report their chunks to the leader again. This deletes nothing.',
+      zh: '数据节点将重新向 leader 汇报 chunk 信息，不会删除任何数据。',
+    },
+  },
+  copy: {
+    name: { en: 'Add the missing replicas', zh: '补齐副本' },
+    effect: {
+      en: 'Deck copies a good replica to another data node. A chunk is read-only while it is being copied.',
+      zh: '将完好的副本复制到其他数据节点。复制期间对应 chunk 不可写入。',
+    },
+  },
+  recopy: {
+    name: { en: 'Replace the bad replicas', zh: '替换异常副本' },
+    effect: {
+      en: 'Deck deletes the bad replicas and copies a good one in their place. Rows that only a deleted replica has are lost.',
+      zh: '删除异常副本，再用完好的副本重新复制。仅存在于被删除副本中的数据将丢失。',
+    },
+  },
+  adopt: {
+    name: { en: 'Keep the newest replica', zh: '以最新副本为准' },
+    effect: {
+      en: 'The leader takes the version of the newest replica, which overwrites the other replicas. Rows that only the others have are lost.',
+      zh: 'leader 将采用最新副本的版本，其他副本会被覆盖。仅存在于其他副本中的数据将丢失。',
+    },
+  },
+  'lower-version': {
+    name: { en: 'Give up the last writes', zh: '放弃最后的写入' },
+    effect: {
+      en: 'The leader goes back to the version of the newest replica. The writes after that version are lost.',
+      zh: 'leader 将回退到最新副本的版本，该版本之后的写入将丢失。',
+    },
+  },
+  forget: {
+    name: { en: 'Remove from the metadata', zh: '从元数据中移除' },
+    effect: {
+      en: 'The leader forgets these chunks. Queries then succeed without their rows, even if the files reappear.',
+      zh: 'leader 将删除这些 chunk 的元数据。此后查询可以执行，但不包含其中的数据，即使文件重新出现也是如此。',
+    },
+  },
+};
+
+export const replicaStateTexts: Record<Replica['state'], Text> = {
+  ok: { en: 'current', zh: '正常' },
+  corrupted: { en: 'corrupted', zh: '已损坏' },
+  stale: { en: 'stale', zh: '版本落后' },
+  ahead: { en: 'newer', zh: '版本超前' },
+  unlisted: { en: 'unknown to the leader', zh: 'leader 未记录' },
+  absent: { en: 'not on the node', zh: '节点上不存在' },
+  waiting: { en: 'waiting for recovery', zh: '等待恢复' },
+  busy: { en: 'in a transaction or recovery', zh: '事务或恢复中' },
+  offline: { en: 'node down', zh: '节点离线' },
+};
+
+/** Returns whether a repair can lose data. */
+export const isDestructive = (repair: RepairKind): boolean => repair !== 'report' && repair !== 'copy';
