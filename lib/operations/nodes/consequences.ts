@@ -125,8 +125,8 @@ export function consequencesOf(spec: ClusterSpec, nodeChange: NodeChange): Text[
     ...(data
       ? [
           {
-            en: 'Existing data stays where it is. Only new data uses the new nodes. To spread existing data, run rebalanceChunksAmongDataNodes.',
-            zh: '已有数据不会自动迁移，新数据会使用新节点；迁移旧数据需执行数据再平衡（rebalanceChunksAmongDataNodes）。',
+            en: 'Existing data stays where it is. Only new data uses the new nodes. To spread existing data afterwards, choose “Rebalance” under Replicas on the Data tab.',
+            zh: '已有数据不会自动迁移，新数据会使用新节点；如需迁移已有数据，请在完成后到“数据”页的“副本”中执行“再平衡”。',
           },
         ]
       : []),

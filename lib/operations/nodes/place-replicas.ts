@@ -1,9 +1,11 @@
 import { contextOf, type ResolvedCluster } from '@/lib/clusters/resolve-cluster';
 import { shell } from '@/lib/commands/quote';
-import { type HeldChunk, recoveryFailures, recoveryTasks, shortChunks } from '@/lib/dolphindb/chunks';
+import { recoveryFailures, recoveryTasks, shortChunks } from '@/lib/dolphindb/chunks';
 import { type ClusterNode, clusterPerf } from '@/lib/dolphindb/perf';
 import type { DdbSession } from '@/lib/dolphindb/session';
 import { AppError } from '@/lib/errors';
+import { groupBy } from '@/lib/group-by';
+import type { ControllersArgs } from '@/lib/installations/args';
 import { patienceOf, poll } from '@/lib/installations/wait';
 import { knownOf } from '@/lib/rollout/steps';
 import type { Action, ActionContext } from '@/lib/runs/action';
@@ -37,37 +39,92 @@ function stuck(seen: string[]): AppError {
   });
 }
 
-async function inspectAt(session: DdbSession, { placement, from, verb }: PlaceReplicasArgs) {
+/** One replica to move or copy. */
+export interface Order {
+  id: string;
+  from: string;
+  to: string;
+}
+
+/** What is left to do, as the leader shows it now. */
+export interface Remaining {
+  count: number;
+  /** Changes whenever there is progress. */
+  state: string;
+  /** What can be sent now. */
+  orders: Order[];
+  /** Why the rest cannot. */
+  obstacles: string[];
+}
+
+/** Returns the data nodes among `aliases` that can take no replicas, and a line for each. */
+export async function unavailable(session: DdbSession, aliases: string[]) {
   const online = (await clusterPerf(session)).filter((node) => node.online);
-  const runs = (alias: string) => online.some((node) => node.alias === alias);
+  const offline = aliases.filter((alias) => !online.some((node) => node.alias === alias));
+  const full = online
+    .filter((node) => aliases.includes(node.alias) && isFull(node))
+    .map(({ alias }) => alias);
+  const obstacles = [
+    ...offline.map((alias) => `${alias}: offline`),
+    ...full.map((alias) => `${alias}: disk almost full`),
+  ];
+  return { online, offline, full, obstacles };
+}
+
+async function remainingAt(
+  session: DdbSession,
+  { placement, from, verb }: PlaceReplicasArgs,
+): Promise<Remaining> {
   const staying = placement.groups.flat().map(({ alias }) => alias);
+  const { online, offline, full, obstacles } = await unavailable(session, staying);
+  const sources = from.filter((alias) => online.some((node) => node.alias === alias));
+  const { count, chunks } = await shortChunks(session, verb === 'moveReplicas' ? sources : from, placement);
+  const orders = chunks.flatMap((chunk) => {
+    const source = chunk.current.find((alias) => sources.includes(alias));
+    const to = destinationOf(chunk, placement, full);
+    return source && to ? [{ id: chunk.id, from: source, to }] : [];
+  });
+  const damaged = chunks.filter(({ holders, current }) => current.length < holders.length).slice(0, 5);
   return {
-    ...(await shortChunks(session, verb === 'moveReplicas' ? from.filter(runs) : from, placement)),
-    sources: from.filter(runs),
-    offline: staying.filter((alias) => !runs(alias)),
-    full: online.filter((node) => staying.includes(node.alias) && isFull(node)).map(({ alias }) => alias),
+    count,
+    state: JSON.stringify(chunks.map(({ id, holders }) => `${id} ${holders}`).sort()),
+    // The leader may not list a stopped node's replicas, and they would all be copied again.
+    orders: offline.length === 0 ? orders : [],
+    obstacles: [...obstacles, ...damaged.map(({ path }) => `${path}: stale or corrupted replica`)],
   };
 }
 
-/** Returns false if no chunk has both a source and a destination. */
-async function send(
+type Verb = PlaceReplicasArgs['verb'];
+
+async function send(ctx: ActionContext, session: DdbSession, verb: Verb, orders: Order[]): Promise<void> {
+  for (const [route, same] of groupBy(orders, ({ from, to }) => `${from} → ${to}`)) {
+    await session.call(verb, [same[0].from, same[0].to, same.map(({ id }) => id)]);
+    ctx.log({ en: `${route}: ${counted(same.length, 'chunk')}`, zh: `${route}：${same.length} 个 chunk` });
+  }
+}
+
+/** Has the leader move or copy replicas until nothing remains. Sends more only when the leader has no task left. Throws SETUP-REPLICAS-STUCK. */
+export async function runMover(
   ctx: ActionContext,
-  session: DdbSession,
-  args: PlaceReplicasArgs,
-  { chunks, sources, full }: { chunks: HeldChunk[]; sources: string[]; full: string[] },
-): Promise<boolean> {
-  const routes = new Map<string, { from: string; to: string; ids: string[] }>();
-  for (const chunk of chunks) {
-    const from = chunk.current.find((alias) => sources.includes(alias));
-    const to = destinationOf(chunk, args.placement, full);
-    const key = `${from} → ${to}`;
-    if (from && to) routes.set(key, { from, to, ids: [...(routes.get(key)?.ids ?? []), chunk.id] });
-  }
-  for (const [key, { from, to, ids }] of routes) {
-    await session.call(args.verb, [from, to, ids]);
-    ctx.log({ en: `${key}: ${counted(ids.length, 'chunk')}`, zh: `${key}：${ids.length} 个 chunk` });
-  }
-  return routes.size > 0;
+  args: ControllersArgs & { verb: Verb },
+  remaining: (session: DdbSession) => Promise<Remaining>,
+): Promise<void> {
+  let [total, tries, before, changedAt] = [0, 0, '', performance.now()];
+  const round = async (session: DdbSession) => {
+    if ((await recoveryTasks(session)) > 0) return undefined;
+    const { count, state, orders, obstacles } = await remaining(session);
+    if (count === 0) return true;
+    total = Math.max(total, count);
+    ctx.progress(total - count, total, 'chunks');
+    const now = `${count} ${state}`;
+    if (now !== before) [tries, before, changedAt] = [0, now, performance.now()];
+    if (tries >= MOST_TRIES || performance.now() - changedAt > RETRY_MS)
+      throw stuck([...obstacles, ...(await recoveryFailures(session))]);
+    await send(ctx, session, args.verb, orders);
+    tries = orders.length > 0 ? 0 : tries + 1;
+    return undefined;
+  };
+  if (!(await poll(ctx, patienceOf(ctx), () => onLeaderAgain(ctx, args, round), 1000))) throw stuck([]);
 }
 
 /** Has the leader move or copy replicas until it lists every chunk as planned. Throws SETUP-REPLICAS-STUCK. */
@@ -82,39 +139,10 @@ export const placeReplicas: Action<PlaceReplicasArgs> = {
   }),
   async check(ctx, args) {
     const isDone = async (session: DdbSession) =>
-      (await recoveryTasks(session)) === 0 && (await inspectAt(session, args)).count === 0;
+      (await recoveryTasks(session)) === 0 && (await remainingAt(session, args)).count === 0;
     return (await ifAsked(ctx, () => onLeaderAgain(ctx, args, isDone))) ? 'done' : 'needed';
   },
-  async apply(ctx, args) {
-    let [total, tries, before, changedAt] = [0, 0, '', performance.now()];
-    const round = async (session: DdbSession) => {
-      if ((await recoveryTasks(session)) > 0) return undefined;
-      const seen = await inspectAt(session, args);
-      if (seen.count === 0) return true;
-      total = Math.max(total, seen.count);
-      ctx.progress(total - seen.count, total, 'chunks');
-      const now = JSON.stringify([
-        seen.count,
-        ...seen.chunks.map(({ id, holders }) => `${id} ${holders}`).sort(),
-      ]);
-      if (now !== before) [tries, before, changedAt] = [0, now, performance.now()];
-      if (tries >= MOST_TRIES || performance.now() - changedAt > RETRY_MS)
-        throw stuck([
-          ...seen.offline.map((alias) => `${alias}: offline`),
-          ...seen.full.map((alias) => `${alias}: disk almost full`),
-          ...seen.chunks
-            .filter(({ holders, current }) => current.length < holders.length)
-            .slice(0, 5)
-            .map(({ path }) => `${path}: stale or corrupted replica`),
-          ...(await recoveryFailures(session)),
-        ]);
-      // The leader may not list a stopped node's replicas, and they would all be copied again.
-      const isSent = seen.offline.length === 0 && (await send(ctx, session, args, seen));
-      tries = isSent ? 0 : tries + 1;
-      return undefined;
-    };
-    if (!(await poll(ctx, patienceOf(ctx), () => onLeaderAgain(ctx, args, round), 1000))) throw stuck([]);
-  },
+  apply: (ctx, args) => runMover(ctx, args, (session) => remainingAt(session, args)),
 };
 
 /** Returns the stage that moves replicas off `emptied`, or else restores missing replicas. Nodes in `without` receive none. */

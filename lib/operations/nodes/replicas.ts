@@ -39,7 +39,8 @@ export const mustRun = (alias: string) =>
     alias,
   });
 
-const busy = finding.warning('SETUP-REPLICAS-BUSY', {
+/** Warns that writes and long queries conflict with moving replicas. */
+export const busy = finding.warning('SETUP-REPLICAS-BUSY', {
   en: 'A chunk that is being written cannot be moved or copied, and long queries may fail while their chunks move',
   zh: '正在写入的 chunk 无法迁移或复制；迁移期间，耗时较长的查询可能报错',
   remedy: {
@@ -54,8 +55,8 @@ const damaged = ({ count, examples }: LoneChunks) =>
     zh: `${count} 个 chunk 正在恢复，或存在版本落后、已损坏的副本。此时移除数据节点可能丢失唯一完好的副本`,
     seen: examples.join(', '),
     remedy: {
-      en: 'Wait until recovery has finished. If a replica stays bad, delete it with deleteReplicas and restore the missing replicas. The Data tab shows each replica.',
-      zh: '请等待恢复完成。若副本始终异常，请用 deleteReplicas 删除后补齐副本。各副本状态见“数据”页。',
+      en: 'Wait until recovery has finished. If a replica stays bad, repair it under Replicas on the Data tab.',
+      zh: '请等待恢复完成。若副本始终异常，请在“数据”页的“副本”中修复。',
     },
   });
 

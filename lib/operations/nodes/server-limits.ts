@@ -29,6 +29,19 @@ function undocumented({ cluster: { spec }, nodeChange }: SetupFacts): Finding[] 
   return [finding.warning('SETUP-UNDOCUMENTED', { ...message, remedy })];
 }
 
+/** Warns of the documented fault of moving replicas, if this version has it. */
+export function moveDefects(ha: boolean, version: string): Finding[] {
+  const defect = finding.warning('SETUP-REPLICAS-VERSION', {
+    en: `Before version ${MOVE_FIXED}, moving replicas in a high-availability cluster could cause inconsistent query results. This cluster runs ${version}`,
+    zh: `在 ${MOVE_FIXED} 之前的版本中，高可用集群迁移副本可能导致查询结果不一致。本集群版本为 ${version}`,
+    remedy: {
+      en: 'Upgrade the cluster first. Alternatively, stop all writers before this change and compare row counts afterwards.',
+      zh: '请先升级，或停止写入并在完成后核对行数。',
+    },
+  });
+  return ha && !hasArrived(version, [MOVE_FIXED]) ? [defect] : [];
+}
+
 /** Returns what DolphinDB leaves undocumented about a change of nodes, and what the cluster's version does differently. Pure. */
 export function serverLimits(facts: SetupFacts): Finding[] {
   const { cluster, nodeChange, findings, package: pkg } = facts;
@@ -37,17 +50,9 @@ export function serverLimits(facts: SetupFacts): Finding[] {
   );
   const lacks = (since?: readonly string[]) => pkg !== undefined && !hasArrived(pkg.version, since);
   const movesReplicas = findings.some(({ rule }) => rule === 'SETUP-REPLICAS');
-  const defect = finding.warning('SETUP-REPLICAS-VERSION', {
-    en: `Before version ${MOVE_FIXED}, moving replicas in a high-availability cluster could cause inconsistent query results. This cluster runs ${pkg?.version}`,
-    zh: `在 ${MOVE_FIXED} 之前的版本中，高可用集群迁移副本可能导致查询结果不一致。本集群版本为 ${pkg?.version}`,
-    remedy: {
-      en: 'Upgrade the cluster first. Alternatively, stop all writers before this change and compare row counts afterwards.',
-      zh: '请先升级，或停止写入并在完成后核对行数。',
-    },
-  });
   return [
     ...undocumented(facts),
-    ...(movesReplicas && cluster.spec.ha && lacks([MOVE_FIXED]) ? [defect] : []),
+    ...(movesReplicas && pkg ? moveDefects(cluster.spec.ha, pkg.version) : []),
     ...(compute.length > 0 && lacks(capabilities.removeNode.since)
       ? [finding.info('SETUP-LISTED', stillListed(compute))]
       : []),

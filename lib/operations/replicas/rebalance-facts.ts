@@ -1,0 +1,103 @@
+import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
+import { recoveryTasks } from '@/lib/dolphindb/chunks';
+import { version } from '@/lib/dolphindb/nodes';
+import { type ClusterNode, clusterPerf } from '@/lib/dolphindb/perf';
+import {
+  countChunks,
+  type ListedChunk,
+  listChunks,
+  localTablets,
+  type Tablets,
+} from '@/lib/dolphindb/replicas';
+import { findingOf } from '@/lib/errors';
+import type { Finding } from '@/lib/finding';
+import { finding } from '@/lib/make-finding';
+import { type Balance, type BalanceNode, planBalance } from '@/lib/replicas/balance';
+import { type Partition, partitionsOf } from '@/lib/replicas/partitions';
+import { MOST_CHUNKS, onDataNodes, onStorageLeader, storageOf } from '@/lib/replicas/snapshot';
+import { placementsOf } from '@/lib/topology/replicas';
+import type { ClusterSpec } from '@/lib/topology/spec';
+import { mustRun } from '../nodes/replicas';
+import { roomOn, thresholdOf } from './disk-room';
+
+/** What the leader and the data nodes answered. */
+export interface Inventory {
+  version: string;
+  tasks: number;
+  perf: ClusterNode[];
+  chunks: ListedChunk[];
+  /** By alias, then by chunk id. */
+  tablets: Map<string, Map<string, Tablets>>;
+}
+
+export interface Planned extends Balance {
+  version: string;
+  /** Recovery tasks that wait or run. */
+  tasks: number;
+  nodes: BalanceNode[];
+  /** Partitions that stay where they are, by reason. */
+  pinned: Partial<Record<NonNullable<Partition['pinned']>, number>>;
+}
+
+export type RebalanceFacts = Planned | { blockers: Finding[] };
+
+/** Plans the moves once for the review's three parts. Pure. */
+export function planInventory(spec: ClusterSpec, { perf, chunks, tablets, ...rest }: Inventory): Planned {
+  const placements = placementsOf(spec);
+  const nodes = placements.flatMap(({ groups, zone: pool = '' }) =>
+    groups.flat().map((node): BalanceNode => {
+      const figures = perf.find(({ alias }) => alias === node.alias);
+      const room = roomOn(figures, thresholdOf(spec, node.alias));
+      return { ...node, pool, room, disk: `${node.host} ${figures?.diskCapacity}` };
+    }),
+  );
+  const copies = placements.reduce((sum, placement) => sum + placement.copies, 0);
+  const known = new Set(perf.map(({ alias }) => alias));
+  const partitions = partitionsOf(chunks, tablets);
+  const pinned: Planned['pinned'] = {};
+  for (const partition of partitions) {
+    const isShort = partition.chunks.some(
+      ({ holders }) => holders.length < copies || !holders.every((alias) => known.has(alias)),
+    );
+    if (isShort) partition.pinned ??= 'unhealthy';
+    if (partition.pinned) pinned[partition.pinned] = (pinned[partition.pinned] ?? 0) + 1;
+  }
+  return { ...rest, ...planBalance(partitions, nodes), nodes, pinned };
+}
+
+const tooLarge = (count: number) =>
+  finding.error('REBALANCE-TOO-LARGE', {
+    en: `The cluster has ${count} chunks. Deck can plan a rebalance for at most ${MOST_CHUNKS}`,
+    zh: `集群共有 ${count} 个 chunk，Deck 最多支持为 ${MOST_CHUNKS} 个 chunk 规划再平衡`,
+    remedy: {
+      en: 'Run rebalanceChunksAmongDataNodes on the leader instead.',
+      zh: '请改为在 leader 上执行 rebalanceChunksAmongDataNodes。',
+    },
+  });
+
+async function gather(cluster: ResolvedCluster): Promise<RebalanceFacts> {
+  const storage = storageOf(cluster);
+  const [perf, count] = await onStorageLeader(
+    storage,
+    async (session) => [await clusterPerf(session), await countChunks(session)] as const,
+  );
+  const without = (runs: (alias: string) => boolean) =>
+    storage.dataNodes.flatMap(({ alias }) => (runs(alias) ? [] : [mustRun(alias)]));
+  const stopped = without((alias) => perf.some((node) => node.online && node.alias === alias));
+  if (stopped.length > 0) return { blockers: stopped };
+  if (count > MOST_CHUNKS) return { blockers: [tooLarge(count)] };
+  const [leader, tablets] = await Promise.all([
+    onStorageLeader(storage, async (session) => ({
+      version: (await version(session)).number,
+      tasks: await recoveryTasks(session),
+      chunks: await listChunks(session),
+    })),
+    onDataNodes(storage, [], (session) => localTablets(session, { measured: true })),
+  ]);
+  const silent = without((alias) => tablets.has(alias));
+  return silent.length > 0 ? { blockers: silent } : planInventory(cluster.spec, { ...leader, perf, tablets });
+}
+
+/** Measures every replica and plans the moves. A node that does not respond is a blocker. */
+export const rebalanceFacts = (cluster: ResolvedCluster): Promise<RebalanceFacts> =>
+  gather(cluster).catch((error: unknown) => ({ blockers: [findingOf(error)] }));

@@ -1,0 +1,184 @@
+import { shell } from '@/lib/commands/quote';
+import {
+  deleteReplicas,
+  followReplica,
+  forgetChunk,
+  type ListedChunk,
+  listChunks,
+  requestReport,
+  setLeaderVersion,
+} from '@/lib/dolphindb/replicas';
+import type { DdbSession } from '@/lib/dolphindb/session';
+import { AppError } from '@/lib/errors';
+import { groupBy } from '@/lib/group-by';
+import { patienceOf, poll } from '@/lib/installations/wait';
+import { isGood } from '@/lib/replicas/diagnose';
+import { onStorageLeader } from '@/lib/replicas/snapshot';
+import type { Problem } from '@/lib/replicas/types';
+import type { Action } from '@/lib/runs/action';
+import { counted } from '@/lib/text';
+import { type Remaining, runMover, unavailable } from '../nodes/place-replicas';
+import { pendingTargets, RepairArgs, type Target } from './repair-target';
+import { describeProblem, isBeingWritten, untilHealthy } from './verify';
+
+const idsOf = ({ targets }: RepairArgs): string[] => targets.map(({ id }) => id);
+const nodesOf = ({ targets }: RepairArgs): string[] => [...new Set(targets.flatMap(({ nodes }) => nodes))];
+const holds = ({ replicas }: ListedChunk, alias: string): boolean =>
+  replicas.some((each) => each.alias === alias);
+
+async function chunksById(session: DdbSession, args: RepairArgs): Promise<Map<string, ListedChunk>> {
+  return new Map((await listChunks(session, idsOf(args))).map((chunk) => [chunk.id, chunk]));
+}
+
+/** Has data nodes report their chunks to the leader again. */
+export const reportChunks: Action<RepairArgs> = {
+  name: 'report-chunks',
+  args: RepairArgs,
+  describe: (args) => ({
+    commands: nodesOf(args).map((alias) => shell`# on the leader, signed in: triggerNodeReport(${alias})`),
+  }),
+  apply: (ctx, args) =>
+    onStorageLeader(args, async (session) => {
+      for (const alias of nodesOf(args)) {
+        await requestReport(session, alias);
+        ctx.log({ en: `Requested a report from ${alias}.`, zh: `已要求 ${alias} 重新汇报。` });
+      }
+    }),
+};
+
+/** A replica that has recovered since the review stays. */
+const toDelete = ({ nodes, kind, keep }: Target, { replicas }: Problem): string[] => {
+  const keptRows = replicas.find(({ alias }) => alias === keep)?.rows;
+  const isBad = (each: Problem['replicas'][number]) =>
+    each.state !== 'unlisted' && (!isGood(each) || (kind === 'different' && each.rows !== keptRows));
+  return replicas.filter((each) => nodes.includes(each.alias) && isBad(each)).map(({ alias }) => alias);
+};
+
+/** Deletes the bad replicas of chunks whose kept replica is still good, and waits until the leader no longer lists them. */
+export const deleteBadReplicas: Action<RepairArgs> = {
+  name: 'delete-bad-replicas',
+  args: RepairArgs,
+  describe: ({ targets }) => ({
+    commands: targets.flatMap(({ id, nodes }) =>
+      nodes.map((alias) => shell`# on the leader, signed in: deleteReplicas(${id}, ${alias})`),
+    ),
+  }),
+  async apply(ctx, args) {
+    const pending = await pendingTargets(args, (target, problem) => toDelete(target, problem).length > 0);
+    const replicas = pending.flatMap(({ target, problem }) =>
+      toDelete(target, problem).map((alias) => ({ id: target.id, alias })),
+    );
+    for (const { problem } of pending) ctx.log(describeProblem(problem));
+    ctx.signal.throwIfAborted();
+    await onStorageLeader(args, async (session) => {
+      for (const [alias, own] of groupBy(replicas, (each) => each.alias))
+        await deleteReplicas(
+          session,
+          own.map(({ id }) => id),
+          alias,
+        );
+    });
+    const areGone = async (session: DdbSession) => {
+      const chunks = await chunksById(session, args);
+      const isListed = ({ id, alias }: (typeof replicas)[number]) =>
+        chunks.get(id)?.replicas.some((each) => each.alias === alias);
+      return replicas.some(isListed) ? undefined : true;
+    };
+    if (await poll(ctx, patienceOf(ctx), () => onStorageLeader(args, areGone), 1000)) return;
+    throw new AppError('REPAIR-NOT-DELETED', {
+      en: 'The leader still lists replicas that Deck asked it to delete.',
+      zh: '已请求删除的副本仍在 leader 的列表中。',
+      remedy: {
+        en: 'Look for the reason in the leader’s log, then resume.',
+        zh: '请在 leader 的日志中查找原因，然后继续执行。',
+      },
+    });
+  },
+};
+
+async function remainingCopies(session: DdbSession, args: RepairArgs): Promise<Remaining> {
+  const { offline, full, obstacles } = await unavailable(
+    session,
+    args.dataNodes.map(({ alias }) => alias),
+  );
+  const chunks = await chunksById(session, args);
+  const wanted = args.targets.flatMap(({ id, keep: from = '', nodes }) => {
+    const chunk = chunks.get(id);
+    // One copy of a chunk at a time.
+    const to = chunk && nodes.find((alias) => !holds(chunk, alias));
+    return to ? [{ id, from, to }] : [];
+  });
+  const orders = offline.length > 0 ? [] : wanted.filter(({ to }) => !full.includes(to));
+  return { count: wanted.length, state: JSON.stringify(wanted), orders, obstacles };
+}
+
+/** Copies the kept replica of each chunk to the nodes that lack it. */
+export const copyGoodReplicas: Action<RepairArgs> = {
+  name: 'copy-good-replicas',
+  args: RepairArgs,
+  describe: ({ targets }) => ({
+    commands: targets.flatMap(({ id, keep = '', nodes }) =>
+      nodes.map((alias) => shell`# on the leader, signed in: copyReplicas(${keep}, ${alias}, ${id})`),
+    ),
+  }),
+  apply: (ctx, args) =>
+    runMover(ctx, { ...args, verb: 'copyReplicas' }, (session) => remainingCopies(session, args)),
+};
+
+const keptVersion = ({ keep = '', versions }: Target): number => versions[keep] ?? 0;
+
+/** Changes the leader's record of chunks that still have the reviewed problem. */
+export const correctMetadata: Action<RepairArgs> = {
+  name: 'correct-chunk-metadata',
+  args: RepairArgs,
+  describe: ({ repair, targets }) => ({
+    commands: targets.map((target) => {
+      const { id, path, keep = '' } = target;
+      if (repair === 'forget')
+        return shell`# on the leader, signed in: deleteChunkMetaOnMasterById(${path}, ${id})`;
+      return repair === 'adopt'
+        ? shell`# on the leader, signed in: forceCorrectVersionByReplica(${id}, ${keep})`
+        : shell`# on the leader, signed in: updateChunkVersionOnMaster(${id}, ${keptVersion(target)})`;
+    }),
+  }),
+  async apply(ctx, args) {
+    const pending = await pendingTargets(
+      args,
+      (target, { version }) => args.repair === 'forget' || version !== keptVersion(target),
+    );
+    await onStorageLeader(args, async (session) => {
+      for (const { target, problem } of pending) {
+        ctx.signal.throwIfAborted();
+        ctx.log(describeProblem(problem));
+        if (args.repair === 'forget') await forgetChunk(session, target.path, target.id);
+        else if (args.repair === 'adopt') await followReplica(session, target.id, target.keep ?? '');
+        else await setLeaderVersion(session, target.id, keptVersion(target));
+      }
+    });
+  },
+};
+
+/** Waits until the repaired chunks are healthy on the leader and on every data node. */
+export const verifyRepair: Action<RepairArgs> = {
+  name: 'verify-replicas',
+  args: RepairArgs,
+  describe: () => ({
+    commands: [
+      shell`# compare getClusterChunksStatus() on the leader with getChunksMeta() and getTabletsMeta() on each data node`,
+    ],
+  }),
+  async apply(ctx, args) {
+    const wasStuck = new Set(args.targets.flatMap(({ id, kind }) => (kind === 'stuck' ? [id] : [])));
+    await untilHealthy(
+      ctx,
+      args,
+      idsOf(args),
+      (problem) => isBeingWritten(problem) && !wasStuck.has(problem.id),
+    );
+    const count = args.targets.length;
+    ctx.log({
+      en: `The leader and all data nodes agree on ${counted(count, 'chunk')}.`,
+      zh: `leader 与所有数据节点对这 ${count} 个 chunk 的记录一致。`,
+    });
+  },
+};

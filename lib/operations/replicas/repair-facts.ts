@@ -1,0 +1,59 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { z } from 'zod';
+import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
+import { CHUNK_ID, localTablets } from '@/lib/dolphindb/replicas';
+import { findingOf } from '@/lib/errors';
+import type { Finding } from '@/lib/finding';
+import { fingerprint } from '@/lib/replicas/diagnose';
+import { onDataNodes, onStorageLeader, problemsIn, storageOf, takeSnapshot } from '@/lib/replicas/snapshot';
+import { isDestructive } from '@/lib/replicas/texts';
+import { MOST_REPAIRED, type Problem, repairKinds } from '@/lib/replicas/types';
+import { unavailable } from '../nodes/place-replicas';
+import { mustRun } from '../nodes/replicas';
+
+export const RepairInput = z.object({
+  clusterId: z.string().max(64),
+  repair: z.enum(repairKinds),
+  chunkIds: z.array(z.string().regex(CHUNK_ID)).min(1).max(MOST_REPAIRED),
+  /** The data node whose replica stays, where row counts differ. */
+  keep: z.string().max(200).optional(),
+});
+export type RepairInput = z.infer<typeof RepairInput>;
+
+export interface RepairFacts {
+  blockers: Finding[];
+  /** Those of the chunks that showed the same problem twice. */
+  problems: Problem[];
+  /** Data nodes without room for a replica. */
+  full: string[];
+  /** The replicas of these chunks on the nodes' disks. Only for a repair that can lose data. */
+  files: { alias: string; id: string; path: string; bytes: number }[];
+}
+
+const SECOND_LOOK_MS = 1000;
+const nothing = { problems: [], full: [], files: [] };
+
+async function gather(
+  cluster: ResolvedCluster,
+  { repair, chunkIds: ids }: RepairInput,
+): Promise<RepairFacts> {
+  const storage = storageOf(cluster);
+  const first = new Set((await problemsIn(storage, await takeSnapshot(storage, ids))).map(fingerprint));
+  if (first.size > 0) await sleep(SECOND_LOOK_MS);
+  const snapshot = await takeSnapshot(storage, ids);
+  if (snapshot.offline.length > 0) return { ...nothing, blockers: snapshot.offline.map(mustRun) };
+  const problems = (await problemsIn(storage, snapshot)).filter((problem) => first.has(fingerprint(problem)));
+  const { full } = await onStorageLeader(storage, (session) =>
+    unavailable(session, [...snapshot.nodes.keys()]),
+  );
+  if (!isDestructive(repair)) return { blockers: [], problems, full, files: [] };
+  const sizes = await onDataNodes(storage, [], (session) => localTablets(session, { ids, measured: true }));
+  const files = [...snapshot.nodes].flatMap(([alias, { chunks }]) =>
+    [...chunks].map(([id, { path }]) => ({ alias, id, path, bytes: sizes.get(alias)?.get(id)?.bytes ?? 0 })),
+  );
+  return { blockers: [], problems, full, files };
+}
+
+/** Examines the chunks afresh. A node that does not respond is a blocker, because it may hold the best replica. */
+export const repairFacts = (cluster: ResolvedCluster, input: RepairInput): Promise<RepairFacts> =>
+  gather(cluster, input).catch((error: unknown) => ({ ...nothing, blockers: [findingOf(error)] }));

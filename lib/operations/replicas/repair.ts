@@ -1,0 +1,187 @@
+import 'server-only';
+import type { Finding } from '@/lib/finding';
+import { finding } from '@/lib/make-finding';
+import { repairsOf } from '@/lib/replicas/diagnose';
+import { storageOf } from '@/lib/replicas/snapshot';
+import { isDestructive, repairTexts } from '@/lib/replicas/texts';
+import type { Problem, RepairKind } from '@/lib/replicas/types';
+import { clusterStage, MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
+import { counted, type Text } from '@/lib/text';
+import { placementsOf } from '@/lib/topology/replicas';
+import type { Case, Operation } from '../operation';
+import { type RepairFacts, RepairInput, repairFacts } from './repair-facts';
+import { type RepairArgs, type Target, targetOf } from './repair-target';
+import type { SaveReplicasArgs } from './save-replicas';
+
+type Repair = Case<RepairInput, RepairFacts>;
+
+/** The chunks that the repair changes, each with the replica that stays. */
+export type RepairShown = { chunks: (Problem & { keep?: string | undefined })[] };
+
+const DAY = 24 * 60 * MINUTE;
+
+const steps = {
+  'report-chunks': {
+    title: { en: 'Request reports from the data nodes', zh: '要求数据节点重新汇报' },
+    timeoutMs: 5 * MINUTE,
+  },
+  'delete-bad-replicas': {
+    title: { en: 'Delete the bad replicas', zh: '删除异常副本' },
+    timeoutMs: 10 * MINUTE,
+  },
+  'copy-good-replicas': { title: { en: 'Copy the good replicas', zh: '复制完好的副本' }, timeoutMs: DAY },
+  'correct-chunk-metadata': {
+    title: { en: 'Correct the leader’s metadata', zh: '修正 leader 的元数据' },
+    timeoutMs: 30 * MINUTE,
+  },
+  'verify-replicas': { title: { en: 'Verify the replicas', zh: '核验副本' }, timeoutMs: DAY },
+} satisfies Record<string, { title: Text; timeoutMs: number }>;
+
+const procedures: Record<RepairKind, (keyof typeof steps)[]> = {
+  report: ['report-chunks'],
+  copy: ['copy-good-replicas'],
+  recopy: ['delete-bad-replicas', 'copy-good-replicas'],
+  adopt: ['correct-chunk-metadata', 'report-chunks'],
+  'lower-version': ['correct-chunk-metadata', 'report-chunks'],
+  forget: ['correct-chunk-metadata'],
+};
+
+function targetsOf({ cluster, input: { repair, keep }, facts: { problems, full } }: Repair): Target[] {
+  const choice = { repair, keep, full, placements: placementsOf(cluster.spec) };
+  return problems
+    .flatMap((problem) => (repairsOf(problem).includes(repair) && targetOf(problem, choice)) || [])
+    .sort((a, b) => (a.path < b.path ? -1 : 1));
+}
+
+/** Returns each data node that holds a replica of the targets, with what it saves. */
+function savesOf({ id: caseId, cluster, facts: { files } }: Repair, targets: Target[]) {
+  return storageOf(cluster).dataNodes.flatMap((node) => {
+    const own = targets.flatMap((target) =>
+      files
+        .filter(({ alias, id }) => alias === node.alias && id === target.id)
+        .map((file) => ({ ...file, target })),
+    );
+    const args: SaveReplicasArgs = {
+      dir: `${node.dir}/saved-replicas/${caseId}/${node.alias}`,
+      replicas: own.map(({ id, path, target }) => ({
+        id,
+        path,
+        chunk: target.path,
+        isKept: target.keep === node.alias,
+      })),
+      totalBytes: own.reduce((sum, { bytes }) => sum + bytes, 0),
+    };
+    return own.length > 0 ? [{ node, args }] : [];
+  });
+}
+
+function lossFindings(it: Repair, targets: Target[]): Finding[] {
+  const { cluster, input, facts } = it;
+  if (cluster.contained || facts.files.some(({ path }) => !path.startsWith('/')))
+    return [
+      finding.error('REPAIR-CANNOT-SAVE', {
+        en: 'This repair can lose data, so Deck must save every replica first. Deck cannot locate the files of nodes that run in containers or use relative volume paths',
+        zh: '此修复可能丢失数据，须先保存所有副本。Deck 无法定位容器中或使用相对卷路径的节点的文件',
+        remedy: {
+          en: 'Copy the replicas aside yourself. Then call the functions listed on the manual’s Replicas page.',
+          zh: '请自行备份副本文件，再执行手册“副本”页列出的函数。',
+        },
+      }),
+    ];
+  const full =
+    input.repair === 'recopy'
+      ? facts.full.filter((alias) => targets.some(({ nodes }) => nodes.includes(alias)))
+      : [];
+  const dirs = [
+    ...new Set(savesOf(it, targets).map(({ node }) => `${node.address}:${node.dir}/saved-replicas`)),
+  ];
+  const saved = finding.info('REPAIR-SAVED', {
+    en: 'Deck first saves a copy of every replica of these chunks on its host. The copies stay until you delete them',
+    zh: 'Deck 会先在各主机上保存这些 chunk 的所有副本。保存的文件需由你自行删除',
+    seen: dirs.join('\n'),
+  });
+  return [
+    ...full.map((alias) =>
+      finding.error('REPAIR-DISK-FULL', {
+        en: `The disk of ${alias} is too full for a new replica. Free up space first`,
+        zh: `${alias} 的磁盘空间不足，无法容纳新副本，请先释放空间`,
+        alias,
+      }),
+    ),
+    finding.warning('REPAIR-LOSS', {
+      en: `This repair can lose data in ${counted(targets.length, 'chunk')}`,
+      zh: `此修复可能导致 ${targets.length} 个 chunk 丢失数据`,
+      remedy: { en: 'Stop all writers to these partitions first.', zh: '请先停止对这些分区的写入。' },
+      accept: 'word',
+    }),
+    ...(dirs.length > 0 ? [saved] : []),
+  ];
+}
+
+function validate(it: Repair): Finding[] {
+  const { facts, input } = it;
+  if (facts.blockers.length > 0) return facts.blockers;
+  const targets = targetsOf(it);
+  if (facts.problems.length === 0)
+    return [
+      finding.error('REPAIR-NOTHING', {
+        en: 'These chunks no longer have a problem.',
+        zh: '这些 chunk 已无异常。',
+      }),
+    ];
+  if (targets.length === 0)
+    return [
+      finding.error('REPAIR-UNSUITABLE', {
+        en: 'This repair does not apply to these chunks. Their problem has changed, or the repair has no replica to keep or no node to copy to',
+        zh: '此修复不适用于这些 chunk：其问题已发生变化，或没有可保留的副本、可用的目标节点',
+        remedy: {
+          en: 'Choose “Check now” on the Replicas page, and check the free disk space of the data nodes.',
+          zh: '请在“副本”页选择“立即检查”，并确认数据节点的磁盘空间。',
+        },
+      }),
+    ];
+  const skipped = new Set(input.chunkIds).size - targets.length;
+  const note = finding.info('REPAIR-SKIPPED', {
+    en: `Deck will skip ${counted(skipped, 'chunk')} to which this repair does not apply`,
+    zh: `将跳过 ${skipped} 个不适用此修复的 chunk`,
+  });
+  return [...(isDestructive(input.repair) ? lossFindings(it, targets) : []), ...(skipped > 0 ? [note] : [])];
+}
+
+/** Applies one repair to chunks with bad replicas, and succeeds only when they are seen to be healthy. */
+export const repairReplicas: Operation<RepairInput, RepairFacts, RepairShown> = {
+  kind: 'repair-replicas',
+  policy: {
+    effect: 'none',
+    resumeAfter: ['none', 'start-stop'],
+    allowedDuring: ['open-upgrade'],
+    lane: 'background',
+  },
+  contained: true,
+  input: RepairInput,
+  title({ cluster: { name }, input }) {
+    const { en, zh } = repairTexts[input.repair].name;
+    return { en: `Repair replicas of ${name}: ${en}`, zh: `修复 ${name} 的副本：${zh}` };
+  },
+  gatherFacts: repairFacts,
+  validate,
+  plan(it) {
+    const { repair } = it.input;
+    const targets = targetsOf(it);
+    const args: RepairArgs = { ...storageOf(it.cluster), repair, targets };
+    const saves = savesOf(it, targets).map(({ node, args: own }) => {
+      const title = { en: `Save the replicas of ${node.alias}`, zh: `保存 ${node.alias} 的副本` };
+      return { ...stepOn(node, 'save-replicas', title, own, DAY), key: `save-replicas@${node.alias}` };
+    });
+    return [
+      ...stageOf('save', { en: 'Save all replicas', zh: '保存所有副本' }, saves),
+      ...[...procedures[repair], 'verify-replicas' as const].map((action) =>
+        clusterStage(action, steps[action].title, args, steps[action].timeoutMs),
+      ),
+    ];
+  },
+  show(it) {
+    const problems = new Map(it.facts.problems.map((problem) => [problem.id, problem]));
+    return { chunks: targetsOf(it).map(({ id, keep }) => ({ ...(problems.get(id) as Problem), keep })) };
+  },
+};

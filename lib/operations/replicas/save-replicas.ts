@@ -1,0 +1,75 @@
+import { z } from 'zod';
+import { quote } from '@/lib/commands/quote';
+import { CHUNK_ID } from '@/lib/dolphindb/replicas';
+import { AppError } from '@/lib/errors';
+import { hostAction } from '@/lib/installations/remote';
+import { counted } from '@/lib/text';
+import { succeeds, tryLong } from '../on-host';
+
+const Saved = z.object({
+  id: z.string().regex(CHUNK_ID),
+  /** The chunk's path in the cluster, and the replica's location on this host. */
+  chunk: z.string(),
+  path: z.string().startsWith('/'),
+  /** The repair builds on this replica, so its files must exist. */
+  isKept: z.boolean(),
+});
+
+export const SaveReplicasArgs = z.object({
+  /** Gets one copy per chunk, named by its id. */
+  dir: z.string().startsWith('/'),
+  replicas: z.array(Saved),
+  totalBytes: z.number(),
+});
+export type SaveReplicasArgs = z.infer<typeof SaveReplicasArgs>;
+
+/** The copy gets its name only when it equals the original. */
+function copying(dir: string, { id, chunk, path }: z.infer<typeof Saved>): string {
+  const [from, to, part] = [path, `${dir}/${id}`, `${dir}/${id}.part`].map(quote);
+  const origin = `printf '%s\\n' ${quote(chunk)} ${from} > ${quote(`${dir}/${id}.origin`)}`;
+  return `mkdir -p ${quote(dir)} && rm -rf ${part} && cp -RLp ${from} ${part} && diff -rq ${from} ${part} && ${origin} && rm -rf ${to} && mv ${part} ${to} && sync`;
+}
+
+const notSaved = (host: string, path: string, seen: string): AppError =>
+  new AppError('REPAIR-NOT-SAVED', {
+    en: `Deck could not save the replica ${path} on ${host}. The repair has changed nothing.`,
+    zh: `无法保存 ${host} 上的副本 ${path}。本次修复未做任何更改。`,
+    seen,
+    remedy: {
+      en: 'Stop all writers. Check the free disk space, and that the replica’s files exist and are readable. Then resume.',
+      zh: '请停止写入，确认磁盘空间充足、副本文件存在且可读，然后继续执行。',
+    },
+  });
+
+/** Copies one data node's replicas aside before a repair that can lose data. */
+export const saveReplicas = hostAction<SaveReplicasArgs>({
+  name: 'save-replicas',
+  args: SaveReplicasArgs,
+  describe: ({ dir, replicas }) => ({ commands: replicas.map((replica) => copying(dir, replica)) }),
+  needs: ({ dir, totalBytes }) => [
+    { programs: ['diff'], writable: [dir], space: [{ dir, bytes: totalBytes }] },
+  ],
+  async apply(ctx, { dir, replicas }) {
+    let saved = 0;
+    for (const [at, replica] of replicas.entries()) {
+      ctx.progress(at, replicas.length, 'chunks');
+      const { path, isKept } = replica;
+      // A directory that this login cannot enter hides its files, which is not the same as their being gone.
+      const isGone = `d=${quote(path)}; [ ! -e "$d" ] || exit 1; while [ ! -e "$d" ]; do d=$(dirname "$d"); done; [ -x "$d" ]`;
+      if (!isKept && (await succeeds(ctx, isGone))) {
+        ctx.log({
+          en: `${path} does not exist, so there is nothing to save.`,
+          zh: `${path} 不存在，无需保存。`,
+        });
+        continue;
+      }
+      const { exitCode, seen } = await tryLong(ctx, copying(dir, replica), 'save a replica');
+      if (exitCode !== 0) throw notSaved(ctx.conn.address, path, seen);
+      saved++;
+    }
+    ctx.log({
+      en: `Saved ${counted(saved, 'replica')} in ${dir}.`,
+      zh: `已将 ${saved} 个副本保存到 ${dir}。`,
+    });
+  },
+});

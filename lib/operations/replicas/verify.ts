@@ -1,0 +1,54 @@
+import { recoveryFailures, recoveryTasks } from '@/lib/dolphindb/chunks';
+import { AppError } from '@/lib/errors';
+import { patienceOf, poll } from '@/lib/installations/wait';
+import { onStorageLeader, problemsIn, type Storage, takeSnapshot } from '@/lib/replicas/snapshot';
+import type { Problem } from '@/lib/replicas/types';
+import type { ActionContext } from '@/lib/runs/action';
+import { counted } from '@/lib/text';
+
+/** Polls without a recovery task after which waiting longer will not help. */
+const IDLE_POLLS = 10;
+
+/** Returns a line for logs and error details. */
+export const describeProblem = ({ path, kind, version, replicas }: Problem): string =>
+  `${path}: ${kind}, version ${version}; ${replicas.map((each) => `${each.alias} ${each.state} ${each.version}`).join(', ')}`;
+
+/**
+ * Waits until the leader and every data node have agreed on each of these chunks, or show only a problem that is `tolerated`. A chunk that is being written
+ * counts as healthy if its replicas do. Throws REPLICAS-UNVERIFIED.
+ */
+export async function untilHealthy(
+  ctx: ActionContext,
+  storage: Storage,
+  ids: string[],
+  tolerated: (problem: Problem) => boolean,
+): Promise<void> {
+  let [open, idle] = [ids, 0];
+  let seen: string[] = [];
+  const round = async () => {
+    const snapshot = await takeSnapshot(storage, open);
+    const problems = (await problemsIn(storage, snapshot)).filter((problem) => !tolerated(problem));
+    if (snapshot.offline.length === 0) open = problems.map(({ id }) => id);
+    if (open.length === 0) return true;
+    seen = [
+      ...snapshot.offline.map((alias) => `${alias}: offline`),
+      ...problems.slice(0, 5).map(describeProblem),
+    ];
+    idle = (await onStorageLeader(storage, (session) => recoveryTasks(session))) > 0 ? 0 : idle + 1;
+    return idle < IDLE_POLLS ? undefined : false;
+  };
+  if (await poll(ctx, patienceOf(ctx), round, 1000)) return;
+  throw new AppError('REPLICAS-UNVERIFIED', {
+    en: `Deck could not confirm healthy replicas for ${counted(open.length, 'chunk')}.`,
+    zh: `无法确认 ${open.length} 个 chunk 的副本状态正常。`,
+    seen: [...seen, ...(await onStorageLeader(storage, recoveryFailures))].join('\n'),
+    remedy: {
+      en: 'Start any stopped data nodes and resume. Otherwise, open Replicas on the Data tab and try the next repair that it offers.',
+      zh: '若有数据节点已停止，请启动后继续执行。否则请打开“数据”页的“副本”，尝试下一种修复方式。',
+    },
+  });
+}
+
+/** Returns whether a chunk only looks stuck because a write is under way. */
+export const isBeingWritten = ({ kind, state }: Problem): boolean =>
+  kind === 'stuck' && state === 'CONSTRUCTING';
