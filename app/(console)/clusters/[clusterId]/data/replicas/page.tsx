@@ -1,0 +1,22 @@
+import type { Metadata } from 'next';
+import { QueriesProvider } from '@/components/form/queries-provider';
+import { ReplicasPage } from '@/components/replicas/replicas-page';
+import { pageUser } from '@/lib/auth/session';
+import { hasRole } from '@/lib/roles';
+import type { ClusterPageProps } from '../../../../page-props';
+import { clusterOr404 } from '../../cluster';
+import { FeatureGate } from '../../feature-gate';
+
+export const metadata: Metadata = { title: 'Replicas · 副本' };
+
+export default async function ReplicasRoute({ params }: ClusterPageProps) {
+  const user = await pageUser('viewer', params);
+  const { id } = await clusterOr404((await params).clusterId);
+  return (
+    <FeatureGate clusterId={id} feature="replicaHealth">
+      <QueriesProvider>
+        <ReplicasPage clusterId={id} mayOperate={hasRole(user.role, 'operator')} />
+      </QueriesProvider>
+    </FeatureGate>
+  );
+}

@@ -1,0 +1,100 @@
+'use client';
+
+import { Button } from '@/components/ui/button';
+import { Notice } from '@/components/ui/notice';
+import { Panel } from '@/components/ui/panel';
+import { grouped } from '@/lib/format/exact';
+import { useT } from '@/lib/i18n/client';
+import { isRecovering, repairsOf } from '@/lib/replicas/diagnose';
+import { isDestructive, problemTexts, repairTexts } from '@/lib/replicas/texts';
+import { type ProblemKind, repairKinds, type Sighting } from '@/lib/replicas/types';
+import { ProblemTable } from './problem-table';
+import type { RepairChoice } from './repair-dialog';
+
+interface Props {
+  kind: ProblemKind;
+  /** How many chunks have this problem. `problems` may list fewer. */
+  total: number;
+  problems: Sighting[];
+  checkedAt: number;
+  /** Absent for viewers. */
+  onRepair: ((choice: RepairChoice) => void) | undefined;
+}
+
+/** Explains one kind of problem, lists its chunks, and offers its repairs from the mildest on. */
+export function ProblemPanel({ kind, total, problems, checkedAt, onRepair }: Props) {
+  const t = useT();
+  if (problems.length === 0) return null;
+  const { name, explanation } = problemTexts[kind];
+  const recovering = problems.filter((problem) => isRecovering(problem, checkedAt)).length;
+  const choices = repairKinds
+    .map((repair) => ({ repair, problems: problems.filter((each) => repairsOf(each).includes(repair)) }))
+    .filter((choice) => choice.problems.length > 0);
+  return (
+    <Panel
+      title={
+        <>
+          {t(name)} <span className="font-normal text-muted">{grouped(total)}</span>
+        </>
+      }
+    >
+      <div className="flex flex-col gap-2 border-line border-b px-4 py-3">
+        <p className="max-w-4xl">{t(explanation)}</p>
+        {recovering > 0 ? (
+          <Notice>
+            {t({
+              en: `DolphinDB is recovering ${recovering} of the listed chunks. Wait for that before you try a repair.`,
+              zh: `DolphinDB 正在恢复所列的 ${recovering} 个 chunk，请等待恢复完成后再考虑修复。`,
+            })}
+          </Notice>
+        ) : null}
+        {onRepair && choices.length > 0 ? (
+          <ol className="flex flex-col gap-2">
+            {choices.map((choice, at) => (
+              <li key={choice.repair} className="flex items-center gap-3">
+                <Button
+                  small
+                  className="w-52 shrink-0"
+                  kind={
+                    isDestructive(choice.repair)
+                      ? 'danger'
+                      : at === 0 && recovering === 0
+                        ? 'primary'
+                        : 'plain'
+                  }
+                  onClick={() => onRepair(choice)}
+                >
+                  {`${t(repairTexts[choice.repair].name)}…`}
+                </Button>
+                <span className="text-muted">
+                  {at > 0
+                    ? t({
+                        en: 'Use this only if the repair above does not help. ',
+                        zh: '仅在上一种方式无效时使用。',
+                      })
+                    : null}
+                  {t(repairTexts[choice.repair].effect)}
+                </span>
+              </li>
+            ))}
+          </ol>
+        ) : null}
+        {total > problems.length ? (
+          <p className="text-muted">
+            {t({
+              en: `The list and its repairs cover the first ${problems.length} chunks.`,
+              zh: `下表及修复操作仅涵盖前 ${problems.length} 个 chunk。`,
+            })}
+            {kind === 'missing'
+              ? t({
+                  en: ' To copy all missing replicas at once, choose “Restore replicas” in Nodes Setup.',
+                  zh: '如需一次补齐全部副本，请在“节点管理”中选择“补齐副本”。',
+                })
+              : null}
+          </p>
+        ) : null}
+      </div>
+      <ProblemTable label={t(name)} chunks={problems} />
+    </Panel>
+  );
+}

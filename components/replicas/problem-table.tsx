@@ -1,0 +1,77 @@
+'use client';
+
+import { useState } from 'react';
+import { Pager } from '@/components/data/parts';
+import { Badge, type Tone } from '@/components/ui/badge';
+import { Table, Td } from '@/components/ui/table';
+import { useT } from '@/lib/i18n/client';
+import { replicaStateTexts } from '@/lib/replicas/texts';
+import type { Problem, Replica } from '@/lib/replicas/types';
+import { counted } from '@/lib/text';
+
+const PAGE = 10;
+
+const tones: Partial<Record<Replica['state'], Tone>> = {
+  ok: 'running',
+  corrupted: 'failed',
+  absent: 'failed',
+  offline: 'stopped',
+};
+
+function ReplicaLine({ replica, isKept }: { replica: Replica; isKept: boolean }) {
+  const t = useT();
+  const { alias, state, version, rows } = replica;
+  return (
+    <li className="flex flex-wrap items-center gap-2 py-px">
+      {alias}
+      <Badge tone={tones[state] ?? 'attention'}>{t(replicaStateTexts[state])}</Badge>
+      <span className="text-muted tabular-nums">
+        {t({ en: `version ${version}`, zh: `版本 ${version}` })}
+        {rows === undefined ? null : t({ en: `, ${counted(rows, 'row')}`, zh: `，${rows} 行` })}
+      </span>
+      {isKept ? <strong>{t({ en: 'source of the repair', zh: '以此为准' })}</strong> : null}
+    </li>
+  );
+}
+
+/** Chunks with each of their replicas. `keep` marks the replica that a repair builds on. */
+export function ProblemTable({
+  label,
+  chunks,
+}: {
+  label: string;
+  chunks: (Problem & { keep?: string | undefined })[];
+}) {
+  const t = useT();
+  const [wanted, setOffset] = useState(0);
+  const offset = wanted < chunks.length ? wanted : 0;
+  const shown = chunks.slice(offset, offset + PAGE);
+  const heads = [
+    { en: 'Chunk', zh: 'Chunk' },
+    { en: 'Version on the leader', zh: 'leader 上的版本' },
+    { en: 'Replicas', zh: '副本' },
+  ];
+  return (
+    <div>
+      <Table label={label} heads={heads.map(t)}>
+        {shown.map(({ id, path, version, replicas, keep }) => (
+          <tr key={id}>
+            <Td className="wrap-anywhere w-2/5 font-mono text-[13px]" title={id}>
+              {path}
+            </Td>
+            <Td className="w-44 tabular-nums">{version}</Td>
+            <Td>
+              {replicas.length === 0 ? t({ en: 'none', zh: '无' }) : null}
+              <ul>
+                {replicas.map((replica) => (
+                  <ReplicaLine key={replica.alias} replica={replica} isKept={replica.alias === keep} />
+                ))}
+              </ul>
+            </Td>
+          </tr>
+        ))}
+      </Table>
+      <Pager offset={offset} shown={shown.length} total={chunks.length} size={PAGE} onGo={setOffset} />
+    </div>
+  );
+}

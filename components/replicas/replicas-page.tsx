@@ -1,0 +1,110 @@
+'use client';
+
+import { useMutation } from '@tanstack/react-query';
+import dynamic from 'next/dynamic';
+import { useState } from 'react';
+import { asJson, readShown, shownError, useRead } from '@/components/config/requests';
+import { Button } from '@/components/ui/button';
+import { ErrorNotice } from '@/components/ui/error-notice';
+import { Notice } from '@/components/ui/notice';
+import { Spinner } from '@/components/ui/spinner';
+import { Time } from '@/components/ui/time';
+import { grouped } from '@/lib/format/exact';
+import { useT } from '@/lib/i18n/client';
+import { problemKinds, type ReplicaView } from '@/lib/replicas/types';
+import { BalancePanel } from './balance-panel';
+import { ProblemPanel } from './problem-panel';
+import type { RepairChoice } from './repair-dialog';
+
+const RepairDialog = dynamic(() => import('./repair-dialog'));
+const RebalanceDialog = dynamic(() => import('./rebalance-dialog'));
+
+/** The health of a cluster's replicas with their repairs, and the data on each node. */
+export function ReplicasPage({ clusterId, mayOperate }: { clusterId: string; mayOperate: boolean }) {
+  const t = useT();
+  const [open, setOpen] = useState<RepairChoice | 'rebalance'>();
+  const address = `/api/clusters/${clusterId}/data/replicas`;
+  const { data, error, refetch } = useRead<ReplicaView>(['replicas', clusterId], address, {
+    refetchInterval: ({ state }) => (state.data?.checking ? 1000 : 10_000),
+  });
+  const check = useMutation({ mutationFn: () => readShown(address, asJson({})), onSettled: () => refetch() });
+  const failure = check.error ?? error;
+  const problem = failure ? <ErrorNotice error={shownError(failure)} /> : null;
+  const checking = <Spinner label={t({ en: 'Checking the replicas…', zh: '正在检查副本…' })} />;
+  if (!data) return problem ?? checking;
+  const onClose = () => setOpen(undefined);
+  return (
+    <div className="flex flex-col gap-3">
+      <div className="flex min-h-7 flex-wrap items-center gap-3">
+        {data.checkedAt ? (
+          <p className="text-muted">
+            {t({ en: 'Last check: ', zh: '上次检查：' })}
+            <Time at={data.checkedAt} />
+          </p>
+        ) : null}
+        {data.checking || check.isPending ? checking : null}
+        {mayOperate ? (
+          <Button small className="ml-auto" busy={check.isPending} onClick={() => check.mutate()}>
+            {t({ en: 'Check now', zh: '立即检查' })}
+          </Button>
+        ) : null}
+      </div>
+      {problem}
+      <Verdict view={data} />
+      {problemKinds.map((kind) => (
+        <ProblemPanel
+          key={kind}
+          kind={kind}
+          total={data.counts[kind] ?? 0}
+          problems={data.problems.filter((each) => each.kind === kind)}
+          checkedAt={data.checkedAt ?? 0}
+          onRepair={mayOperate ? setOpen : undefined}
+        />
+      ))}
+      {data.comparedAt ? (
+        <BalancePanel
+          nodes={data.nodes}
+          measuredAt={data.comparedAt}
+          onRebalance={mayOperate ? () => setOpen('rebalance') : undefined}
+        />
+      ) : null}
+      {open === 'rebalance' ? <RebalanceDialog clusterId={clusterId} onClose={onClose} /> : null}
+      {typeof open === 'object' ? <RepairDialog clusterId={clusterId} {...open} onClose={onClose} /> : null}
+    </div>
+  );
+}
+
+/** Says why the check is incomplete, or that it found nothing. */
+function Verdict({ view: { failure, offline, problems, chunks } }: { view: ReplicaView }) {
+  const t = useT();
+  if (failure)
+    return (
+      <Notice kind="warning" title={t({ en: 'Deck could not check the replicas.', zh: '无法检查副本。' })}>
+        {t(failure)}
+      </Notice>
+    );
+  if (offline.length > 0)
+    return (
+      <Notice
+        kind="warning"
+        title={t({ en: `Deck could not ask ${offline.join(', ')}.`, zh: `无法查询 ${offline.join('、')}。` })}
+      >
+        {t({
+          en: 'Deck can find missing replicas, repair and rebalance only while all data nodes are running. Start them on the Overview tab.',
+          zh: '只有全部数据节点都在运行时，才能发现缺少的副本、修复副本和再平衡。请在“概览”页启动这些节点。',
+        })}
+      </Notice>
+    );
+  if (problems.length > 0) return null;
+  if (chunks === 0)
+    return <Notice title={t({ en: 'The cluster holds no data yet.', zh: '集群中暂无数据。' })} />;
+  const count = grouped(chunks);
+  return (
+    <Notice kind="ok" title={t({ en: 'All replicas are healthy.', zh: '所有副本均正常。' })}>
+      {t({
+        en: `Chunks checked: ${count}. A chunk is one partition of one table.`,
+        zh: `已检查 ${count} 个 chunk。一个 chunk 即一张表的一个分区。`,
+      })}
+    </Notice>
+  );
+}
