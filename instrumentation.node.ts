@@ -19,6 +19,7 @@ import { registerOperations } from '@/lib/operations/register';
 import { wireSources } from '@/lib/operations/sources';
 import { clearHalfUploads } from '@/lib/packages/receive';
 import { startProtection } from '@/lib/protection/scheduler';
+import { startReplicaJob } from '@/lib/replicas/job';
 import { startConfigurationJob } from '@/lib/revisions/job';
 import { startEngine } from '@/lib/runs/boot';
 import { stopEngine } from '@/lib/runs/shutdown';
@@ -75,6 +76,7 @@ async function bringUp(): Promise<void> {
   await startAlerts({ clusterIds, statusOf, onStatusChange });
   startConfigurationJob();
   startCompatibilityJob();
+  startReplicaJob(() => glances().flatMap(({ clusterId, leader }) => (leader ? [clusterId] : [])));
   startBackupJob();
   startProtection();
   startDailyBackup();

@@ -8,6 +8,7 @@ const benches: Record<string, () => Promise<void>> = {
   database: async () => (await import('./database')).benchDatabase(),
   explain: async () => (await import('./explain')).benchExplain(),
   fleet: async () => (await import('./fleet')).benchFleet(),
+  replicas: async () => (await import('./replicas')).benchReplicas(),
   scale: async () => (await import('./status-scale')).benchScale(),
 };
 

@@ -21,6 +21,7 @@ const BENCHES = {
   database: { hosts: 0, env: {}, client: true, debian: [] },
   explain: { hosts: 0, env: {}, debian: [] },
   fleet: { hosts: 0, env: { DECK_BENCH: 'fleet' }, server: true, debian: [] },
+  replicas: { hosts: 0, env: { DECK_BENCH: 'replicas' }, server: true, debian: [] },
   scale: { hosts: 0, env: {}, server: true, debian: [] },
 };
 

@@ -121,10 +121,13 @@ export interface Simulation {
   end(): void;
 }
 
+/** Returns the whole answer to a request, by its text; undefined leaves the request to the usual answers. */
+type MoreAnswers = (node: NodeSpec, request: string) => Buffer | undefined;
+
 /** Serves every node's port; the controllers speak the protocol as far as the live status asks. */
 export async function startSimulation(
   { nodes }: ClusterSpec,
-  { isHealthy = false } = {},
+  { isHealthy = false, more }: { isHealthy?: boolean; more?: MoreAnswers } = {},
 ): Promise<Simulation> {
   const sockets = new WebSocketServer({
     noServer: true,
@@ -147,7 +150,9 @@ export async function startSimulation(
         client.on('message', (data: Buffer) => {
           const { command, name } = parseRequest(data);
           const answer = answers[name];
+          const own = more?.(node, data.toString('utf8'));
           if (command === 'connect') client.send(okAnswer('1'), { binary: true });
+          else if (own) client.send(own, { binary: true });
           else if (answer) client.send(okAnswer('1', answer(node)), { binary: true });
           else client.send(errorAnswer('1', `Cannot recognize function ${name}`), { binary: true });
         });

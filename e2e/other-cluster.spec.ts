@@ -127,6 +127,8 @@ function questions({ documents, licenceId, packageId }: Known) {
       operation('dryRun', 'setup', setup),
       operation('begin', 'setup', setup),
       operation('begin', 'restore-replicas'),
+      operation('begin', 'repair-replicas', { repair: 'report', chunkIds: ['a'] }),
+      operation('begin', 'rebalance'),
       operation('review', 'upgrade', upgrade),
       operation('begin', 'upgrade', upgrade),
     ] as Asked[],

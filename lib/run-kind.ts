@@ -11,6 +11,8 @@ export type RunKind =
   | 'setup'
   | 'move-finalize'
   | 'restore-replicas'
+  | 'repair-replicas'
+  | 'rebalance'
   | 'licence'
   | 'backup'
   | 'scheduled-backup'

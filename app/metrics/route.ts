@@ -1,4 +1,5 @@
 import { toResponse } from '@/lib/http';
+import { replicaMetricsText } from '@/lib/replicas/metrics';
 import { isMetricsToken } from '@/lib/settings/metrics-token';
 import { ownMetricsText } from '@/lib/status/own-metrics';
 import { metricsText, metricsType } from '@/lib/status/prometheus';
@@ -18,7 +19,12 @@ export async function GET(request: Request): Promise<Response> {
         headers: { 'WWW-Authenticate': 'Bearer realm="metrics"', 'Content-Type': 'text/plain' },
       });
     }
-    const parts = [await ownMetricsText(), await forwardingMetricsText(), await metricsText()];
+    const parts = [
+      await ownMetricsText(),
+      await forwardingMetricsText(),
+      await metricsText(),
+      await replicaMetricsText(),
+    ];
     return new Response(parts.join(''), {
       headers: { 'Content-Type': metricsType, 'Cache-Control': 'no-store' },
     });

@@ -8,6 +8,7 @@ import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/i18n/client';
 import type { RunView } from '@/lib/runs/view';
+import { pauseWords } from './pause-words';
 import type { RunDeeds } from './types';
 
 interface Props {
@@ -32,7 +33,7 @@ export function RunActions({ run, mayOperate, deeds }: Props) {
       </a>
       {run.canWish && !run.wish ? (
         <Button busy={pausing.busy} onClick={() => pausing.run({ runId: run.id, wish: 'pause' })}>
-          {t({ en: 'Pause before the next host', zh: '在下一台主机前暂停' })}
+          {t(pauseWords(run.kind).pause)}
         </Button>
       ) : null}
       {run.canResume ? (
@@ -78,14 +79,9 @@ function CancelDialog({ run, deeds, onClose }: Omit<Props, 'mayOperate'> & { onC
       </p>
       {run.canWish ? (
         <div className="mt-3 flex flex-col items-start gap-2">
-          <p>
-            {t({
-              en: 'Cancelling now leaves the current host unfinished. It is safer to let Deck finish that host first:',
-              zh: '正在处理的主机会停留在当前状态。更稳妥的做法是先让它完成：',
-            })}
-          </p>
+          <p>{t(pauseWords(run.kind).safer)}</p>
           <Button busy={pausing.busy} onClick={() => pausing.run({ runId: run.id, wish: 'cancel' })}>
-            {t({ en: 'Cancel before the next host', zh: '在下一台主机前取消' })}
+            {t(pauseWords(run.kind).cancel)}
           </Button>
         </div>
       ) : null}

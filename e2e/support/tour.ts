@@ -12,6 +12,7 @@ export const clusterPages = [
   '/query',
   '/work',
   '/data?without=datanode1',
+  '/data/replicas',
   '/config/controller',
   '/config/nodes',
   '/config/setup',

@@ -5,6 +5,7 @@ import { forNodes } from '@/lib/hosts/node-address';
 import { HostFacts } from '@/lib/hosts/probe/facts-schema';
 import { scheduleState } from '@/lib/operations/backup/schedule-state';
 import { protectionOf } from '@/lib/protection/state';
+import { storedReplicaReport } from '@/lib/replicas/check';
 import type { DriftItem } from '@/lib/revisions/types';
 import type { Plan } from '@/lib/runs/plan';
 import { activeStatuses } from '@/lib/runs/transitions';
@@ -39,6 +40,7 @@ export async function readFacts(clusterId: string, now: number): Promise<Facts |
     connections: await connectionProblems(clusterId),
     backups: await scheduleState(clusterId),
     protection: await protectionOf(clusterId),
+    replicas: await storedReplicaReport(clusterId),
     ...(failedJobs && { failedJobs }),
     ...(logHits && { logHits }),
     ...(drift ? { drift: differences(drift.items) } : {}),

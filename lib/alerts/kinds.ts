@@ -1,3 +1,4 @@
+import { replicaAlertKind } from '@/lib/replicas/alert';
 import type { Text } from '@/lib/text';
 import { connectionKinds } from './kinds-connections';
 import { protectionKinds } from './kinds-protection';
@@ -122,6 +123,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     limit: { unit: percent, min: 1, max: 90, step: 1 },
     standard: standard('warning', 300, 300, 10),
   },
+  'replica-damaged': replicaAlertKind,
   'licence-expired': {
     name: { en: 'Licence expired', zh: '授权许可已过期' },
     explanation: {

@@ -1,3 +1,4 @@
+import { observeReplicas } from '@/lib/replicas/alert';
 import { connectionKinds } from './kinds-connections';
 import { protectionKinds } from './kinds-protection';
 import { observeBackups } from './observe-backups';
@@ -27,6 +28,7 @@ const observers: Record<AlertKind, (scene: Scene, rule: Rule) => Iterable<Observ
   'quorum-at-risk': observeQuorumRisk,
   'memory-high': observeMemory,
   'disk-low': observeDisk,
+  'replica-damaged': ({ facts }) => observeReplicas(facts.replicas),
   'licence-expired': observeLicenceExpired,
   'licence-expiring': observeLicenceEnd,
   'clock-skew': observeClocks,

@@ -1,6 +1,7 @@
 import type { ConnectionProblem } from '@/lib/clusters/connection-problems';
 import type { ScheduleState } from '@/lib/operations/backup/types';
 import type { Protection } from '@/lib/protection/state';
+import type { ReplicaReport } from '@/lib/replicas/types';
 import type { RunStatus } from '@/lib/runs/view';
 import type { ClusterStatus } from '@/lib/status/types';
 import type { Text } from '@/lib/text';
@@ -17,6 +18,7 @@ export const alertKinds = [
   'quorum-at-risk',
   'memory-high',
   'disk-low',
+  'replica-damaged',
   'licence-expired',
   'licence-expiring',
   'clock-skew',
@@ -95,6 +97,7 @@ export interface Facts {
   restartMarks?: { alias: string; since: number }[];
   backups: ScheduleState;
   protection?: Protection;
+  replicas?: ReplicaReport | undefined;
   failedJobs?: FailedJob[];
   /** Absent while a run is under way. */
   lastRun?: EndedRun;

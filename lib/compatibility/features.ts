@@ -80,7 +80,22 @@ const table = {
   replicas: {
     title: { en: 'Moving and restoring replicas', zh: '迁移与补齐副本' },
     functions: ['moveReplicas', 'copyReplicas', ...chunks],
-    actions: ['place-replicas'],
+    actions: ['place-replicas', 'move-replica-batch', 'copy-good-replicas'],
+  },
+  replicaHealth: {
+    title: { en: 'Checking replicas', zh: '检查副本' },
+    functions: ['getChunksMeta', 'getTabletsMeta', ...chunks],
+    actions: ['verify-replicas', 'move-replica-batch'],
+  },
+  replicaRepair: {
+    title: { en: 'Repairing replicas', zh: '修复副本' },
+    functions: ['triggerNodeReport', 'deleteReplicas'],
+    actions: ['report-chunks', 'delete-bad-replicas'],
+  },
+  chunkMetadata: {
+    title: { en: 'Correcting chunk metadata', zh: '修正 chunk 元数据' },
+    functions: ['forceCorrectVersionByReplica', 'updateChunkVersionOnMaster', 'deleteChunkMetaOnMasterById'],
+    actions: ['correct-chunk-metadata'],
   },
   highAvailability: {
     title: { en: 'Converting a single controller to HA', zh: '单控制节点改为高可用' },

@@ -136,6 +136,7 @@ const table = {
   getClusterChunksStatus: {
     ...controller(0),
     columns: { chunkId: 'any', file: 'text', state: 'text', version: 'number', replicas: 'text' },
+    optional: any('permission lastUpdated'),
   },
   getRecoveryTaskStatus: {
     ...controller(0),
@@ -144,12 +145,22 @@ const table = {
   },
   moveReplicas: controller(3),
   copyReplicas: controller(3),
+  deleteReplicas: controller(2),
+  forceCorrectVersionByReplica: controller(2),
+  updateChunkVersionOnMaster: controller(2),
+  deleteChunkMetaOnMasterById: controller(2),
+  getChunksMeta: {
+    ...dataNode(1),
+    columns: { chunkId: 'any', path: 'text', flag: 'number', version: 'number', state: 'number' },
+  },
   getClusterDFSDatabases: dataNode(0),
   getClusterDFSTables: dataNode(0),
   getTabletsMeta: {
     ...dataNode(2, 3, 4),
     columns: { dfsPath: 'text', tableName: 'text', rowNum: 'number', diskUsage: 'number' },
     optional: any('chunkId version'),
+    ...dataNode(2, 4),
+    columns: { chunkId: 'any', dfsPath: 'text', tableName: 'text', rowNum: 'number', diskUsage: 'number' },
   },
   backup: { ...dataNode(5, 6, 7), since: FILE_BACKUP },
   checkBackup: { ...dataNode(2), since: FILE_BACKUP, columns: any('tableName chunkPath') },

@@ -4,6 +4,7 @@ const PAGES: [pattern: RegExp, page: string][] = [
   [/^\/(clusters\/new|packages)/, 'getting-started'],
   [/^\/clusters\/[^/]+\/config\/setup/, 'scaling'],
   [/^\/clusters\/[^/]+\/config/, 'configuration'],
+  [/^\/clusters\/[^/]+\/data\/replicas/, 'replicas'],
   [/^\/clusters\/[^/]+\/(query|accounts|data)/, 'query-and-accounts'],
   [/^\/clusters\/[^/]+\/services/, 'start-stop'],
   [/^\/clusters\/[^/]+\/logs/, 'logs'],

@@ -55,6 +55,7 @@ import { recordSetup } from './nodes/record-setup';
 import { removeNodes } from './nodes/remove-nodes';
 import { makeRoom, recallFiles, replaceFiles } from './nodes/replace-files';
 import { saveRowsAction } from './nodes/save-rows';
+import { replicaActions } from './replicas/actions';
 import { disableUnit, enableUnit, installUnit, removeUnit } from './services/units';
 import { tableBackupActions } from './table-backup/actions';
 import { markInstallation } from './take-over/mark-installation';
@@ -120,6 +121,7 @@ export const allActions: readonly Action<unknown>[] = [
   recallFiles,
   recordSetup,
   placeReplicas,
+  ...replicaActions,
   deleteMoved,
   verifyBase,
   keepingComments(saveGroupConfig),

@@ -9,6 +9,8 @@ import { nodes } from './nodes/operation';
 import { restoreReplicas } from './nodes/replicas';
 import { operate } from './operate/operation';
 import type { Operation } from './operation';
+import { rebalance } from './replicas/rebalance';
+import { repairReplicas } from './replicas/repair';
 import { services } from './services/operation';
 import { deletePoint } from './table-backup/delete';
 import { tableBackup } from './table-backup/operation';
@@ -30,6 +32,8 @@ export const operations = {
   setup: nodes,
   'move-finalize': finalizeMoves,
   'restore-replicas': restoreReplicas,
+  'repair-replicas': repairReplicas,
+  rebalance,
   licence,
   backup: backup('manual'),
   'verify-backup': verify,

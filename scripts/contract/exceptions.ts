@@ -2,6 +2,7 @@ import { onlineSettings } from '@/lib/dolphindb/online-settings';
 import type { Call } from './scan';
 
 const webConsole = 'DolphinDB’s web console calls it (github.com/dolphindb/web).';
+const chunkRepair = 'DolphinDB’s tutorial on inconsistent chunks describes it (repair_chunk_status.md).';
 
 /** Functions that DolphinDB's reference does not describe, with the evidence that they exist. */
 export const undocumentedFunctions: Record<string, string> = {
@@ -13,6 +14,8 @@ export const undocumentedFunctions: Record<string, string> = {
   addAgentToController: webConsole,
   getServerLog: webConsole,
   getServerLogLength: webConsole,
+  forceCorrectVersionByReplica: chunkRepair,
+  updateChunkVersionOnMaster: chunkRepair,
   restoreControllerMetaFromChunkNode:
     'DolphinDB’s manual calls it in the procedure for restoring a controller’s metadata.',
 };

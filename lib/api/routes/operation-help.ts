@@ -23,6 +23,14 @@ export const operationHelp: Partial<Record<Kind, [summary: string, input?: strin
   setup: ['Add, remove or move nodes'],
   'move-finalize': ['Delete the old copies of moved nodes'],
   'restore-replicas': ['Recreate missing replicas'],
+  'repair-replicas': [
+    'Repair bad replicas',
+    '`chunkIds` lists the chunks. `keep` names the node whose replica stays where row counts differ.',
+  ],
+  rebalance: [
+    'Even out the data on the data nodes',
+    '`batchSize` is the number of replicas between two pause points.',
+  ],
   licence: ['Replace the licence', '`licenceId` is an id from `/licences`.'],
   backup: [
     'Back up metadata and configuration',

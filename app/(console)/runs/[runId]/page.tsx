@@ -1,4 +1,5 @@
 import type { Metadata } from 'next';
+import { AfterReplicaRun } from '@/components/replicas/after-run';
 import { RunPage } from '@/components/run/run-page';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
@@ -94,7 +95,12 @@ export default async function RunRoute({ params }: { params: Promise<{ runId: st
       initial={run}
       mayOperate={hasRole(user.role, 'operator')}
       deeds={{ cancel: cancelRunAction, resume: resumeRunAction, wish: requestPauseAction }}
-      next={next ?? setup ?? about}
+      next={
+        <>
+          {next ?? setup ?? about}
+          <AfterReplicaRun run={run} />
+        </>
+      }
       otherwise={about}
     />
   );

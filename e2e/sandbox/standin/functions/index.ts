@@ -15,6 +15,7 @@ import { membership } from './membership.ts';
 import { metadata } from './metadata.ts';
 import { asValue, type ServerFunction } from './registry.ts';
 import { remote } from './remote.ts';
+import { replicas } from './replicas.ts';
 import { streaming } from './streaming.ts';
 
 /** Every function that the node itself answers; the script engine's built-ins come after them. */
@@ -26,6 +27,7 @@ const FUNCTIONS: Record<string, ServerFunction> = {
   ...dynamic,
   ...membership,
   ...metadata,
+  ...replicas,
   ...logs,
   ...licences,
   ...remote,

@@ -63,10 +63,4 @@ export const metadata: Record<string, ServerFunction> = {
   getSchemaByCatalog(args) {
     throw new ServerError(`The catalog [${needText(args, 0, 'catalog')}] doesn't exist.`);
   },
-  triggerNodeReport(args, call) {
-    requireAdmin(call, 'triggerNodeReport');
-    const alias = needText(args, 0, 'nodeAlias');
-    if (!requireController(call, 'triggerNodeReport').online(alias))
-      throw new ServerError(`The node ${alias} is offline.`);
-  },
 };
