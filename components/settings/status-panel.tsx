@@ -32,7 +32,7 @@ const fields: { name: keyof StatusSettings; label: Text; help: Text; min: number
   {
     name: 'minutesH',
     label: { en: 'Keep one-minute averages (h)', zh: '每分钟均值保留（小时）' },
-    help: { en: 'After that they become ten-minute averages.', zh: '之后合并为每十分钟均值。' },
+    help: { en: 'Older metrics are reduced to ten-minute averages.', zh: '之后合并为每十分钟均值。' },
     min: 1,
     max: 168,
   },

@@ -2,6 +2,7 @@ import type { Metadata } from 'next';
 import { ConfigurationPanel } from '@/components/settings/configuration-panel';
 import { CredentialsPanel } from '@/components/settings/credentials-panel';
 import { DownloadPanel } from '@/components/settings/download-panel';
+import { LinkedPagesPanel } from '@/components/settings/linked-pages-panel';
 import { MetricsPanel } from '@/components/settings/metrics-panel';
 import { OwnPasswordPanel } from '@/components/settings/own-password-panel';
 import { StatusPanel } from '@/components/settings/status-panel';
@@ -92,6 +93,7 @@ export default async function SettingsPage() {
           save={saveConfigurationSettingsAction}
         />
         <TokensSection />
+        {mayManage ? <LinkedPagesPanel /> : null}
         {mayManage ? (
           <MetricsPanel
             enabled={metrics}
