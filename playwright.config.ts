@@ -7,7 +7,7 @@ export default defineConfig({
   globalSetup: './e2e/support/global-setup.ts',
   outputDir: 'test-results/e2e',
   reporter: [['list'], ['json', { outputFile: 'test-results/e2e.json' }]],
-  // One set of hosts, one browser: journeys follow each other.
+  // One set of hosts, one browser: browser tests follow each other.
   workers: 1,
   fullyParallel: false,
   retries: 0,

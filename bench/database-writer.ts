@@ -8,7 +8,7 @@ let begun = 0;
 
 const put = (key: string, client: Pick<ReturnType<typeof db>, 'setting'> = db()) =>
   client.setting.create({ data: { key, value: 1 }, select: { key: true } });
-// A write to a pipe is synchronous: what was said is said when the process is killed.
+// Writes to a pipe are synchronous, so the output survives a kill.
 const report = (...words: unknown[]) => process.stdout.write(`${words.join(' ')}\n`);
 const count = () => report('files', begun, readdirSync('/proc/self/fd').length, process.memoryUsage.rss());
 

@@ -15,7 +15,7 @@ interface Seen {
   locks: number;
 }
 
-/** Has a process of its own write until it has done all transactions, takes the lock from it now and then, and kills it amid its work. */
+/** Runs the writer in a child process, takes its lock now and then, and kills it while it writes. */
 async function writeAndKill(dir: string, database: Database.Database): Promise<Seen> {
   const seen: Seen = { kept: [], files: [], locks: 0 };
   const writer = spawn(

@@ -3,7 +3,7 @@ import { createGunzip } from 'node:zlib';
 import type { ClusterStatus, NodeHealth } from '@/lib/status/types';
 import { applyDelta, type LiveEvents, readSnapshot } from '@/lib/status/wire';
 
-/** What a browser's tab does with the live stream: keeps the picture and counts the bytes that travelled. */
+/** Reads the live stream as a browser tab does, and counts the bytes received. */
 export class Tab {
   picture: ClusterStatus | undefined;
   stream: string | undefined;
@@ -37,7 +37,7 @@ export class Tab {
     if (status !== 204) throw new Error(`POST /api/live/view gave ${status}.`);
   }
 
-  /** Waits until the picture shows it; returns when (ms since 1970) that was. */
+  /** Waits until the status passes the check. Returns the time in epoch ms. */
   async shows(what: string, check: (picture: ClusterStatus) => boolean, ms = 60_000): Promise<number> {
     await until(what, () => this.picture !== undefined && check(this.picture), this.changes, ms);
     return Date.now();

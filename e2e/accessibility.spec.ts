@@ -20,7 +20,7 @@ async function tabTo(page: Page, name: string | RegExp, most = 40): Promise<numb
   throw new Error(`no focus on ${name}: ${seen.join(' | ')}`);
 }
 
-test.describe('journeys that only read', () => {
+test.describe('browser tests that only read', () => {
   test.use({ scenario: { hosts: true, package: 'download' }, shared: true });
 
   const dialogs = [

@@ -59,7 +59,7 @@ async function dataNode(): Promise<{ address: string; alias: string; pid: number
   return { address, alias, pid: found.pid };
 }
 
-/** Starts a node as the vendor's console does, past Deck. */
+/** Starts a node as DolphinDB's console does, past Deck. */
 async function startThroughLeader(page: Page, clusterId: string, alias: string): Promise<void> {
   const { leader } = await (await page.request.get(`/api/clusters/${clusterId}/status`)).json();
   await once(`${leader.host}:${leader.port}`, 'startDataNode', [alias]);

@@ -78,7 +78,7 @@ test('a backup is taken while the cluster runs, proven, told apart from a damage
 }) => {
   // Deck is restarted, and once killed.
   allowConsole(deckGone);
-  // A script whose loading was cut off is an exception without words.
+  // An aborted script load raises an exception without a message.
   allowConsole(/^exception: $/);
   const clusterId = arranged.clusterId as string;
   await signIn(page);

@@ -5,7 +5,7 @@ import { hosts } from './support/hosts.ts';
 import { signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
-/** What lies in a cluster, and what somebody asks it. */
+/** Browsing a cluster's data and running queries. */
 
 test.use({ scenario: runningCluster, shared: true });
 

@@ -119,7 +119,7 @@ async function newDraft(page: Page, name: string): Promise<string> {
   return page.url().split('/').at(-2) as string;
 }
 
-/** What was typed and not saved: no step acts on the hosts without it, and it is still there after going elsewhere and after a reload. */
+/** Checks that unsaved edits block the steps, and survive navigation and a reload. */
 async function unsavedRemains(page: Page, step: string, act: string, typed: Locator): Promise<void> {
   const nav = page.getByRole('navigation', { name: 'Deployment steps' });
   await expect(nav.getByRole('link', { name: step })).toContainText('not saved');
@@ -163,7 +163,9 @@ async function configurationStep(page: Page): Promise<Map<string, string>> {
   await expect(write).toBeDisabled();
   await page.getByRole('button', { name: 'Discard changes' }).click();
   await expect(write).toBeEnabled();
-  await expect(page.getByText('3 controllers form one Raft group. It survives the loss of 1.')).toBeVisible();
+  await expect(
+    page.getByText('3 controllers form one Raft group. The cluster keeps working with up to 1 of them down.'),
+  ).toBeVisible();
   const preview = panel(page, 'Preview of the files');
   const previewed = new Map<string, string>();
   for (const [i, address] of hosts.entries()) {

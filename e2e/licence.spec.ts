@@ -12,7 +12,7 @@ import { expect, test } from './support/test.ts';
 const file = '/opt/dolphindb/server/dolphindb.lic';
 const client = 'Deck Sandbox Enterprise';
 
-/** A licence in the vendor's form, signed as worthlessly as the sandbox's own. */
+/** A licence in DolphinDB's form, signed as worthlessly as the sandbox's own. */
 function licence(line: string) {
   const own = readFileSync(path.join(sandbox('LICENCES'), 'enterprise.lic'), 'utf8');
   const buffer = Buffer.from([line, ...own.split('\n').slice(1)].join('\n'));

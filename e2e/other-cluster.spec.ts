@@ -89,7 +89,7 @@ interface Known {
   packageId: string | undefined;
 }
 
-/** What is asked of every action of a cluster's pages, by what has to become of it. */
+/** The input for each cluster action, grouped by expected outcome. */
 function questions({ documents, licenceId, packageId }: Known) {
   const change = (key: string) => {
     const found = documents.find((document) => document.key === key);
@@ -147,7 +147,7 @@ function questions({ documents, licenceId, packageId }: Known) {
       operation('begin', 'stop'),
       ...['install', 'enable', 'disable', 'remove'].map((each) => operation('begin', `services-${each}`)),
     ] as Asked[],
-    /** Only looks, keeps something in Deck, asks for what is not there, or is refused by the rules for ports. */
+    /** Actions that only read, change only Deck, name a missing object or fail the port checks. */
     harmless: [
       operation('begin', 'deploy', { until: 'start' }),
       operation('dryRun', 'stop'),

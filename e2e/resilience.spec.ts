@@ -39,7 +39,7 @@ const releaseWhenWaiting = (role: string) => async (page: Page, runId: string) =
 const othersAreDone = ({ steps }: Stage) =>
   steps.some((step) => ['succeeded', 'skipped'].includes(step.status)) &&
   steps.some((step) => step.host === last && step.status === 'running');
-/** A stage that is over in a moment is caught where a file that it looks at is a pipe, from which nothing ever comes. */
+/** Holds a short stage by replacing a file that it reads with a pipe that never delivers. */
 const pipes: Record<string, string> = {
   licence: '/opt/dolphindb/server/dolphindb.lic',
   configure: '/opt/dolphindb/server/clusterDemo/config/controller.cfg',
@@ -52,7 +52,7 @@ interface Cut {
   stage: string;
   /** Ended politely, not killed. */
   politely?: true;
-  /** By whoever watches the run; the server goes on. */
+  /** Cancelled by a user; the server keeps running. */
   cancelled?: true;
   /** The page stays open over it: it has to find back by itself. */
   pageStays?: true;
@@ -176,7 +176,7 @@ async function killIn(location: NodeLocation, cut: Cut, next?: Cut): Promise<Map
   return before;
 }
 
-/** Starts the server again: it knows what was cut off. */
+/** Restarts the server, which marks the run as interrupted. */
 async function findsInterrupted({ page, deck, runId }: NodeLocation, cut: Cut): Promise<void> {
   await deck.restart();
   if (!cut.pageStays) await page.reload();

@@ -25,7 +25,7 @@ async function chooseFile(page) {
 const hostFiles = (page) =>
   page.getByRole('region', { name: either('Files on the hosts', '主机上的文件') }).waitFor();
 
-/** The page of a licence, its replacement while the nodes run, differences, and the way back by a restart. */
+/** The page of a licence, its replacement while the nodes run, differences, and the rollback by a restart. */
 export async function licence({ page, both }, clusterId) {
   const address = `${base}/clusters/${clusterId}/licence`;
   await both('licence-page', address, () => hostFiles(page));

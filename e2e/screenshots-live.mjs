@@ -123,7 +123,7 @@ async function services({ page, both, button }, cluster) {
 }
 
 async function rollingRestart({ page, both }, cluster) {
-  // The stand-in's replicas fall behind for so long, as those of a busy server would: the gates wait.
+  // The simulator's replicas fall behind for so long, as those of a busy server would: the gates wait.
   for (const host of hosts) await onHost(host, 'echo 8000 > /opt/dolphindb/server/standin-recovery-ms');
   await page.goto(cluster);
   await page.getByText('Actions', { exact: true }).click();

@@ -13,7 +13,7 @@ import { hosts, onEveryHost, onHost, sandbox } from './support/hosts.ts';
 import { fillSignIn, runEnds, signInByForm, startRun } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
-/** Everything secret that is entered during the journey, right and wrong; no two alike, and long enough not to turn up by chance. */
+/** Everything secret that is entered during the browser test, right and wrong; no two alike, and long enough not to turn up by chance. */
 const secrets = {
   'SSH password': 'Planted&ssh-4f81"Quartz',
   'wrong SSH password': 'Planted-wrong-ssh-77c2Basalt',
@@ -118,7 +118,7 @@ async function draft(page: Page): Promise<string> {
   return id;
 }
 
-/** Returns the cluster's administrator the password that Deck was told of. */
+/** Resets the administrator's password to the one that Deck has stored. */
 async function changeConsolePassword(): Promise<void> {
   const client = await Client.connect(await leaderSite());
   await client.call('changePwd', ['123456', secrets['console password']]);

@@ -179,7 +179,7 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
     await expect(
       page.getByText(`${third} is not responding, so you can remove agent3, datanode3`),
     ).toBeVisible();
-    await expect(page.getByText(`Deck will not touch ${third}`)).toBeVisible();
+    await expect(page.getByText(`Deck will not change anything on ${third}`)).toBeVisible();
     await page.getByLabel('Type market-data to confirm').fill('market-data');
     await expect(page.getByRole('button', { name: 'Apply this change' })).toBeDisabled();
     await page.getByLabel('I understand what this means.').check();

@@ -102,7 +102,7 @@ test('a rolling upgrade under a steady writer and reader, paused after the first
   await expect(keeps).toBeChecked();
   const back = dialog.getByRole('button', { name: 'Roll back', exact: true });
   await expect(back).toBeEnabled();
-  // Nobody knows what another choice would do while Deck does not say.
+  // While the review fails, the effect of the other choice is unknown.
   allowConsole(/net::ERR_FAILED \(.*\/upgrade\)$/);
   await page.route('**/upgrade', (route) =>
     route.request().method() === 'POST' ? route.abort() : route.fallback(),

@@ -8,7 +8,7 @@ import { runEnds, signIn } from './support/pages.ts';
 import { ask, programs, versions } from './support/programs.ts';
 import { expect, test } from './support/test.ts';
 
-/** Full upgrades: by the vendor's `upgrade.sh`, finalized; in Deck's own way to a download that does not start, rolled back. That the own way ends well is proven in lib/operations/upgrade. */
+/** Full upgrades: with `upgrade.sh`, then finalized; and to a release that does not start, then rolled back. */
 
 test.use({ scenario: runningCluster });
 

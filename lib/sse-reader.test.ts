@@ -93,7 +93,7 @@ describe('a stream of events', () => {
     expect(links).toEqual(['live', 'live']);
   });
 
-  test('that is silent for too long is opened anew, where silence is not normal', async () => {
+  test('that is silent for too long is opened again, where silence is not normal', async () => {
     open(10_000);
     last().onopen();
     await vi.advanceTimersByTimeAsync(9000);
@@ -119,7 +119,7 @@ describe('a stream of events', () => {
     expect(Source.opened).toHaveLength(7);
   });
 
-  test('of somebody who is signed out leads to the sign-in page and knows the way back', async () => {
+  test('of somebody who is signed out leads to the sign-in page and knows the rollback', async () => {
     status = 401;
     open();
     await fail(1, 1000);

@@ -1,4 +1,4 @@
-// Programs that a check starts: each in a process group of its own, ended when it falls silent, and all ended when the check is ended.
+// Child processes of a check. Each has its own process group, and is stopped when it falls silent or the check ends.
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
@@ -11,7 +11,7 @@ const SILENCE_MINUTES = 20;
 const running = new Map();
 let stopped = false;
 
-/** Even a killed check takes its programs along: the kernel tells the child that its parent is gone. */
+/** The kernel signals the child when its parent dies, so a killed check leaves nothing behind. */
 const guard = existsSync('/usr/bin/setpriv') ? ['/usr/bin/setpriv', '--pdeathsig', 'TERM', '--'] : [];
 
 /** Passes output on line by line, each after the name of who wrote it. */
@@ -56,7 +56,7 @@ export async function runChild(args, { env = {}, label }) {
   return stopped ? { problem: 'interrupted' } : result;
 }
 
-/** Ends all programs, politely first, and lets no other start. */
+/** Stops all children, with SIGTERM first, and lets no more start. */
 export async function stopAll() {
   stopped = true;
   await Promise.all([...running].map(([child, ended]) => end(child, ended)));

@@ -42,7 +42,7 @@ function refuse({ headers }, response) {
   response.end(JSON.stringify({ error }));
 }
 
-/** A package may take hours on its way as long as it moves and nobody has answered it; everything else is whole soon or ended. */
+/** An upload may take hours while it makes progress. Any other incomplete request is ended soon. */
 function endHalfSent(request, response, wholeMs) {
   let before = 0;
   const inspect = setInterval(() => {

@@ -1,4 +1,4 @@
-// What became of each test file, one line of JSON as soon as it is done: nothing is lost when the run is cut off. For vitest and Playwright.
+// Writes each test file's result as one JSON line, at once, so that an aborted run loses nothing. For vitest and Playwright.
 import { appendFileSync } from 'node:fs';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
@@ -6,7 +6,7 @@ import { stripVTControlCharacters } from 'node:util';
 const COUNT_OF = { passed: 'passed', skipped: 'skipped' };
 const plain = (error) => stripVTControlCharacters(error?.stack || error?.message || String(error));
 
-/** What has come of one file so far. */
+/** A file's results so far. */
 class File {
   counts = { passed: 0, failed: 0, skipped: 0 };
   failures = [];
@@ -43,7 +43,7 @@ export default class Reporter {
     this.#write(module.moduleId, file);
   }
 
-  /** vitest: what was thrown when nobody was waiting for it; a second line for the file that was running. */
+  /** vitest: reports an unhandled error as a second line for the running file. */
   onTestRunEnd(_modules, errors) {
     for (const error of errors.filter((each) => each.VITEST_TEST_PATH)) {
       const file = new File();

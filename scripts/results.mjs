@@ -45,10 +45,7 @@ export function readReport(path) {
   return [...files.values()];
 }
 
-/**
- * Judges a part that was to run `files`, with its report and the reason why its program did not end with 0. Returns the counts
- * of what is settled, and as `doubtful` each file that failed or did not come to its end, with its first failure and own counts.
- */
+/** Evaluates a phase's report. Returns the settled counts, and as `doubtful` each file that failed or did not finish. */
 export function judge(files, report, problem) {
   const doubtful = files.flatMap((file) => {
     const seen = report.find((each) => each.file === file);

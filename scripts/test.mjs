@@ -81,7 +81,7 @@ async function work(waiting, running) {
   }
 }
 
-/** Runs a file once more with nothing beside it, unless so many failed that it is not for the machine. */
+/** Reruns a failed file alone, unless too many failed for load to be the cause. */
 async function runAgain({ phase, ...before }) {
   const again = doubtful.length <= MOST_REPEATED && !interrupted;
   const evaluated = again ? await run(phase, [before.file], `${before.file} alone`) : { doubtful: [before] };

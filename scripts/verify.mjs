@@ -32,7 +32,7 @@ async function types() {
   );
 }
 
-/** Each gives what is wrong as text, empty when all is well. */
+/** Each returns its problems as text, empty if there are none. */
 const CHECKS = {
   'format and lint': () =>
     tool(

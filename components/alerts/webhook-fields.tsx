@@ -45,11 +45,11 @@ export function WebhookFields({ draft, set, row }: PartProps) {
         help={
           config
             ? t({
-                en: 'Stored encrypted and never shown. Leave empty to keep the saved value.',
+                en: 'This value is stored encrypted and never shown. Leave the field empty to keep the saved value.',
                 zh: '已加密保存，不再显示。留空则保持不变。',
               })
             : t({
-                en: 'Stored encrypted, because anyone who knows the address can post to it.',
+                en: 'Deck stores this address encrypted, because anyone who knows it can post messages.',
                 zh: '知道地址即可发送消息，因此会加密保存。',
               })
         }

@@ -48,7 +48,7 @@ function LeadershipNotice({ status }: { status: ClusterStatus }) {
     return (
       <Notice kind="error" title={t({ en: 'The controller is not responding', zh: '控制节点无响应' })}>
         {t({
-          en: 'The states below come from port and process checks.',
+          en: 'The node states below come from Deck’s own checks of ports and processes.',
           zh: '以下信息来自对端口和进程的探测。',
         })}
       </Notice>
@@ -85,7 +85,7 @@ export function LiveNotices({ clusterId }: { clusterId: string }) {
       {run && isPlanned(status.nodes, run) ? (
         <Notice title={t({ en: 'Planned maintenance', zh: '计划内维护' })}>
           {t({
-            en: `Nodes are down as planned while ${run.by} runs “${run.title.en}”.`,
+            en: `Some nodes are stopped on purpose while ${run.by} runs “${run.title.en}”.`,
             zh: `${run.by} 正在执行“${run.title.zh}”，相关节点按计划停止。`,
           })}
         </Notice>

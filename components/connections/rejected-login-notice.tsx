@@ -68,7 +68,7 @@ function NewPasswordDialog({
         {credential && credential.hosts > 1 ? (
           <p>
             {t({
-              en: `The credential “${credential.name}” is shared by ${credential.hosts} hosts. All of them will get the new password.`,
+              en: `The credential “${credential.name}” is shared by ${credential.hosts} hosts. Deck will use the new password for all of them.`,
               zh: `凭据“${credential.name}”由 ${credential.hosts} 台主机共用，这些主机都将改用新密码登录。`,
             })}
           </p>

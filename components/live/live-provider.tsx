@@ -20,10 +20,7 @@ interface LiveProviderProps {
   children: ReactNode;
 }
 
-/**
- * Holds the one event stream of the tab; it follows the cluster whose pages are open. A browser has few connections to one address, so while a part of the
- * page has a stream of its own, the rest is asked for every ten seconds: alerts, glances and the picture are a little older then.
- */
+/** Holds the tab's one event stream. Browsers allow few connections per address, so it polls every ten seconds instead while the page has its own stream. */
 export function LiveProvider({ first, children }: LiveProviderProps) {
   const [store] = useState(() => new LiveStore(first));
   const clusterId = clusterOf(usePathname());

@@ -52,7 +52,7 @@ function extremeOf(nodes: NodeStatus[], { metric, least, from = 0 }: Extreme) {
   return known.sort((a, b) => (least ? a.value - b.value : b.value - a.value))[0]?.node;
 }
 
-/** More would not fit into the line, and what is below must not move. */
+/** More would wrap and shift the content below. */
 const shownAtOnce = 3;
 
 /** The nodes that an administrator looks for first: busiest, fullest, slowest. */

@@ -101,7 +101,7 @@ function Charts(props: Props) {
   );
 }
 
-/** Figures over time in a few charts; those without any value are left out. */
+/** Charts of metrics over time. Metrics without values are omitted. */
 export function HistoryCharts(props: Props) {
   return (
     <QueriesProvider>

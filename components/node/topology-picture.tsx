@@ -60,7 +60,7 @@ export function TopologyPicture({ spec, shown = spec.nodes, mark }: Props) {
       <figcaption className="mt-2 text-[13px] text-muted">
         {spec.ha
           ? t({
-              en: `${controllers} controllers form one Raft group. It survives the loss of ${Math.floor((controllers - 1) / 2)}.`,
+              en: `${controllers} controllers form one Raft group. The cluster keeps working with up to ${Math.floor((controllers - 1) / 2)} of them down.`,
               zh: `${controllers} 个控制节点组成一个 Raft 组，可容忍 ${Math.floor((controllers - 1) / 2)} 个故障。`,
             })
           : t({

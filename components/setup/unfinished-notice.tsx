@@ -104,7 +104,7 @@ export function WayBackNotice({ clusterId, origin }: { clusterId: string; origin
   return (
     <Notice action={<BackLink clusterId={clusterId} origin={origin} />}>
       {t({
-        en: 'High availability is enabled. You can still return to the previous controller, but only do so before new data is written.',
+        en: 'High availability is enabled. You can still switch back to the single controller, as long as no new data has been written.',
         zh: '已启用高可用。原控制节点的配置文件和元数据仍保留；如需回退，请在写入新数据之前进行。',
       })}
     </Notice>

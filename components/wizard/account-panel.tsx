@@ -115,11 +115,11 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
     >
       {confirm
         ? t({
-            en: 'These addresses are new. Confirm them if the nodes there belong to this cluster.',
+            en: 'Deck has not signed in at these addresses before. Confirm them if the nodes there belong to this cluster.',
             zh: '这些是新地址。如其上的节点确属本集群，请确认。',
           })
         : t({
-            en: 'These addresses are new. Type the password again, or have an administrator confirm the addresses here.',
+            en: 'Deck has not signed in at these addresses before. Type the password again, or ask an administrator to confirm the addresses here.',
             zh: '这些是新地址。请重新输入密码，或由管理员在此确认。',
           })}
       <ErrorNotice error={confirming.error} />

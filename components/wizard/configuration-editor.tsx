@@ -156,7 +156,7 @@ function Findings({ check: { findings, problems }, busy, failed, moveToFreePorts
       {failed ? (
         <Notice kind="warning">
           {t({
-            en: 'The check failed; these findings may be out of date.',
+            en: 'Deck could not check your latest edits, so the results below may be out of date.',
             zh: '检查未能完成，结果可能不是最新。',
           })}
         </Notice>

@@ -111,7 +111,7 @@ export function SlowTable({ queries }: { queries: SlowQuery[] }) {
       ]}
       rows={queries}
       none={{
-        en: 'None reported. With perfMonitoring on, each node records queries on DFS tables. A restart clears the node’s records.',
+        en: 'No slow queries were reported. With perfMonitoring on, each node records queries on DFS tables. A restart clears the node’s records.',
         zh: '暂无记录。启用 perfMonitoring 后，节点会记录分布式表查询，重启后清空。',
       }}
     >

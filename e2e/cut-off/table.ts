@@ -4,7 +4,7 @@ import { placed } from '../upgrade-faults/table.ts';
 /** How a run that was cancelled in one stage went on after Start. */
 export interface Outcome {
   stage: string;
-  on: 'resumed' | 'begun anew' | 'planned anew' | 'finished';
+  on: 'resumed' | 'started again' | 'replanned' | 'finished';
   /** Start was refused: the hosts may have programs of two versions. */
   held?: true;
 }

@@ -54,7 +54,7 @@ const asOffered: GoOn = async (run) => {
   const { view } = await getUpgrade(which);
   if (view.state === 'verify-needed') return undefined;
   if (!view.offers.includes('retry'))
-    return { runId: await beginAccepting(continueUpgrade, which, anna), on: 'planned anew' };
+    return { runId: await beginAccepting(continueUpgrade, which, anna), on: 'replanned' };
   await resumeRun({ runId: run.id, actor: anna });
   return { runId: run.id, on: 'resumed' };
 };

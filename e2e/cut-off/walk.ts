@@ -15,7 +15,7 @@ import { type Outcome, write } from './table.ts';
 
 const admin = { userId: 'u1', userName: 'anna', role: 'administrator' } as const;
 
-/** Goes on with a cancelled run as the pages offer it; returns the run that does, or nothing where all was done. */
+/** Resumes a cancelled run as the pages do. Returns the new run, if any work remained. */
 export type GoOn = (cancelled: RunView) => Promise<{ runId: string; on: Outcome['on'] } | undefined>;
 
 /** Cancels an operation in each of its stages, one after the other; each time presses Start, and goes on. */
@@ -53,7 +53,7 @@ export function walkOf(clusterId: string): Walk {
   const cut = new Cut();
   return async (title, begin, goOn) => {
     const resumedOrAnew: GoOn = async ({ id }) => {
-      if (!(await getRunView(id)).canResume) return { runId: await begin(), on: 'begun anew' };
+      if (!(await getRunView(id)).canResume) return { runId: await begin(), on: 'started again' };
       await resumeRun({ runId: id, actor: admin });
       return { runId: id, on: 'resumed' };
     };
@@ -61,7 +61,7 @@ export function walkOf(clusterId: string): Walk {
     cut.arm('first');
     let view = await ended(await begin());
     for (let at = 0; view.status === 'cancelled'; at++) {
-      // What a backup that was cut off has left goes with the next one, in stages of its own.
+      // The next backup removes what an interrupted one left, in extra stages.
       const stages = view.stages.filter(({ key, steps }) => steps.length > 0 && !key.includes('#'));
       const stage = stages[at]?.key ?? '';
       const start = await started(clusterId, stage);

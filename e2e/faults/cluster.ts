@@ -26,7 +26,7 @@ async function ask(host: string): Promise<ClusterFacts> {
   }
 }
 
-/** Asks the controllers through the official client until one tells of so many nodes online and one leader; throws with the last answer otherwise. */
+/** Polls the controllers until one reports this many online nodes and one leader. */
 export async function wholeCluster(online = 12): Promise<ClusterFacts> {
   let last: unknown;
   return until(`${online} nodes online and one leader`, async () => {

@@ -5,7 +5,7 @@ const demo = `${installDir}/server/clusterDemo`;
 
 const lines = (text: string) => text.split('\n').filter(Boolean);
 
-/** What was started on all hosts, by `host file`: every start of a process begins its log anew with the server's version, and every order to an agent is in the agent's log. */
+/** What was started on all hosts, by `host file`: every start of a process begins its log again with the server's version, and every order to an agent is in the agent's log. */
 export async function starts(): Promise<Record<string, number>> {
   const count = `cd ${demo}/log 2>/dev/null || exit 0
 for f in *.log; do echo "$f $(grep -c ' <INFO> :DolphinDB server ' "$f")"; done
@@ -80,7 +80,7 @@ export async function halfFiles(): Promise<string[]> {
 
 const ownOfTheHost = /^(systemd.*|dbus-daemon|\(sd-pam\)|agetty|tiny-init.*|init|dolphindb)$/;
 
-/** Processes that are neither the host's own nor DolphinDB's: what somebody who signed in has running. */
+/** Processes left by SSH sessions: all except the system's and DolphinDB's. */
 export async function strangers(): Promise<string[]> {
   const list = `ps -eo pid=,ppid=,comm=,args= | awk -v me=$$ '$1 != me && $2 != me'`;
   const found = await Promise.all(

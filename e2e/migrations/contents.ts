@@ -43,7 +43,7 @@ database("dfs://kept", VALUE, 1..12).createPartitionedTable(t, "t", "k").append!
   );
 }
 
-/** Expects that user and those rows, once somebody leads, and every chunk complete on so many running hosts. */
+/** Waits for a leader, then expects the user, the rows and complete chunks. */
 export async function expectContents(controller: string, copies: number): Promise<void> {
   const { sum, users, chunks, data } = await until('the cluster answers', async () => {
     const { leader, data } = await nodesBy(controller);

@@ -3,7 +3,7 @@ import type { HandMade } from '../support/by-hand.ts';
 import { runEnds } from '../support/pages.ts';
 import { setUpByHand } from '../support/typing.ts';
 
-/** What somebody clicks to grow a cluster. */
+/** The clicks that grow a cluster. */
 
 const NAME = 'market-data';
 

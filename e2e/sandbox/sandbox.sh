@@ -10,7 +10,7 @@
 #   rung                            what this machine allows
 #   package VERSION [--variant ABI|JIT] [--pad MB] [--broken] [--out DIR]
 #   image VERSION                   dolphindb/dolphindb:v<VERSION> for hosts with an engine
-#   licences [--out DIR]            licence files in the vendor's form
+#   licences [--out DIR]            licence files in DolphinDB's form
 #   serve                           (re)start the download server of the running sandbox
 #   fault HOST KIND [ARGS]          make something go wrong:
 #     kill | poweroff | stop        end every process | pull the plug | orderly shutdown        start: boot again

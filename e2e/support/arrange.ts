@@ -16,7 +16,7 @@ export interface CredentialSetup {
   workAs?: string;
 }
 
-/** What is to be there before the test begins. Each level needs those above it and takes the sandbox's defaults. */
+/** The state before the test begins. Each level needs those above it, and uses the sandbox's defaults. */
 export interface Scenario {
   /** More accounts than the administrator, who is always made. */
   users?: { username: string; password: string; role: 'viewer' | 'operator' | 'administrator' }[];
@@ -54,7 +54,7 @@ export const planted = {
   s3SecretAccessKey: 'Planted-s3-key-93d7Beryl',
 };
 
-/** The same cluster deployed, with room for more nodes. It is made once and kept: a journey that only needs a cluster begins here. */
+/** The same cluster deployed, with room for more nodes. It is made once and kept: a browser test that only needs a cluster begins here. */
 export const runningCluster: Scenario = {
   ...readyDraft,
   draft: {
@@ -83,7 +83,7 @@ export interface Arranged {
 /** Only ends what hangs. */
 const withinMs = 10 * 60_000;
 
-/** Makes the wish true in a data directory on which no server runs (Deck's own functions in a process of their own). */
+/** Sets the scenario up in the data directory of a stopped Deck, in a child process. */
 export async function arrange(dataDir: string, scenario: Scenario = {}): Promise<Arranged> {
   const preload = path.join(root, 'scripts/server-preload.mjs');
   const main = await bundled('e2e/support/arrange-main.ts');

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { sandbox } from './hosts.ts';
 
 /**
- * Clusters as people set them up by hand from the vendor's tutorials: the same files and commands, but for addresses and directories. Deck knows nothing of them.
+ * Clusters as people set them up by hand from DolphinDB's tutorials: the same files and commands, but for addresses and directories. Deck knows nothing of them.
  */
 
 interface Typed {

@@ -99,7 +99,7 @@ async function start(): Promise<void> {
   await wholeCluster();
 }
 
-/** Puts the cluster of the wish on clean hosts and starts it; returns a data directory in which Deck has deployed it. */
+/** Puts the cluster of the scenario on clean hosts and starts it; returns a data directory in which Deck has deployed it. */
 export async function deployedCluster(scenario: Scenario): Promise<{ dir: string; arranged: Arranged }> {
   const location = locationOf(scenario);
   if (!existsSync(location)) await keep(location, scenario);

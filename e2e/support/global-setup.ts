@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 
-/** Ends with one sentence, instead of a hundred failures, when the journeys cannot run here. */
+/** Ends with one sentence, instead of a hundred failures, when the browser tests cannot run here. */
 export default function setup(): void {
   if (!process.env.SANDBOX_HOSTS) {
     throw new Error('No hosts: run `bash e2e/sandbox/sandbox.sh with 3 -- npx playwright test`.');

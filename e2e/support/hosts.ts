@@ -40,7 +40,7 @@ export async function fault(address: string, kind: string, ...args: string[]): P
   await run('bash', words, { timeout: 120_000 });
 }
 
-/** Hosts on which something may have been made to go wrong; nobody knows what was before this process. */
+/** Hosts that may have an injected fault. At first that is all of them. */
 const perhapsFaulty = new Set(hosts);
 
 /** Ends every DolphinDB process of a host, and the units that would start them again. */
@@ -80,7 +80,7 @@ export interface RemoteProcess {
   exe: string;
   /** Clock ticks after boot. */
   started: string;
-  /** Names the process for good, among those of all hosts. */
+  /** Names the process permanently, among those of all hosts. */
   instance: string;
   command: string;
 }

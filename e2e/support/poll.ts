@@ -1,5 +1,5 @@
 const intervalMs = 100;
-/** Questions that start programs on hosts leave the others as much of the processor as they take; what has taken long is asked for less often. */
+/** Backs off after slow polls, so that commands on hosts use at most half of the CPU. */
 const pauseAfter = (tookMs: number, waitedMs: number) =>
   Math.max(intervalMs, 2 * tookMs, Math.min(waitedMs / 8, 1000));
 /** Only ends what hangs: no test may break on it, however busy the machine is. */

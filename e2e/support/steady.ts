@@ -74,7 +74,7 @@ export class SteadyClients {
     });
   }
 
-  /** Creates the table anew and begins. */
+  /** Creates the table again and begins. */
   static async begin(sites: string[]): Promise<SteadyClients> {
     const client = await Client.connect(sites[0] as string);
     await client.script(`if (existsDatabase("${databaseUrl}")) { dropDatabase("${databaseUrl}") }
@@ -84,7 +84,7 @@ export class SteadyClients {
     return new SteadyClients(sites);
   }
 
-  /** A call that failed may have been carried out all the same: what is there is not written twice. */
+  /** A failed call may still have been applied, so existing rows are not written again. */
   private async write(): Promise<void> {
     const table = `loadTable("${databaseUrl}", "rows")`;
     while (this.running) {

@@ -13,7 +13,7 @@ interface Options {
   scenario: Scenario | false;
   /** More settings for the server's environment. */
   deckEnv: Record<string, string>;
-  /** The journeys of a file that have the same wish follow each other on one server and one cluster; each also runs alone. */
+  /** The browser tests of a file that have the same scenario follow each other on one server and one cluster; each also runs alone. */
   shared: boolean;
 }
 
@@ -46,10 +46,10 @@ async function prepare(scenario: Scenario | false): Promise<Prepared> {
   return { dir: newDataDir(), arranged: { administratorId: '', hostIds: {} } };
 }
 
-/** What a journey plays on. */
+/** The server and data that a test uses. */
 interface Stage extends Prepared {
   deck: Deck;
-  /** Which journeys may take it over. */
+  /** Which browser tests may take it over. */
   name: string;
 }
 

@@ -38,7 +38,7 @@ const afterStart = (stages: readonly string[], stage: string): boolean =>
 
 const starts = ['controllers', 'agents', 'nodes'];
 
-/** What outlives its fault: nodes that go with the power of a host or with a kill stay away until something starts them, and one that starts on a full disk may never say that it is ready. */
+/** Faults with lasting effects: killed nodes stay down, and a node started on a full disk may never become ready. */
 export const isLasting = (stages: readonly string[], { fault, stage }: Cell): boolean =>
   fault === 'disk'
     ? starts.includes(stage)

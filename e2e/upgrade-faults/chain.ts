@@ -147,13 +147,13 @@ export class Chain {
     return { way: 'no-way-on', ...stopped, note: notes.join('\n') };
   }
 
-  /** A resume does not start again what was started before; who has lost nodes plans anew. */
+  /** Resuming does not repeat completed starts, so lost nodes need a new plan. */
   private choose(cell: Cell, offers: string[], tries: number): Choice | undefined {
-    const [again, anew]: [Choice, Choice] =
+    const [again, replan]: [Choice, Choice] =
       cell.goal === 'back' ? ['retry-rollback', 'roll-back'] : ['retry', 'continue'];
     const order: Choice[] = isLasting(this.stages, cell)
-      ? [anew, again, 'roll-back']
-      : [again, anew, 'roll-back'];
+      ? [replan, again, 'roll-back']
+      : [again, replan, 'roll-back'];
     const open = order.filter((choice) => offers.includes(choice));
     return open[Math.min(tries, open.length - 1)];
   }

@@ -120,7 +120,7 @@ const methods: Record<string, (argument: string) => Promise<unknown>> = {
   rollBackAccepting: async () => beginAccepting(rollback, await which(), anna),
   finalize: async () => beginAccepting(finalize, await which(), anna),
   start: () => beginAccepting(operate('start'), { clusterId }, anna),
-  /** Takes a host out for good; its controller is made anew on a host that has none. */
+  /** Removes a host permanently, and recreates its controller on a host without one. */
   async leaveHost(address) {
     const all = await nodesNow();
     const remove = all.filter(({ host }) => host === address);

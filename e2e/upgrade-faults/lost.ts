@@ -1,4 +1,4 @@
-// Has a host be lost for good while a rolling upgrade replaces its programs, and goes on by what the pages offer: RESULTS.md.
+// Loses a host permanently while a rolling upgrade replaces its binaries, then recovers through the pages. See RESULTS.md.
 import assert from 'node:assert/strict';
 import type { NodeSpec } from '@/lib/topology/spec';
 import { fault } from '../support/hosts.ts';

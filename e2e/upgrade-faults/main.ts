@@ -1,4 +1,4 @@
-// Has faults happen to upgrades in a sandbox, in pieces, and writes RESULTS.md, which says how to run it. `main.ts write` only writes.
+// Injects faults into upgrades in a sandbox, in batches, and writes RESULTS.md. `main.ts write` only writes the file.
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { hosts } from '../support/hosts.ts';

@@ -22,7 +22,7 @@ export function said(outcome: Outcome | undefined): string {
     case 'retried':
       return `${stopped}; resumed, finished`;
     case 'continued':
-      return `${stopped}; planned anew, finished`;
+      return `${stopped}; replanned, finished`;
     case 'rolled-back':
       return [
         ...(code ? [stopped] : []),
@@ -59,7 +59,7 @@ function counts({ results, stages }: Kept): string {
     `${all.length} of ${possible} cells run`,
     `${of('untouched')} finished without help`,
     `${of('retried')} after a resume`,
-    `${of('continued')} planned anew`,
+    `${of('continued')} replanned`,
     `${of('rolled-back')} rolled back`,
     `${of('none')} without the thing that was to fail`,
     `${of('no-way-on')} without a way on`,

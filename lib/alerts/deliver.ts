@@ -147,10 +147,7 @@ async function sendTo(channelId: string, now: Date): Promise<void> {
   await noteFailure(tried, outcome.answer, now);
 }
 
-/**
- * Sends what is due at `now`: one message a channel, all channels at the same time. A message that fails is tried again after 1, 5, 15 and 60
- * minutes, then given up. All of it stands in the database, so a restart loses nothing; a crash right after sending may send twice.
- */
+/** Sends what is due, one message per channel. Failures are retried after 1, 5, 15 and 60 minutes. A crash right after sending may send twice. */
 export async function deliverDue(now: Date): Promise<void> {
   const where = { ...pending, nextAt: { lte: now } };
   const alerts = await db().alertDelivery.groupBy({ by: ['channelId'], where });

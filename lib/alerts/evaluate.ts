@@ -56,11 +56,7 @@ function evaluated(before: Watch | undefined, state: Observation['state'], now: 
 const lasted = (since: number | undefined, seconds: number, now: number) =>
   since !== undefined && now - since >= seconds * 1000;
 
-/**
- * Judges what was observed of one cluster: a condition is raised once it has been bad for `forS` and cleared once it has been good for
- * `clearS`, both without a break, so that two raises are at least `forS + clearS` apart. What was not observed neither raises nor
- * clears, and its waiting time stands still. Alerts of rules that are switched off are cleared. `now` in ms.
- */
+/** Raises an alert after `forS` of bad observations, and clears it after `clearS` of good ones. Timers stop while a subject is not observed. Alerts of disabled rules are cleared. `now` is in ms. */
 export function evaluate(
   observations: Observation[],
   rules: Rule[],

@@ -100,7 +100,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'memory-high': {
     name: { en: 'Memory use', zh: '内存占用' },
     explanation: {
-      en: 'A node’s memory use has reached this percentage of maxMemSize, or of the host’s memory if maxMemSize is not set.',
+      en: 'A node’s memory use has reached the percentage set in this rule. The percentage refers to maxMemSize, or to the host’s memory if maxMemSize is not set.',
       zh: '节点内存占 maxMemSize 的比例；未设置 maxMemSize 时按主机内存计算。',
     },
     remedy: {
@@ -113,7 +113,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'disk-low': {
     name: { en: 'Free disk space', zh: '磁盘剩余空间' },
     explanation: {
-      en: 'A node’s free disk space has dropped to this percentage.',
+      en: 'A node’s free disk space has dropped to the percentage set in this rule.',
       zh: '节点所在磁盘的剩余空间比例低于该值。',
     },
     remedy: {
@@ -139,7 +139,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'licence-expiring': {
     name: { en: 'Licence expiring', zh: '授权许可即将到期' },
     explanation: {
-      en: 'The licence expires within this many days.',
+      en: 'The licence expires within the number of days set in this rule.',
       zh: '授权许可的剩余天数不超过该值。',
     },
     remedy: {
@@ -152,7 +152,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'clock-skew': {
     name: { en: 'Clock skew', zh: '时钟偏差' },
     explanation: {
-      en: 'A host’s clock differs from the other hosts’ clocks by more than this amount. Deck compares clocks every ten minutes.',
+      en: 'A host’s clock differs from the other hosts’ clocks by more than the limit set in this rule. Deck compares clocks every ten minutes.',
       zh: '某主机时钟与其他主机的偏差超过该值。Deck 每十分钟比较一次。',
     },
     remedy: {
@@ -228,7 +228,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'run-ended': {
     name: { en: 'Run finished', zh: '任务完成' },
     explanation: {
-      en: 'A run has succeeded. Turn on this rule to be notified when runs finish. The alert clears after ten minutes.',
+      en: 'Turn on this rule to be notified when an operation, such as a restart, finishes successfully. The alert clears after ten minutes.',
       zh: '任务已成功完成。启用后可在任务完成时收到通知。十分钟后解除。',
     },
     remedy: { en: 'Nothing to do.', zh: '无需处理。' },

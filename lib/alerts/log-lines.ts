@@ -112,7 +112,7 @@ function warnOnce(key: string, details: object): void {
   failing().add(key);
 }
 
-/** Reads what is new in the logs that the agents and controllers of a cluster give. */
+/** Reads new log lines through a cluster's agents and controllers. */
 async function inspect(clusterId: string, enabled: LogPattern[]): Promise<void> {
   const patterns = enabled.filter((each) => each.clusterId === null || each.clusterId === clusterId);
   const before = await stateOf(clusterId);

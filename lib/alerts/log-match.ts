@@ -15,11 +15,7 @@ const inspect = new Script(
   '(() => { const found = new RegExp(text, "i"); return lines.findIndex((line) => found.test(line)); })()',
 );
 
-/**
- * Returns the place of the first line that has the text or matches the expression, whatever its case, or -1;
- * throws SyntaxError for what is no expression, and ERR_SCRIPT_EXECUTION_TIMEOUT for one that takes too
- * long.
- */
+/** Returns the index of the first matching line, ignoring case, or -1. Throws SyntaxError and ERR_SCRIPT_EXECUTION_TIMEOUT. */
 export function firstMatch({ text, isRegex }: Wanted, lines: string[]): number {
   if (!isRegex) {
     const small = text.toLowerCase();

@@ -196,7 +196,7 @@ describe('scheduled backups', () => {
     );
     expect(report(backups({ lastGoodAt: now - 7 * hour, refused }))).toBe(' bad');
   });
-  test('end the alert only by a good one: neither by one under way nor by setting the schedule anew', () => {
+  test('end the alert only by a good one: neither by one under way nor by setting the schedule again', () => {
     expect(report(backups({ lastGoodAt: now - 13 * hour, active: true }))).toBe(' between');
     expect(report(backups({ setAt: now - hour, lastGoodAt: now - 13 * hour }))).toBe(' between');
     expect(report(backups({ setAt: now - hour }))).toBe(' between');

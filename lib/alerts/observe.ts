@@ -68,7 +68,7 @@ const named: AlertKind[] = [
   'restart-pending',
 ];
 
-/** Returns whether nothing but a look at these events would tell of them, and there was one. */
+/** Returns whether this kind is event-based and its events were read, so that silence means the alert is over. */
 const isEvent = (kind: AlertKind, { failedJobs, logHits, protection, connections }: Scene['facts']) =>
   (kind === 'job-failed' && failedJobs) ||
   (kind === 'log-line' && logHits) ||

@@ -20,7 +20,7 @@ export function setSources(sources: Sources): void {
   held().sources = sources;
 }
 
-/** Returns the look-ups; throws when nobody has set them. */
+/** Returns the look-up functions. Throws if they have not been set. */
 export function sources(): Sources {
   const found = held().sources;
   if (!found) throw new Error('setSources was not called');

@@ -2,7 +2,7 @@ import type { Text } from '@/lib/text';
 import { ANY_LEVEL, type Signature, sign } from './signature';
 
 export const diskRemedy: Text = {
-  en: 'Free some disk space. Restart any node that was started while the disk was full. If a run failed, replan it.',
+  en: 'Free some disk space. Restart any node that was started while the disk was full. If a run failed, start the operation again.',
   zh: '请清理磁盘空间，并重启在磁盘写满期间启动的节点；若任务因此失败，请重新制定计划。',
 };
 

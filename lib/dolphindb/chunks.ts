@@ -105,10 +105,7 @@ function loneWithout(away: string[], online: string[], offline: string[] = []): 
   return `${holdsAny(away)}${copies.length > 0 ? ` and not ${anyOf(copies)}` : ''}`;
 }
 
-/**
- * Returns the chunks that could not be read without the nodes `away`, because none of the nodes `online` has a current, uncorrupted replica. On those listed in
- * `offline` too, any replica counts: it catches up when its node returns. Throws on aliases of another form.
- */
+/** Returns the chunks that have no current replica on `online` nodes without the nodes `away`. Any replica on an `offline` node counts, because it catches up later. Throws on invalid aliases. */
 export async function loneChunks(
   session: DdbSession,
   away: string[],
@@ -150,10 +147,7 @@ group by regexReplace(regexReplace(file, "^/+", ""), "/.*", "") as folder, regex
   }));
 }
 
-/**
- * Returns the chunks that could not be read while one of `nodes` is away by itself: as `loneChunks` of each of them, in one question however many they are.
- * The leader counts the online replicas of each chunk. Throws on aliases of another form.
- */
+/** As `loneChunks` for each of `nodes` alone, in one query. Throws on invalid aliases. */
 export async function loneOneByOne(
   session: DdbSession,
   nodes: string[],

@@ -39,7 +39,7 @@ export async function saveClusterNodesConfigs(
   await session.call('saveClusterNodesConfigs', [all], options);
 }
 
-/** Has the leader check and load what was saved; throws DDB-UNKNOWN-FUNCTION on servers that do not have it. */
+/** Makes the leader validate and load the saved configuration. Throws DDB-UNKNOWN-FUNCTION on older servers. */
 export async function reloadClusterConfig(session: DdbSession, options: CallOptions = {}): Promise<void> {
   await session.call('reloadClusterConfig', [], options);
 }

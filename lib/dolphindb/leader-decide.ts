@@ -28,10 +28,7 @@ export function isSelf(answer: ControllerAnswer, claimed: Site): boolean {
   return answer.site.alias !== undefined && answer.site.alias === claimed.alias;
 }
 
-/**
- * Returns the leader that the answers agree on: most votes, and the claimed controller must have answered and claim it too. Stale tables after a
- * leader's death, and an old leader cut off from its followers, so lead to undefined and not to a wrong address.
- */
+/** Returns the controller with the most votes, if it also claims to be the leader. Stale tables and an isolated old leader give undefined. */
 export function decideLeader(answers: ControllerAnswer[]): ControllerAnswer | undefined {
   const votes = new Map<string, { claimed: Site; count: number }>();
   for (const claimed of answers.map(vote)) {

@@ -1,7 +1,7 @@
 /** Kind of a node, as the server tells it. */
 export type DdbRole = 'datanode' | 'agent' | 'controller' | 'single' | 'computenode' | 'unknown';
 
-/** The columns of `getClusterPerf` that hold figures, in DolphinDB's order and spelling; at most 31, the wire counts on it. */
+/** The metric columns of `getClusterPerf`, in DolphinDB's order and spelling. The stream's bit mask allows at most 31. */
 export const metricNames = [
   'maxConnections',
   'maxMemSize',

@@ -20,7 +20,7 @@ export async function serverLogLength(
   return typeof length === 'number' ? length : -1;
 }
 
-/** Bytes of the lines as they lay in the file, as far as it can be told: a character that is not UTF-8 arrives as U+FFFD, mostly one for one byte. */
+/** The lines' size in the file. It is approximate: invalid UTF-8 arrives as U+FFFD, usually one per byte. */
 function bytesOf(lines: string[], length: number): Buffer {
   const text = lines.join('\n');
   const plain = Buffer.from(text);

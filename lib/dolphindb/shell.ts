@@ -198,10 +198,7 @@ export async function someShell(
     : openShell(owner, connect, place, login);
 }
 
-/**
- * Runs a script in such a shell, and gives the shell's id with the outcome. What was sent is never sent again:
- * when the connection breaks while the script runs, nobody knows how far it came. Throws as `openShell` and `runInShell`.
- */
+/** Runs a script and returns the shell's id with the result. It never resends a script, because a lost connection hides how far it got. Throws as `openShell` and `runInShell`. */
 export async function runInSomeShell(
   { script, ...wanted }: WantedShell & { script: string },
   connect: () => Promise<DdbSession>,

@@ -7,10 +7,7 @@ import { singleton } from '@/lib/singleton';
 /** Largest answer accepted from a server, in bytes; the client itself would take 8 GiB. */
 export const MAX_ANSWER_BYTES = 64 * 2 ** 20;
 
-/**
- * What one connection attempt needs and what was seen of it; found again by the number in the URL's
- * fragment, because the client offers no way to pass socket options.
- */
+/** The options and observations of one connection attempt. The URL's fragment identifies it, because the client accepts no socket options. */
 export interface Dial {
   id: string;
   /** An open connection to use: an SSH tunnel, TLS, or TLS inside a tunnel. */

@@ -30,7 +30,7 @@ function quoted(text: string): string {
 
 const loaded = ({ database, name }: TableName) => `loadTable(${quoted(database)}, ${quoted(name)})`;
 
-/** Asks a data node, signed in, what it holds of all tables, or of one; it adds up on the server and looks at the size of every file. */
+/** Returns the rows and bytes that a data node holds per table. The node reads the size of every file. */
 export async function tabletSums(
   session: DdbSession,
   table?: TableName,

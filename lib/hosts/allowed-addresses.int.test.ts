@@ -92,7 +92,7 @@ test('an administrator ties a credential by adding hosts; the audit names it, an
   );
 });
 
-test('what an operator typed is for that operator and administrators, until an administrator types it anew', async () => {
+test('what an operator typed is for that operator and administrators, until an administrator types it again', async () => {
   const id = await createCredential(typed('of olga', 'of-olga'), olga);
   const [host = ''] = await addHosts({ addresses: '10.0.2.1', port: 22, credentialId: id }, olga);
   await db().host.delete({ where: { id: host } });

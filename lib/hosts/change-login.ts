@@ -18,8 +18,8 @@ async function freeHosts(hostIds: string[]) {
   if (!used) return hosts;
   const names = used.clusters.map(({ cluster }) => cluster.name).join(', ');
   throw new AppError('HOST-IN-USE', {
-    en: `Deck manages ${names} on ${used.name} with the current login.`,
-    zh: `Deck 正以当前登录用户管理 ${used.name} 上的集群 ${names}。`,
+    en: `You cannot change the SSH user of ${used.name}, because Deck manages ${names} there as that user.`,
+    zh: `无法更改 ${used.name} 的 SSH 用户：Deck 正以该用户管理其上的集群 ${names}。`,
     remedy: {
       en: 'Deck uses one user on each host. Run both clusters as the same user.',
       zh: 'Deck 在每台主机上只使用一个用户，请以同一用户运行这些集群。',

@@ -37,5 +37,5 @@ export async function byteCleaner(clusterId: string): Promise<(bytes: Buffer) =>
     Buffer.from(mask(bytes.toString('latin1')).split('\n').map(cutCredentials).join('\n'), 'latin1');
 }
 
-/** The marks of what was cut are beyond Latin-1. */
+/** Truncation marks are outside Latin-1. */
 const cutCredentials = (line: string) => withoutCredentials(line).replace(/[\u0100-\uffff]/g, '*');

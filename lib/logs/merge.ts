@@ -63,10 +63,7 @@ export interface Merged {
 /** A node with more than this held back has enough for the next step. */
 const HELD_ENOUGH = 100;
 
-/**
- * Merges what is loaded of several nodes. Lines older than the first loaded line of a node that has older ones are held back, and the same at the
- * other end: otherwise lines loaded later would have to appear between lines already read.
- */
+/** Merges the loaded lines of several nodes. It holds back lines outside the range that all have loaded, so that later pages never insert lines in between. */
 export function mergeLoaded(inputs: MergeInput[]): Merged {
   const full = inputs.filter(({ entries }) => entries.length > 0);
   const from = Math.max(-Infinity, ...full.filter((i) => !i.atStart).map((i) => i.entries[0]?.micros ?? 0));

@@ -60,11 +60,7 @@ async function partOf(
   }
 }
 
-/**
- * Returns a part of the logs of several nodes: the newest, what is older or newer than given places, or what
- * surrounds a time. A node whose log cannot be had carries the reason; throws NOT-FOUND for an unknown
- * cluster or node and LOG-TEXT.
- */
+/** Returns a page of several nodes' logs: the newest, next to given positions, or around a time. An unreadable log carries its error. Throws NOT-FOUND and LOG-TEXT. */
 export async function logPage(clusterId: string, query: PageQuery, signal: AbortSignal): Promise<LogPage> {
   filterOf(query);
   const [nodes, clean] = await Promise.all([nodesByAlias(clusterId, query.nodes), lineCleaner(clusterId)]);

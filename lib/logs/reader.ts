@@ -33,10 +33,7 @@ export interface SearchHits {
 
 /** Access to one log file by byte offsets; every call has a deadline. */
 export interface LogReader {
-  /**
-   * Returns up to `length` bytes from `from`, which counts from the end when negative; of the file named, also
-   * after it was rotated away, as long as it can be found. Throws LOG-ROTATED otherwise.
-   */
+  /** Returns up to `length` bytes from `from`, which counts from the end when negative. Follows a rotated file, or throws LOG-ROTATED. */
   read(from: number, length: number, file: string): Promise<LogChunk>;
   /** Returns several ranges of one file at once. */
   readMany(ranges: { from: number; length: number }[], file: string): Promise<LogChunk[]>;

@@ -11,7 +11,7 @@ export type LogKind = (typeof logKinds)[number];
 export const logWays = ['auto', 'server', 'ssh'] as const;
 export type LogWay = (typeof logWays)[number];
 
-/** A place in a log file: `file` tells the file from its successor after a rotation and is empty where only the server was asked. */
+/** A position in a log file. `file` identifies the file across rotations, and is empty for reads through the server. */
 export interface LogCursor {
   offset: number;
   file: string;

@@ -47,7 +47,7 @@ function fromFirstHead(chunk: LogChunk, kind: LogKind): RawLine[] {
   return first < 0 ? [] : whole.slice(first);
 }
 
-/** Without any head in reach, lines stand for themselves; without any line end, what was read does. */
+/** Without a timestamped line, each line is an entry. Without a line end, the whole text is one. */
 function asTheyAre(chunk: LogChunk): RawLine[] {
   const lines = linesOf(chunk.bytes, chunk.from);
   return chunk.from === 0 || lines.length === 1 ? lines : lines.slice(1);
@@ -81,7 +81,7 @@ export async function readOlder(
   return windowOf(chunk, entriesOf(rest, kind), rest[0]?.at ?? chunk.from, end);
 }
 
-/** Lines that are surely complete: inside the file the last line is cut and the last entry may go on. */
+/** Only complete entries: in the middle of a file, the last line or entry may continue. */
 function completeLines(chunk: LogChunk, kind: LogKind): RawLine[] {
   const lines = linesOf(chunk.bytes, chunk.from);
   if (chunk.from + chunk.bytes.length >= chunk.size) return lines;

@@ -128,8 +128,8 @@ function requireRuntime(operation: { contained?: true }, cluster: ResolvedCluste
     zh: 'Deck 暂不支持对容器中的集群执行此操作。',
   };
   const remedy = {
-    en: 'Use Docker Compose directly. The manual’s page on containers has the steps.',
-    zh: '请直接使用 Docker Compose 完成，步骤见手册中关于容器的页面。',
+    en: 'Make this change yourself with Docker Compose on the hosts. The manual’s page on containers lists what Deck supports.',
+    zh: '请在主机上直接使用 Docker Compose 完成。Deck 支持的操作见手册中关于容器的页面。',
   };
   throw new AppError('CONTAINER-NOT-YET', { ...text, remedy });
 }

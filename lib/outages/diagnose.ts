@@ -13,7 +13,7 @@ type Gone = Pick<NodeStatus, 'health' | 'since' | 'witnessed' | 'evidence' | 'po
 const BLUR_MS = 30_000;
 
 const LAST_WORDS = 12;
-/** So many lines of its log are looked at; with fewer it has not run for long. */
+/** How many log lines are read. A shorter log means that the node ran only briefly. */
 const OUTPUT_LINES = 60;
 
 const signals: Record<string, string> = {

@@ -128,7 +128,7 @@ export const hiddenAtFirst: ColumnId[] = nodeColumns
 
 export { figureOf } from '@/lib/status/figures';
 
-/** Says which columns this cluster's servers have; figures that no node reports belong to other versions. */
+/** Returns the columns that this cluster's servers report. */
 export function offeredColumns(nodes: NodeStatus[]): { offered: NodeColumn[]; lacking: NodeColumn[] } {
   const reported = new Set(nodes.flatMap((node) => Object.keys(node.figures)));
   const has = (column: NodeColumn): boolean => {

@@ -53,7 +53,7 @@ export function leaderChange(
   return { now, before, at: status.leaderSince ?? status.at };
 }
 
-/** Returns whether all nodes of a picture run, `some` are on their way, or one is away; and whether that is all there is to say. */
+/** Summarises whether all nodes are running, `some` are starting, or one is down, and whether nothing else is wrong. */
 export function nodesState({ nodes }: Pick<ClusterStatus, 'nodes'>): {
   running: number;
   state: 'complete' | 'moving' | 'missing';
@@ -63,7 +63,7 @@ export function nodesState({ nodes }: Pick<ClusterStatus, 'nodes'>): {
   return { running, state };
 }
 
-/** Tells whether every node is stopped. Such a cluster has no leader or quorum to lose. */
+/** Returns whether every node is stopped. Such a cluster has no leader or quorum to lose. */
 export const isStopped = (nodes: NodeStatus[]): boolean =>
   nodes.length > 0 && nodes.every(({ health }) => health === 'stopped');
 

@@ -50,10 +50,7 @@ export function filterNodes(nodes: NodeStatus[], { text, roles, state }: RowFilt
   );
 }
 
-/**
- * Returns the planned nodes that a picture of the cluster shows: those among the filtered `rows`, and of
- * those that no server has told of yet the ones with a role that is asked for.
- */
+/** Returns the planned nodes to draw: those in the filtered `rows`, and unreported ones whose role passes the filter. */
 export function shownNodes<N extends { alias: string; role: DdbRole }>(
   planned: N[],
   nodes: NodeStatus[],

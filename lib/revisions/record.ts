@@ -35,7 +35,7 @@ export async function keepSpecInStep(
     ? []
     : [
         {
-          en: 'Deck’s description of the cluster cannot represent some config lines; those lines are kept in the revision',
+          en: 'Some config lines cannot be shown in Deck’s forms. Those lines are kept unchanged in the revision',
           zh: '部分配置行无法写入集群描述，已保留在修订中',
         },
       ];

@@ -38,7 +38,7 @@ export function loneRefusal(away: { alias: string }[], lone: { count: number; ex
     accept: 'word',
     ...(only && more.length === 0 && { alias: only.alias }),
     remedy: {
-      en: 'First start the nodes that hold the other replicas, or type the confirmation to accept the downtime.',
+      en: 'First start the nodes that hold the other replicas. To accept the downtime instead, type the name shown below.',
       zh: '请先启动其他副本所在的节点；若确认接受，请输入指定内容。',
     },
   });

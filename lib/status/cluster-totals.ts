@@ -1,7 +1,7 @@
 import type { DdbRole, NodeMetric } from '@/lib/dolphindb/perf-columns';
 import type { NodeStatus } from './types';
 
-/** The alias under which a cluster's own figures are kept beside those of its nodes. */
+/** The alias under which the cluster's totals are stored. */
 export const WHOLE = '';
 
 const sum = (values: number[]) => values.reduce((all, value) => all + value, 0);
@@ -15,7 +15,7 @@ const ways: Partial<Record<NodeMetric, (values: number[]) => number>> = {
 };
 const working: DdbRole[] = ['datanode', 'computenode', 'single'];
 
-/** Returns the figures of the cluster as a whole from those of its data and compute nodes; what no node knows is absent. */
+/** Returns the cluster's totals, from its data and compute nodes. Unreported metrics are absent. */
 export function wholeOf(nodes: NodeStatus[]): Pick<NodeStatus, 'alias' | 'figures'> {
   const figures: NodeStatus['figures'] = {};
   for (const [metric, way] of Object.entries(ways) as [NodeMetric, (values: number[]) => number][]) {

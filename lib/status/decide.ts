@@ -184,7 +184,11 @@ export function decide(all: Evidence): Decision {
   const row = all.row?.from === 'controller' && all.row.state === 0 ? undefined : all.row;
   const known = row === all.row ? all : { ...all, row };
   if (row?.state === 2) {
-    return because('paused', 'The server reports state 2.', '服务器报告的状态为 2。');
+    return because(
+      'paused',
+      'DolphinDB reports the node’s state as 2, which its own console shows as paused.',
+      '服务器报告的状态为 2。',
+    );
   }
   const decision = row?.state === 1 ? online(known) : notOnline(known);
   const why = all.port?.result === 'silent' ? all.port.why : undefined;

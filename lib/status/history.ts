@@ -134,10 +134,7 @@ export interface HistoryQuery {
   to: number;
 }
 
-/**
- * Returns the figures of a node or of the whole cluster between two times, at most 400 points: the last ten
- * minutes as polled, before that means per minute, then per ten minutes.
- */
+/** Returns at most 400 points for a node or the cluster: polls for the last ten minutes, then means per minute, then per ten minutes. */
 export async function history({ clusterId, alias, metrics, from, to }: HistoryQuery): Promise<Series> {
   const [start, end] = [from / 1000, to / 1000];
   const polled =

@@ -125,7 +125,7 @@ const ownRegister = () =>
     return register;
   });
 
-/** Returns the figures of Deck itself (`deck_…`) and of every node of every cluster (`dolphindb_…`) as Prometheus text. */
+/** Returns Deck's own metrics (`deck_…`) and those of all nodes (`dolphindb_…`) as Prometheus text. */
 export async function metricsText(): Promise<string> {
   const { pollers, alerts } = statusHub();
   const gauges = new Gauges();

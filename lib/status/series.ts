@@ -1,14 +1,14 @@
 import { metricNames, type NodeMetric } from '@/lib/dolphindb/perf-columns';
 import { groupBy } from '@/lib/group-by';
 
-/** Figures over one interval: mean values by DolphinDB's column names; a figure that was never known is absent. */
+/** Mean values over one interval, by DolphinDB's column names. Unknown metrics are absent. */
 export interface Sample {
   /** Start of the interval, in seconds since 1970. */
   at: number;
   figures: Partial<Record<NodeMetric, number>>;
 }
 
-/** Figures for a chart: one value a point for every metric, null where nothing is known. */
+/** Chart data: one value per point for every metric, null where unknown. */
 export interface Series {
   /** Milliseconds since 1970. */
   at: number[];

@@ -3,15 +3,15 @@ import { metricNames, type NodeMetric } from '@/lib/dolphindb/perf-columns';
 import type { ClusterStatus, Figure, NodeStatus } from './types';
 import { type FigureRow, headKeys, nodeKeys, quantise, type StatusDelta, type WireSnapshot } from './wire';
 
-/** Up to this many nodes all figures are sent exactly; larger clusters get exact ones for the rows on screen. */
+/** Up to this many nodes, all metrics are sent exactly. Larger clusters get exact values for visible rows. */
 export const EXACT_NODES = 64;
 
 export type Sent = { event: 'snapshot'; data: WireSnapshot } | { event: 'delta'; data: StatusDelta };
 
 export interface SendOptions {
-  /** Aliases of the nodes whose rows are on screen: their figures are exact and go first. */
+  /** Aliases of the visible rows, whose metrics are exact and sent first. */
   visible?: ReadonlySet<string>;
-  /** Most bytes of JSON that figures of nodes off screen may take this time; the others wait for their turn. */
+  /** The byte budget for metrics of rows off screen. The rest wait for their turn. */
   maxBytes?: number;
 }
 

@@ -16,10 +16,7 @@ export interface LiveEvents {
   alerts: { open: number; byCluster: Record<string, number> };
   /** A run changed; only a nudge to read it again. */
   run: { clusterId: string; runId: string; status: string };
-  /**
-   * Each second or two. `now` is the server's clock, `at` when the picture was last confirmed (absent without a cluster or a picture): the age of the
-   * picture is `now - at` plus what has passed in the browser since. `diskFull` speaks of Deck's own disk.
-   */
+  /** Sent every second. `now` is the server's clock, and `at` is when the status was last confirmed. `diskFull` refers to Deck's own disk. */
   beat: { now: number; at?: number; intervalMs?: number; diskFull?: boolean };
 }
 
@@ -110,7 +107,7 @@ export function quantise(metric: NodeMetric, figure: Figure): Figure {
   return Number(Number(figure).toPrecision(DIGITS));
 }
 
-/** Returns the figures that a row carries, by DolphinDB's column names. */
+/** Returns a row's metrics, by DolphinDB's column names. */
 function valuesOf([, columns, ...values]: FigureRow): NodeStatus['figures'] {
   const names = metricNames.filter((_, bit) => columns & (1 << bit));
   return Object.fromEntries(names.map((name, at) => [name, values[at] ?? null]));

@@ -43,7 +43,7 @@ export const planStop = (known: Known): Plan => decide(operate('stop'), caseOf(k
 export const planDeploy = (input: DeployInput): Plan =>
   decide(deploy, caseOf(input, { until: 'start' as const }, { ...input, findings: [] })).plan;
 
-/** Begins an operation as somebody who accepts all that its review asks for; returns the run's id. */
+/** Starts an operation with every confirmation given. Returns the run's id. */
 export async function beginAccepting<I extends { clusterId: string }, F, S>(
   operation: Operation<I, F, S>,
   input: I,

@@ -50,7 +50,7 @@ export async function groupLines(): Promise<string[]> {
 }
 
 export const file = (host: number, name: string) => onHost(host, `cat ${CONFIG}/${name}`);
-/** What a change would come to, and what stands against it. */
+/** The plan and findings of a change. */
 export const reviewChange = async (change: ConfigChange) => {
   const { findings: against, shown } = await review(configure, change);
   return { against, ...(shown ?? expect.unreachable('nothing is shown')) };

@@ -5,7 +5,7 @@ const DEMO = `${HOME}/clusterDemo`;
 
 interface Container {
   role: 'controller' | 'agent';
-  /** Stands in the names of its configuration and of its folder. */
+  /** Appears in the names of its configuration and folder. */
   number: string;
   address: string;
   ports: string[];

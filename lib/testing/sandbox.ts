@@ -68,7 +68,7 @@ export async function emptyHosts(): Promise<void> {
   await everywhere(`${killNodes}; rm -rf /opt/dolphindb*`);
 }
 
-/** Ends what a test has started on all hosts and leaves the programs as they are before their first start: the next deployment begins there. */
+/** Stops what a test started and resets the installations, so that the next deployment starts clean. */
 export async function forgetStarts(): Promise<void> {
   await everywhere(
     `${killNodes}; cd /opt/dolphindb/server/clusterDemo 2>/dev/null && rm -rf data log *.nohup && mkdir data log; true`,

@@ -123,7 +123,7 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
 
 function foreignError(): AppError {
   return new AppError('CONFIG-OTHER-NODES', {
-    en: 'The nodes in Deck already match that revision. Only the cluster’s own node list differs.',
+    en: 'The nodes stored in Deck already match that revision, but the cluster reports a different node list.',
     zh: 'Deck 中的节点与该修订一致，只有集群自身的节点列表不同。',
     remedy: {
       en: 'Resolve the difference on the Drift page first, then revert to the revision.',

@@ -13,7 +13,7 @@ const rules = (facts: Partial<Parameters<typeof goneFindings>[2]>, spec = ha, re
   );
 
 describe('nodes of a host that does not answer', () => {
-  it('leave only when the user accepts that it is gone for good', () => {
+  it('leave only when the user accepts that it is gone permanently', () => {
     expect(rules({})).toEqual(['SETUP-HOST-GONE read']);
     expect(rules({ silent: [] })).toEqual([]);
   });

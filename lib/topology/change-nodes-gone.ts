@@ -38,7 +38,7 @@ export function goneFindings(
         rule: 'SETUP-HOST-LIVES',
         seen: seen.join(', '),
         message: {
-          en: `${host} is not lost. The host is not responding to Deck, but the leader still sees ${list(seen).en} running`,
+          en: `${host} is still running. The host is not responding to Deck, but the leader still sees ${list(seen).en} running`,
           zh: `${host} 对 Deck 无响应，但 leader 仍检测到 ${list(seen).zh} 在运行，主机并未失效`,
         },
       };
@@ -57,7 +57,7 @@ export function goneFindings(
       accept: 'read' as const,
       rule: 'SETUP-HOST-GONE',
       message: {
-        en: `Deck will not touch ${host}. Its processes are still configured for this cluster, so if the host comes back, make sure that you do not start ${names.en} there`,
+        en: `Deck will not change anything on ${host}. If that host comes back, do not start ${names.en} there, because these nodes are still configured for this cluster`,
         zh: `Deck 不会在 ${host} 上执行任何操作。其进程的配置仍指向本集群，若该主机恢复，请勿在其上启动 ${names.zh}`,
       },
       why: {

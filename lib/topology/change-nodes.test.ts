@@ -246,7 +246,7 @@ describe('findings', () => {
     expect(rules(zoned, { add: [{ ...node, zone: 'z1' }] })).toEqual([]);
   });
 
-  it('name rows that the leader and Deck do not share, but not those that the wish explains', () => {
+  it('name rows that the leader and Deck do not share, but not those that the scenario explains', () => {
     const rows = textOf(documentsOfSpec(ha), 'cluster.nodes').trim().split('\n').slice(1);
     expect(driftOfRows(ha, nothing, rows)).toEqual([]);
     const foreign = [...rows.slice(1), '10.0.0.80:8804:datanode4,datanode'];

@@ -178,7 +178,7 @@ function remedyFor(owner: Owner, choose: Text): Text {
   const { kind, name } = owner;
   if (kind === 'draft' && name)
     return {
-      en: `${choose.en}, or delete the draft ${name}, which has the earlier reservation.`,
+      en: `${choose.en}, or delete the draft ${name}, which reserved it first.`,
       zh: `${choose.zh}，或删除先占用它的草稿 ${name}。`,
     };
   if (kind === 'program')

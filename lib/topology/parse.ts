@@ -14,10 +14,7 @@ import { isAddress, isSettingName, isValue } from './names';
 import { takePublicNames } from './public-names';
 import { type ClusterSpec, type NodeSpec, Role } from './spec';
 
-/**
- * Returns the spec that these files (content by path, see `readTree`) render from, so that parsing what was rendered gives the spec back, and findings
- * (`SPEC-01`) for lines that a spec cannot hold. Directories name the hosts. Never throws; the spec of damaged files may have problems of its own.
- */
+/** Returns the spec that these files (see `readTree`) render from, and `SPEC-01` findings for lines that a spec cannot hold. Directories name the hosts. Never throws. */
 export function specFromFiles(files: Record<string, string>): { spec: ClusterSpec; findings: Finding[] } {
   const tree = readTree(files);
   const findings: Finding[] = [];

@@ -25,7 +25,7 @@ const PARALLEL = 16;
 
 async function ask(clusterId: string, alias: string, session: DdbSession, clean: Clean) {
   const all = await nodeWork(session, ASK_MS);
-  // The sessions of the live status are nobody's work.
+  // Deck's own monitoring sessions are not listed.
   const held = heldSessionIds(session.site);
   const told = {
     ...all,

@@ -1,6 +1,6 @@
-// Builds DolphinDB_Linux64_V<version>[_<variant>].zip: the vendor's layout around the stand-in executable.
+// Builds DolphinDB_Linux64_V<version>[_<variant>].zip: DolphinDB's layout around the simulator executable.
 // node build-package.mjs VERSION [--variant ABI|JIT] [--pad MB] [--broken] [--out DIR]; prints the path of the zip.
-// SANDBOX_DOWNLOADS is the address that upgrade.sh in the package downloads from; without it the vendor's.
+// SANDBOX_DOWNLOADS is the address that upgrade.sh in the package downloads from; without it DolphinDB's.
 // SANDBOX_NODE is where the hosts have the Node that the executable runs on.
 // SANDBOX_ZIPS is the folder for the zip when no --out names one.
 // The same inputs give the same bytes; a zip that is there already is not built again.
@@ -63,7 +63,7 @@ function hashOf(folders, words) {
   return hash.digest('hex');
 }
 
-/** The stand-in executable of this version: from the cache, or built now. */
+/** The simulator executable of this version: from the cache, or built now. */
 function standinExecutable({ version, variant, broken }) {
   if (process.env.SANDBOX_STANDIN_EXE) return process.env.SANDBOX_STANDIN_EXE;
   const lock = createHash('sha256')

@@ -1,4 +1,4 @@
-// What lies where in a server package.
+// The layout of a server package.
 import { createCipheriv } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -33,7 +33,7 @@ export function addServer(zip, { version, variant, executable, downloads }) {
     );
   for (const folder of emptyFolders) zip.addEmptyDirectory(folder, { mtime: options.mtime, mode: 0o40755 });
   addText('server/dolphindb.lic', licenceText('community'));
-  // the stand-in needs no library: these are here for the layout, under names that the loader never asks for
+  // the simulator needs no library: these are here for the layout, under names that the loader never asks for
   addText('server/libDolphinDB.so', `stand-in ${fullVersion}\n`);
   if (variant === 'JIT') addText('server/libLLVM-7.1.so', `stand-in ${fullVersion}\n`);
   zip.addFile(executable, 'server/dolphindb', options);

@@ -1,4 +1,4 @@
-// Writes sandbox licence files in the vendor's form: one CSV line, then a signature in base64 (here random-looking, worthless).
+// Writes sandbox licence files in DolphinDB's form: one CSV line, then a signature in base64 (here random-looking, worthless).
 // node licences.mjs DIR
 import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';

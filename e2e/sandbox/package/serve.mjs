@@ -1,4 +1,4 @@
-// A small download server for the sandbox's packages, at the vendor's path form:
+// A small download server for the sandbox's packages, at DolphinDB's path form:
 //   /downloads/DolphinDB_Linux64_V2.00.11.3.zip
 // and for their images: dolphindb/dolphindb:v2.00.11.3
 // node serve.mjs --dir DIR [--images DIR] --port N [--ready FILE] ADDRESS...

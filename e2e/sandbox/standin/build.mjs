@@ -1,4 +1,4 @@
-// Builds the stand-in executable: node build.mjs --version 2.00.11.3 [--variant ABI] [--broken] [--node FILE] --out FILE
+// Builds the simulator executable: node build.mjs --version 2.00.11.3 [--variant ABI] [--broken] [--node FILE] --out FILE
 // --node: the Node that it runs on, where it is to run; default is this one.
 import { execFileSync } from 'node:child_process';
 import { createHash, randomUUID } from 'node:crypto';

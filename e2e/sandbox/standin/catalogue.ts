@@ -3,7 +3,7 @@ import type { Group } from './group.ts';
 import type { Peers } from './peer.ts';
 import type { DatabaseMeta } from './script/host.ts';
 
-/** Refuses what was made from a catalogue that has changed since; the repetition of a change is no second one. */
+/** Rejects a change based on an outdated catalogue. Repeating a change has no effect. */
 async function putDatabase(group: Group, meta: DatabaseMeta): Promise<void> {
   const stored = group.state.databases[meta.url];
   if (stored && stored.change === meta.change) return;

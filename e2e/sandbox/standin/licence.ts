@@ -28,7 +28,7 @@ function authorizationOf(clientName: string): string {
   return /test/i.test(clientName) ? 'test' : 'commercial';
 }
 
-/** Reads a licence text; undefined when it is not in the vendor's form. */
+/** Reads a licence text; undefined when it is not in DolphinDB's form. */
 export function parseLicence(text: string): Licence | undefined {
   const [head = '', ...rest] = text.split(/\r?\n/);
   const fields = head.split(',').map((field) => field.trim());
@@ -66,7 +66,7 @@ function newerThan(version: string, limit: string): boolean {
   return at >= 0 && (a[at] ?? 0) > (b[at] ?? 0);
 }
 
-/** Why nobody may use this licence today on this server, or undefined. */
+/** Returns why this server cannot use the licence today, if it cannot. */
 export function licenceFault(licence: Licence, serverVersion: string): string | undefined {
   if (licence.expiration < today())
     return 'The license has expired. Please renew the license and restart the server.';

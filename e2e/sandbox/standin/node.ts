@@ -49,7 +49,7 @@ export const RELEASE = STANDIN_VERSION;
 /** A release that turns the metadata into its own form and then fails to start, on purpose. */
 export const BROKEN = STANDIN_BROKEN;
 
-/** Answer of version(): the vendor's form, and it says what it is. */
+/** Answer of version(): DolphinDB's form, and it says what it is. */
 export const VERSION_TEXT = `${STANDIN_VERSION} 2023.11.20 LINUX${STANDIN_VARIANT ? `_${STANDIN_VARIANT}` : ''} x86_64 (Deck stand-in)`;
 
 export const isTrue = (value: string | undefined): boolean =>

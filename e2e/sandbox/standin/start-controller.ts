@@ -13,7 +13,7 @@ import type { NodeServer } from './server.ts';
 import { nodeRows, siteText } from './sites.ts';
 import { SoloGroup } from './solo-group.ts';
 
-/** raftElectionTick counts 10 ms; the stand-in waits a sixth of it, so that a re-election takes seconds, not a quarter of a minute. */
+/** raftElectionTick counts 10 ms; the simulator waits a sixth of it, so that a re-election takes seconds, not a quarter of a minute. */
 const ELECTION_SCALE = 6;
 const DEFAULT_TICK = 800;
 const RAFT_GROUP = 1;

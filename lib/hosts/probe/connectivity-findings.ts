@@ -67,7 +67,7 @@ function blockedPort({ to, port, result, behind }: Reach, group: Reach[], seenFi
     host: to,
     seen: [...new Set(group.map((one) => `${one.from}: ${one.seen}`))].join('; '),
     why: {
-      en: 'The nodes of a cluster talk to each other over these ports.',
+      en: 'The nodes of a cluster connect to each other over these ports.',
       zh: '集群节点之间通过这些端口通信。',
     },
     remedy: {

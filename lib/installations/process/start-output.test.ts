@@ -53,7 +53,7 @@ describe('the output of the present start', () => {
     expect(output()).toBe('');
   });
 
-  test('begins where the files ended before the start, or anew where one was written anew', () => {
+  test('begins where the files ended before the start, or again where one was written again', () => {
     const old = begins(-900) + ended(-600);
     writeFileSync(log(), old + begins(1));
     const since = (size: number) =>

@@ -133,7 +133,7 @@ export function copyWords(part: Omit<Part, 'path'>, from: string, to: string): s
   ].join('\n');
 }
 
-/** Returns the command that makes a name that no file has yet under `wish` and prints it: `wish`, `wish.2`, and so on. */
+/** Returns the command that prints the first unused name: `wish`, `wish.2`, and so on. */
 export function freeName(request: string): string {
   return `_n=${quote(request)}; _i=2; while [ -e "$_n" ]; do _n=${quote(request)}.$_i; _i=$((_i+1)); done; mkdir -p "$_n" && printf '%s' "$_n"`;
 }

@@ -22,7 +22,7 @@ export const deleteBackup = hostAction<DeleteBackupArgs>({
     // If the manifest is missing or damaged, only the name identifies the backup.
     if (basename(place) !== id || (found && found.manifest.id !== id))
       throw new AppError('BACKUP-OTHER', {
-        en: `${place} on ${ctx.conn.address} is not this backup; nothing was deleted.`,
+        en: `${place} on ${ctx.conn.address} does not contain the backup that you chose, so nothing was deleted.`,
         zh: `${ctx.conn.address} 上的 ${place} 不是该备份，未删除任何文件。`,
       });
     const [from, half] = [quote(place), quote(`${place}.part`)];

@@ -19,7 +19,7 @@ import { BackupSettings } from './schemas';
 import { dueClusters, saveBackupSettings } from './settings';
 
 const anna = { userName: 'anna' };
-/** Nothing listens there: plans are made of what was applied last. */
+/** Nothing listens there, so plans use the last applied configuration. */
 const addresses = ['127.0.0.5', '127.0.0.6', '127.0.0.7'];
 const spec = defaultHaSpec(addresses.map((address, at) => ({ name: `P${at + 1}`, address })));
 const HOUR = 3_600_000;
@@ -51,7 +51,7 @@ const ended = (runId: string, status: string) => db().run.update({ where: { id: 
 const take = (request: TakeRequest) => begin(backup('manual'), request, { accepted: [] }, anna);
 const removal = (id: string, word: string) =>
   begin(remove, { clusterId, id: idOf(id) }, { accepted: [keyOf({ rule: 'BACKUP-TYPED' })], word }, anna);
-/** The plan of a backup that somebody would take now. */
+/** The plan of a backup taken now. */
 async function planNow(input: TakeRequest): Promise<Plan> {
   const [operation, cluster] = [backup('manual'), await resolveCluster(clusterId)];
   const facts = await operation.gatherFacts(cluster, input);

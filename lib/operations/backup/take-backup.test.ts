@@ -76,7 +76,7 @@ describe('a part of many files', () => {
   });
 });
 
-test('a backup of stopped nodes that have run again since is taken anew, until their programs are being replaced', async () => {
+test('a backup of stopped nodes that have run again since is taken again, until their programs are being replaced', async () => {
   const [take, check] = [
     () => takeBackup.apply(localContext(), args({})),
     () => takeBackup.check?.(localContext(), args({})),

@@ -64,7 +64,10 @@ export const verifyBackup = hostAction<VerifyBackupArgs>({
   async apply(ctx, args) {
     const { id, place, how } = args;
     if (await isUntouched(ctx, args))
-      return ctx.log({ en: 'the upgrade did not reach this host', zh: '升级未涉及该主机' });
+      return ctx.log({
+        en: 'this host was not upgraded, so it has no backup to verify',
+        zh: '升级未涉及该主机',
+      });
     const note = (wrong: string[]) =>
       backupStore().noteVerification(
         id,

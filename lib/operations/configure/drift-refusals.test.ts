@@ -38,7 +38,7 @@ describe('writing the stored documents back', () => {
   ])('is refused when the list of nodes there %s, and leads to Nodes Setup', (_, present) => {
     expect(restoreRefusal(spec, stored, present)).toMatchObject({
       code: 'CONFIG-DRIFT-NODES',
-      detail: { remedy: { en: expect.stringMatching(/Adopt the list.*Nodes Setup/) } },
+      detail: { remedy: { en: expect.stringMatching(/Click “Adopt”.*Nodes Setup/) } },
     });
   });
 

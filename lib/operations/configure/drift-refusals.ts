@@ -19,7 +19,7 @@ function rowsElsewhere({ hosts }: ClusterSpec, documents: Documents): { host: st
 }
 
 const removeOrAdd = {
-  en: 'If a node change in Deck was interrupted, resume or revert it in Nodes Setup. Otherwise you have two options. Remove these nodes with the tool that added them. Or stop the nodes, then add their host in Nodes Setup, using the same node aliases and ports.',
+  en: 'If a node change in Deck was interrupted, resume or revert it in Nodes Setup. Otherwise, either remove these nodes with the tool that added them, or stop them and add their host in Nodes Setup with the same aliases and ports.',
   zh: '若是 Deck 中的节点变更中断所致，请在“节点管理”中继续或撤回该变更；否则请在添加这些节点的地方将其从列表中移除；或停止这些节点，再在“节点管理”中添加该主机，并使用相同的别名和端口。',
 };
 
@@ -41,7 +41,7 @@ function unreadable(unread: readonly Pick<CurrentDocument, 'key' | 'problem'>[])
   const keys = unread.map(({ key }) => key);
   const [{ problem } = {}] = unread;
   return new AppError('CONFIG-DRIFT-UNREAD', {
-    en: `Deck cannot read ${keys.join(', ')}, so it cannot check for drift or resolve it. ${problem?.en ?? ''}`,
+    en: `Deck cannot read ${keys.join(', ')}, so it cannot look for changes made outside Deck or undo them. ${problem?.en ?? ''}`,
     zh: `无法读取 ${keys.join('、')}，因此无法比对或同步。${problem?.zh ?? ''}`,
   });
 }
@@ -63,7 +63,7 @@ export function restoreRefusal(
       elsewhere.length > 0
         ? removeOrAdd
         : {
-            en: 'Adopt the list, then add or remove nodes in Nodes Setup.',
+            en: 'Click “Adopt” to save the cluster’s node list in Deck. Then add or remove nodes in Nodes Setup.',
             zh: '请先采纳该列表，再在“节点管理”中添加或移除节点。',
           },
     ...(elsewhere.length > 0 && { seen: elsewhere.map(({ raw }) => raw).join('\n') }),

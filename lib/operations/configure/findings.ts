@@ -16,7 +16,7 @@ export function overriddenFindings(overridden: readonly Override[] = []): Findin
       zh: `对 ${name} 的修改在 ${alias} 上不会生效，重启后也不会：其启动命令带有 -${name} ${show(value)}。`,
       alias,
       remedy: {
-        en: 'Remove the option from the script or unit that starts the node, then restart the node using that script or unit.',
+        en: 'Remove the option from the script or systemd unit that starts the node. Then restart the node using that script or unit.',
         zh: '请从启动该节点的脚本或服务单元中删除此选项，再用它重启节点。',
       },
     }),
@@ -46,7 +46,7 @@ export function unresolvedMasks({ key, base, text }: DocumentChange): Finding[] 
     .filter((name) => !before.includes(name))
     .map((name) =>
       finding.error('CONFIG-MASK', {
-        en: `${show(name)} in ${key} is set to ***, but Deck has no current value to put in its place.`,
+        en: `${show(name)} in ${key} is set to ***, which stands for a hidden secret. Deck has no stored value for that secret.`,
         zh: `${key} 中 ${show(name)} 的值为 ***，但 Deck 没有可用来替换它的现有值。`,
         file: key,
         remedy: { en: 'Enter the real value, or remove the line.', zh: '请填写实际值，或删除该行。' },

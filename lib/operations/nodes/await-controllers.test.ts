@@ -30,7 +30,7 @@ test('nodes do not change while a controller is away that would keep the old lis
   });
 });
 
-test('the change goes on when the controller is back, and at once when it leaves for good', async () => {
+test('the change goes on when the controller is back, and at once when it leaves permanently', async () => {
   away(['controller2'], []);
   await change(undefined, 600_000);
   away(['controller2']);

@@ -78,7 +78,7 @@ test('the review names the plugins, modules and scripts that each new host gets'
   for (const name of [startup, 'plugins/own', 'modules/own.dos']) expect(copied[0]?.seen).toContain(name);
 });
 
-test('a cluster whose new host dies for good, after everything has gone there, returns to its old one with every row', async () => {
+test('a cluster whose new host dies permanently, after everything has gone there, returns to its old one with every row', async () => {
   registerAction({
     ...replaceFiles,
     apply: async (ctx, args) => {

@@ -119,7 +119,7 @@ test('a controller that a service has started is started by its command on anoth
   expect(retired.map(({ host, args }) => [host, args.unit])).toEqual([['10.0.0.80', start.unit]]);
 });
 
-test('taken back, nodes get their own directories and metadata again, without the host that is gone for good', () => {
+test('taken back, nodes get their own directories and metadata again, without the host that is gone permanently', () => {
   const before = resolveLayout(known.cluster, known.hosts.slice(0, 1));
   const reached = { ...changedSpec(spec, nodeChange), hosts: [...spec.hosts, ...nodeChange.hosts] };
   const cluster = resolveLayout({ ...before, spec: reached }, known.hosts);

@@ -60,8 +60,7 @@ function validate({ facts, input }: It): Finding[] {
   if (home?.untouched) return [];
   if (nodeChange.add.length + nodeChange.remove.length === 0)
     return [finding.error('SETUP-NOTHING', { en: 'There is nothing to change.', zh: '没有任何变更。' })];
-  const en =
-    'This change installs DolphinDB on a host, so the cluster needs a package and a licence in Deck.';
+  const en = 'This change installs DolphinDB on a host. First add the cluster’s package and licence to Deck.';
   const zh = '需要在主机上安装新程序：集群须在 Deck 中指定安装包和授权许可。';
   const fresh = () =>
     changedCluster(
@@ -81,7 +80,7 @@ function validate({ facts, input }: It): Finding[] {
     ...(also.length > 0
       ? [
           finding.error('SETUP-MOVE-ALONE', {
-            en: `A move can only be reverted as a whole. Remove ${also.join(', ')} in a separate change afterwards`,
+            en: `You can only revert all of the moved nodes together. Remove ${also.join(', ')} in a separate change afterwards`,
             zh: `迁移只能整体撤回：请在迁移完成后另行移除 ${also.join('、')}`,
           }),
         ]

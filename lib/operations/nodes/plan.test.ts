@@ -164,7 +164,7 @@ describe('a change of nodes', () => {
     expect(planSteps(plan).filter(({ key }) => key.startsWith('start-controller'))).toHaveLength(3);
   });
 
-  it('leaves a host alone that is dead for good: nothing is stopped there, the leader lets its nodes go, and the record names it', () => {
+  it('leaves a host alone that is dead permanently: nothing is stopped there, the leader lets its nodes go, and the record names it', () => {
     const gone = ['10.0.0.82'];
     const nodeChange = { remove: ['agent3', 'datanode3', 'computenode3'] };
     const more = { facts: { silent: gone } };

@@ -28,7 +28,7 @@ export function revertMoveFindings({ started }: WayHome): Finding[] {
       zh: '节点已在新位置启动过，撤回后此后写入的内容将丢失',
       accept: 'read',
       remedy: {
-        en: 'If all hosts are healthy, resume the change instead. You can move the nodes back afterwards.',
+        en: 'If all hosts are healthy, resume the interrupted run instead of reverting it. You can move the nodes back afterwards.',
         zh: '若所有主机均正常，请继续执行该变更，完成后再将节点迁回。',
       },
     }),
@@ -43,6 +43,6 @@ export const homeConsequence: Text = {
 
 /** The same where the change had only prepared hosts. */
 export const untouchedConsequence: Text = {
-  en: 'The change had only prepared the hosts, so the cluster keeps running unchanged. The installed binaries stay for your next attempt.',
+  en: 'The interrupted run had only prepared the new hosts, so the cluster keeps running unchanged. The installed binaries stay for your next attempt.',
   zh: '该变更仅完成了主机准备，集群保持原状运行。已安装的程序会保留，可供再次变更时使用。',
 };

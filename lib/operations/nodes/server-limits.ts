@@ -9,8 +9,8 @@ import type { SetupFacts } from './gather-facts';
 const MOVE_FIXED = '3.00.4.3';
 
 const remedy = {
-  en: 'Try this change on a copy of the cluster first. Back up your tables yourself, because Deck’s backup contains no table data.',
-  zh: '请先在集群的副本上演练，并备份表数据（Deck 的备份不含表数据）。',
+  en: 'Try this change on a copy of the cluster first. Back up your tables first, because the backup taken during this change contains no table data.',
+  zh: '请先在集群的副本上演练，并备份表数据（本次变更自动创建的备份不含表数据）。',
 };
 
 function undocumented({ cluster: { spec }, nodeChange }: SetupFacts): Finding[] {

@@ -142,7 +142,7 @@ function closedDirectories({ installations }: FoundCluster): TakeOverFinding[] {
     const dir = ownDirectory(at);
     if (at.apart || !host.closed.includes(dir) || wrongUser(host, members).length > 0) return [];
     return finding.error('TAKE-CLOSED', {
-      en: `${host.user} cannot write to ${dir}, where Deck keeps its record and backups.`,
+      en: `${host.user} cannot write to ${dir}, where Deck keeps its own files and backups.`,
       zh: `用户 ${host.user} 对 ${dir} 没有写权限，而 Deck 需在此保存记录和备份。`,
       host: host.address,
       seen: host.name,

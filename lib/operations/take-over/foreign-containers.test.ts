@@ -82,7 +82,7 @@ test('several controllers on one server get an installation each, one agent and 
   expect(found).not.toContain('V-REP-03');
 });
 
-test('what cannot be made anew says why: a directory that is taken, data among the programs, another cluster with the same paths', () => {
+test('what cannot be made again says why: a directory that is taken, data among the programs, another cluster with the same paths', () => {
   const texts = quickProject('dolphindb/dolphindb:v2.00.5');
   expect(rules([host(texts, { closed: [dir] })], 'error')).toEqual(['TAKE-OCCUPIED']);
   const layer = { ...texts, 'cfg/cluster.cfg': 'persistenceDir=/data/ddb\n' };

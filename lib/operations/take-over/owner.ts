@@ -45,7 +45,7 @@ function replaces(names: string[]): Finding {
 }
 
 const lost = finding.info('TAKE-LOST', {
-  en: 'Backups on the hosts will be listed again. The previous Deck’s runs, revisions, metrics and stored passwords cannot be recovered.',
+  en: 'Deck will list the backups that it finds on the hosts. The previous Deck’s runs, revisions, metrics and stored passwords cannot be recovered.',
   zh: '主机上的备份会重新列出。原 Deck 自身保存的任务、配置修订、监控数据和密码无法恢复。',
 });
 

@@ -116,7 +116,7 @@ function remade(apart: NamedInstallation[]): Finding[] {
       accept: 'read',
       seen: locations.join('\n'),
       why: {
-        en: 'Recreating the containers also fixes the V-CMP findings below.',
+        en: 'Recreating the containers also fixes the container problems listed below (codes V-CMP).',
         zh: '下方以 V-CMP 标识的问题会随原容器一并消除。',
       },
       remedy: {

@@ -9,7 +9,7 @@ import type { UpgradeMethod } from './schemas';
 
 const known = inContainers(knownCluster());
 
-/** The actions of a plan, each with arguments that it takes and a preview that speaks of no programs on the host. */
+/** The plan's actions. Each must accept its arguments, and no preview may mention binaries on the host. */
 function actionsOf(plan: Plan): string[] {
   return planSteps(plan).map((step) => {
     const action = allActions.find(({ name }) => name === step.action);
@@ -36,7 +36,7 @@ test.each<UpgradeMethod>(['own', 'rolling'])(
   },
 );
 
-test('the way back brings metadata, configuration and the image of before', () => {
+test('the rollback brings metadata, configuration and the image of before', () => {
   const actions = actionsOf(planRollback(known, { backup: { id: 'b1', settings } }));
   const order = ['stop-controller', 'restore-backup', 'recall-programs', 'start-controller'];
   expect(order.map((name) => actions.indexOf(name))).toEqual(

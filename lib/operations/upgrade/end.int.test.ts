@@ -22,7 +22,7 @@ import { recordState } from './record';
 const hosts = vi.hoisted(() => ({
   has: new Map<string, string | undefined>(),
   replacing: '',
-  /** Hosts whose programs are not those that their marker names. */
+  /** Hosts whose binaries differ from their marker. */
   putBack: [] as string[],
   leader: null as string | null,
   meanwhile: async () => {},
@@ -115,7 +115,7 @@ describe('an upgrade that has stopped nothing yet', () => {
   });
 });
 
-describe('an upgrade that has changed hosts, of which one is lost for good', () => {
+describe('an upgrade that has changed hosts, of which one is lost permanently', () => {
   const lost = addresses[2] as string;
 
   test('is ended as it is by an administrator who types the name; services are released where a host answers', async () => {
@@ -184,7 +184,7 @@ describe('an upgrade that has changed hosts, of which one is lost for good', () 
     expect((await cluster()).packageId).toBe(world.packages[0]);
   });
 
-  test('does not plan the rest anew from what the others have alone', async () => {
+  test('does not plan the rest again from what the others have alone', async () => {
     await failed(untilReplaced);
     hosts.has.delete(lost);
     await expect(beginAccepting(continueUpgrade, which(), anna)).rejects.toMatchObject({
@@ -201,7 +201,7 @@ describe('an upgrade that has changed hosts, of which one is lost for good', () 
   });
 });
 
-describe('the rest of an upgrade, planned anew', () => {
+describe('the rest of an upgrade, planned again', () => {
   const keys = async () => (await review(continueUpgrade, which())).stages.map(({ key }) => key);
   const stops = async () => (await keys()).includes('hold');
 

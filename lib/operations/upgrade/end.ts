@@ -71,7 +71,7 @@ function validate({ cluster: { name }, facts: { view, hosts } }: It): Finding[] 
     ),
     ...held.map(({ host, dir }) =>
       finding.warning('UPGRADE-HELD', {
-        en: 'This host is unreachable. If the host comes back, its services will not start any node until you run this command there:',
+        en: 'This host is unreachable. If the host comes back, its systemd services will not start any node until you run this command there:',
         zh: '该主机没有响应。若其恢复，需先在其上执行以下命令，系统服务才会启动节点：',
         host,
         seen: releasing(dir),

@@ -67,7 +67,7 @@ async function requireGoesOn(tx: Pick<Tx, 'upgrade' | 'runStep'>, runId: string)
     where: { runId, stageKey: LAST_STOP },
     select: { status: true },
   });
-  if (!stops.every(({ status }) => isDone(status))) throw anew();
+  if (!stops.every(({ status }) => isDone(status))) throw startRollbackAgain();
 }
 
 export const upgradeGuard: RunGuard = {
@@ -83,7 +83,7 @@ function over(): AppError {
   });
 }
 
-function anew(): AppError {
+function startRollbackAgain(): AppError {
   return new AppError('ROLLBACK-ANEW', {
     en: 'This rollback was interrupted before all nodes had stopped. Clients may have written data since Deck last checked for new data.',
     zh: '该回退在集群完全停止之前结束：自上次检查新数据以来可能又有写入。',

@@ -144,7 +144,7 @@ describe('an upgrade that has failed', () => {
     expect(page.packages.find(({ fits }) => fits)?.label).toBe('2.00.12.1');
   });
 
-  test('keeps what was stored before its first stop, also when the run is planned anew', async () => {
+  test('keeps what was stored before its first stop, also when the run is planned again', async () => {
     await noteDataState('u2', 'before', stored(1));
     await noteDataState('u2', 'before', stored(9));
     await noteDataState('u2', 'after', stored(2));

@@ -58,7 +58,7 @@ export async function dataStateBefore(upgradeId: string): Promise<DataState> {
   const found = await db().upgrade.findUnique({ where: { id: upgradeId }, select: { dataBefore: true } });
   if (found?.dataBefore) return found.dataBefore as unknown as DataState;
   throw new AppError('NOT-FOUND', {
-    en: 'Deck has no record of the data state before the upgrade.',
+    en: 'Deck cannot tell whether data was written since the upgrade, because it has no record from before the upgrade.',
     zh: '没有升级前数据状态的记录。',
   });
 }

@@ -50,7 +50,7 @@ const said = {
     zh: '停止节点之前，leader 确认没有新数据写入；此后未启动过任何节点。',
   },
   unknown: {
-    en: 'Deck cannot query the cluster for new data. Deck will first compare each host’s metadata with the backup. If the comparison shows any writes, the rollback stops without changing anything.',
+    en: 'The cluster is not responding, so Deck cannot ask whether data was written since the upgrade. Deck will first compare each host’s metadata with the backup. If the comparison shows any writes, the rollback stops without changing anything.',
     zh: '当前无法向集群查询新数据。任务会先将各主机的元数据与备份比对，若有写入则停止且不做任何改动。',
   },
   'not-replaced': {
@@ -58,7 +58,7 @@ const said = {
     zh: '尚未替换任何程序：无需恢复，也不会丢失数据。仅以旧版本启动未运行的节点。',
   },
   'never-started': {
-    en: 'Deck has not started any node on the new version. If there is a backup, Deck compares the hosts with it before changing anything.',
+    en: 'No node has been started on the new version. If a backup was taken, Deck first checks that no data has been written since then.',
     zh: 'Deck 尚未启动过新版本节点。改动之前会将主机现状与备份（如有）比对。',
   },
   kept: {

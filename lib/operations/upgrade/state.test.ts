@@ -88,7 +88,7 @@ describe('what a run has left on a host', () => {
     expect(programs(early, rollback('pending'))).toBe('old');
   });
 
-  test('is not forgotten when the rest is planned anew and ends early', () => {
+  test('is not forgotten when the rest is planned again and ends early', () => {
     const anew = stages(step('take-backup', 'pending'), step('replace-programs', 'pending'));
     expect(hostStates([upgraded, anew])[0]).toMatchObject({ programs: 'new', backup: true });
     const early = stages(step('take-backup', 'succeeded'), step('replace-programs', 'pending'));

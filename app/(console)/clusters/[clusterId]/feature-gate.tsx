@@ -48,7 +48,7 @@ export async function ServerWarnings({ clusterId }: { clusterId: string }) {
     })
     .map((name) => features[name].title);
   const disabled = {
-    en: `The server differs from what Deck expects. Disabled: ${titles.map(({ en }) => en).join('; ')}.`,
+    en: `This DolphinDB version lacks functions that Deck needs, so these features are disabled: ${titles.map(({ en }) => en).join('; ')}.`,
     zh: `服务器与 Deck 的预期不符，已停用：${titles.map(({ zh }) => zh).join('；')}。`,
   };
   const old = oldVersionFindings(report?.nodes.map(({ version }) => version) ?? []);

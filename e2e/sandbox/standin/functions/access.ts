@@ -79,7 +79,7 @@ const objectColumns = (all: Identity[]): Record<string, Value> => {
   };
 };
 
-/** Rights are kept and told, but an administrator may do everything and others nothing. */
+/** Permissions are stored and reported, but only administrator status is enforced. */
 const accessTable = (users: Identity[], groups: Identity[] = []): Value => {
   const groupsOf = ({ user }: Identity) =>
     groups.filter(({ members }) => members?.includes(user)).map((group) => group.user);

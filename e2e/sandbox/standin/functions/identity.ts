@@ -12,7 +12,7 @@ const SENSITIVE = [
   'metricsToken',
 ];
 
-/** Directories that are in force although nobody set them. */
+/** Default directories. */
 function defaults(node: Node): [string, string][] {
   if (node.role === 'controller') return [['dfsMetaDir', metadataDir(node.config, node.homeDir, node.home)]];
   if (node.role !== 'datanode') return [];

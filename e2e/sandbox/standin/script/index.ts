@@ -1,4 +1,4 @@
-/** The script engine of the stand-in: one session of one node. */
+/** The script engine of the simulator: one session of one node. */
 import { Engine, type Env } from './engine.ts';
 import { ScriptError } from './errors.ts';
 import './functions/index.ts';

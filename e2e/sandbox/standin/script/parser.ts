@@ -143,7 +143,7 @@ class StatementParser {
   }
 }
 
-/** The statements of a script; `line://N` in its first line, as the vendor's console sends it, sets the number of the line after it. */
+/** The statements of a script; `line://N` in its first line, as DolphinDB's console sends it, sets the number of the line after it. */
 export function parseScript(source: string): Statement[] {
   const m = /^line:\/\/(\d+)\r?\n/.exec(source);
   return new StatementParser(m ? source.slice(m[0].length) : source, m ? Number(m[1]) : 1).script();

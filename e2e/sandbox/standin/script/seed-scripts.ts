@@ -1,4 +1,4 @@
-/** The scripts of the vendor's high-availability tutorial (steps five and six), as a user pastes them. */
+/** The scripts of DolphinDB's high-availability tutorial (steps five and six), as a user pastes them. */
 export const CREATE = `// 创建存储的数据库和分区表
 login("admin", "123456")
 dbName = "dfs://testDB"

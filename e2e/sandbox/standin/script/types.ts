@@ -73,12 +73,12 @@ export function storageOf(type: number): Storage {
 
 const NAMES = new Map<number, string>(Object.entries(T).map(([name, id]) => [id, name]));
 
-/** The vendor's name of a type id, e.g. 4 -> `INT`. */
+/** DolphinDB's name of a type id, e.g. 4 -> `INT`. */
 export function typeName(type: number): string {
   return NAMES.get(type) ?? `TYPE${type}`;
 }
 
-/** The type id of a vendor's type name, or undefined. */
+/** The type id of a DolphinDB type name, or undefined. */
 export function typeByName(name: string): number | undefined {
   return (T as Record<string, number>)[name.toUpperCase()];
 }

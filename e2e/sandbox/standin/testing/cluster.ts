@@ -19,7 +19,7 @@ import { fileURLToPath } from 'node:url';
 /** Only ends what hangs: no test may break on it, however busy the machine is. */
 const PATIENCE_MS = 5 * 60_000;
 
-/** Installations of the stand-in in a temporary directory, laid out like the vendor's package. */
+/** Installations of the simulator in a temporary directory, laid out like DolphinDB's package. */
 
 const here = dirname(fileURLToPath(import.meta.url));
 const cache = join(here, '../../../../node_modules/.cache/standin');
@@ -76,7 +76,7 @@ export class Sandbox {
     return { server, clusterDemo };
   }
 
-  /** Runs the vendor's start script and returns at once, as that does. */
+  /** Runs DolphinDB's start script and returns at once, as that does. */
   start(installation: Installation, role: 'controller' | 'agent'): void {
     const out = openSync(join(installation.clusterDemo, `${role}.nohup`), 'w');
     const [command = '', ...args] = SCRIPTS[role].split(' ').slice(1);

@@ -146,7 +146,7 @@ function bytesOf(value: Value): number {
   return ArrayBuffer.isView(value.data) ? value.data.byteLength : value.data.length * 16;
 }
 
-/** The session's variables, as the vendor's console lists them. */
+/** The session's variables, as DolphinDB's console lists them. */
 builtin('objs shared', (_, site): Table => {
   const rows = [...site.engine.globals.vars].filter(([, v]) => v.form !== 'functiondef');
   const text = (fn: (name: string, v: Value) => string) =>

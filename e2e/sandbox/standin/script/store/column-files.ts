@@ -11,7 +11,7 @@ interface ReplicaMeta {
   columns: { name: string; type: number }[];
 }
 
-/** Bytes past those written here belong to rows that nobody counts. */
+/** Later bytes belong to uncommitted rows. */
 async function appendBytes(path: string, at: number, bytes: Buffer): Promise<void> {
   const file = await open(path, at === 0 ? 'w' : 'r+');
   try {
