@@ -1,0 +1,84 @@
+import 'server-only';
+import { finding } from '@/lib/make-finding';
+import type { ManifestDatabase } from '@/lib/restore-points/manifest';
+import { stage, stepOn } from '@/lib/runs/steps';
+import { json } from '@/lib/runs/store';
+import type { Case, Operation } from '../operation';
+import type { DrillArgs } from './args';
+import type { DrillReport } from './drill-report';
+import { SourceInput } from './input';
+import { drillDatabase, workspaceIn } from './names';
+import { LONG_STEP_MS } from './plan';
+import { partitionsIn, selectPart, total } from './select';
+import { gatherSource, type Source } from './source';
+import { sourceFindings } from './source-findings';
+
+/** A drill counts as proof for its own cluster, so it reads only that cluster's restore points. */
+const DrillInput = SourceInput.omit({ sourceClusterId: true });
+type DrillInput = Omit<SourceInput, 'sourceClusterId'>;
+
+const databasesOf = ({ input, facts }: Case<DrillInput, Source>): ManifestDatabase[] =>
+  selectPart(facts.manifest, { database: input.database }).filter(({ tables }) => tables.length > 0);
+
+const sizeOf = (database: ManifestDatabase): number => total(partitionsIn([database]), 'bytes');
+
+const nothing = finding.error('DRILL-NOTHING', {
+  en: 'This restore point has no tables to test.',
+  zh: '该恢复点中没有可演练的表。',
+});
+
+const harmless = finding.info('DRILL-SCRATCH', {
+  en: 'Deck restores each database into a temporary one, compares the rows of every partition, and drops it. Live tables are not changed or locked.',
+  zh: 'Deck 将每个数据库恢复到临时库，逐个分区核对行数，然后删除临时库。在用的表不会被修改或锁定。',
+});
+
+/** Proves that a restore point can be restored, and measures how long that takes. */
+export const restoreDrill: Operation<DrillInput, Source> = {
+  kind: 'restore-drill',
+  policy: { effect: 'none', resumeAfter: ['none', 'start-stop'], allowedDuring: [], lane: 'background' },
+  input: DrillInput,
+  title: ({ cluster: { name } }) => ({ en: `Restore drill on ${name}`, zh: `${name} 的恢复演练` }),
+  gatherFacts: gatherSource,
+  validate(it) {
+    const sizes = databasesOf(it).map(sizeOf);
+    const found = sourceFindings(it.cluster, it.input, it.facts, Math.max(0, ...sizes));
+    return [...found, sizes.length > 0 ? harmless : nothing];
+  },
+  plan(it) {
+    const { node, point, dataNodes, directory } = it.facts;
+    const workspace = workspaceIn(directory, 'drill', it.cluster.id);
+    return databasesOf(it).map((each, i) => {
+      const database = each.path;
+      const args: DrillArgs = {
+        ...{ node, point, workspace, dataNodes, database, drillId: it.id },
+        ...{ scratch: drillDatabase(it.id, i), sizeBytes: sizeOf(each) },
+      };
+      const key = `drill:${database}`;
+      const title = { en: `Test the restore of ${database}`, zh: `演练恢复 ${database}` };
+      return stage(key, title, [{ ...stepOn(node, 'drill-database', title, args, LONG_STEP_MS), key }], 1);
+    });
+  },
+  async record(tx, it, run) {
+    const { point, policyId, manifest, node, serverVersion } = it.facts;
+    const report: DrillReport = {
+      ...{
+        requestedBy: run.actor.userName,
+        clusterName: it.cluster.name,
+        nodeAlias: node.alias,
+        serverVersion,
+      },
+      point: {
+        ...{ id: point.id, takenAt: manifest.takenAt, manifestSha256: point.manifestSha256 },
+        ...{ clusterName: manifest.cluster.name, policyName: manifest.policy.name },
+      },
+      results: [],
+    };
+    await tx.restoreDrill.create({
+      data: {
+        ...{ id: it.id, clusterId: it.cluster.id, policyId, restorePointId: point.id, runId: run.id },
+        databases: databasesOf(it).map(({ path }) => path),
+        report: json(report),
+      },
+    });
+  },
+};

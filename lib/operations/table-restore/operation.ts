@@ -1,0 +1,61 @@
+import 'server-only';
+import type { Operation } from '../operation';
+import { gatherRestoreFacts, objectOf, type RestoreFacts } from './facts';
+import { restoreFindings } from './findings';
+import { RestoreInput } from './input';
+import { keptName, planRestore } from './plan';
+import { total } from './select';
+
+/** One row of the review's table. */
+export interface RestoreLine {
+  /** Such as `dfs://db/table`. */
+  target: string;
+  partitions: number;
+  rows: number;
+  bytes: number;
+  replaces: boolean;
+  liveRows?: number | undefined;
+  keptAs?: string | undefined;
+}
+
+export interface RestorePreview {
+  lines: RestoreLine[];
+  nodeAlias: string;
+  directory: string;
+}
+
+/** Restores databases, a table or partitions from a restore point. */
+export const tableRestore: Operation<RestoreInput, RestoreFacts, RestorePreview> = {
+  kind: 'table-restore',
+  policy: {
+    effect: 'change',
+    resumeAfter: ['none', 'start-stop'],
+    allowedDuring: ['open-upgrade'],
+    lane: 'background',
+  },
+  input: RestoreInput,
+  title({ cluster, input: { database, table, partitions } }) {
+    const what = database && (table ? `${database}/${table}` : database);
+    if (!what) return { en: `Restore databases on ${cluster.name}`, zh: `在 ${cluster.name} 上恢复数据库` };
+    return {
+      en: `Restore ${partitions ? 'partitions of ' : ''}${what} on ${cluster.name}`,
+      zh: `在 ${cluster.name} 上恢复 ${what}${partitions ? ' 的分区' : ''}`,
+    };
+  },
+  gatherFacts: gatherRestoreFacts,
+  validate: restoreFindings,
+  plan: planRestore,
+  show: (it) => ({
+    nodeAlias: it.facts.node.alias,
+    directory: it.facts.directory,
+    lines: it.facts.targets.map((target) => ({
+      target: objectOf(target.to),
+      partitions: target.table.partitions.length,
+      rows: total(target.table.partitions, 'rows'),
+      bytes: total(target.table.partitions, 'bytes'),
+      replaces: target.exists,
+      liveRows: target.liveRows,
+      keptAs: it.input.discardReplaced ? undefined : keptName(it, target),
+    })),
+  }),
+};
