@@ -1,0 +1,39 @@
+import type { Metadata } from 'next';
+import { notFound } from 'next/navigation';
+import { RefreshOnRun } from '@/components/live/refresh-on-run';
+import { DrillReport } from '@/components/table-restore/drill-report';
+import { PrintButton } from '@/components/table-restore/print-button';
+import { buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
+import { pageUser } from '@/lib/auth/session';
+import { getT } from '@/lib/i18n/locale';
+import { listDrills } from '@/lib/operations/table-restore/drill-report';
+import { clusterOr404 } from '../../../cluster';
+
+export const metadata: Metadata = { title: 'Restore drill report · 恢复演练报告' };
+
+export default async function DrillPage({
+  params,
+}: {
+  params: Promise<{ clusterId: string; drillId: string }>;
+}) {
+  await pageUser('viewer', params);
+  const { clusterId, drillId } = await params;
+  await clusterOr404(clusterId);
+  const [t, [drill]] = await Promise.all([getT(), listDrills({ clusterId, id: drillId })]);
+  if (!drill) notFound();
+  return (
+    <div className="flex max-w-4xl flex-col gap-3">
+      <RefreshOnRun clusterId={clusterId} />
+      <div className="flex gap-2">
+        <PrintButton />
+        {drill.runId ? (
+          <Link className={buttonClass('plain', true)} href={`/runs/${drill.runId}`}>
+            {t({ en: 'Open the run', zh: '查看任务' })}
+          </Link>
+        ) : null}
+      </div>
+      <DrillReport drill={drill} t={t} />
+    </div>
+  );
+}

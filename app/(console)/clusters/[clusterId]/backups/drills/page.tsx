@@ -1,0 +1,69 @@
+import type { Metadata } from 'next';
+import { RefreshOnRun } from '@/components/live/refresh-on-run';
+import { DrillsTable } from '@/components/table-restore/drills-table';
+import { DrillButton } from '@/components/table-restore/point-buttons';
+import { buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
+import { EmptyState, Panel } from '@/components/ui/panel';
+import { pageUser } from '@/lib/auth/session';
+import { getT } from '@/lib/i18n/locale';
+import { listDrills, newestPoint } from '@/lib/operations/table-restore/drill-report';
+import { hasRole } from '@/lib/roles';
+import type { ClusterPageProps, SearchProps } from '../../../../page-props';
+import { clusterOr404 } from '../../cluster';
+
+export const metadata: Metadata = { title: 'Restore drills · 恢复演练' };
+
+const PAGE_SIZE = 50;
+
+export default async function DrillsPage({ params, searchParams }: ClusterPageProps & SearchProps) {
+  const user = await pageUser('viewer', params);
+  const { id: clusterId } = await clusterOr404((await params).clusterId);
+  const page = Number(/^[1-9]\d{0,4}$/.exec(String((await searchParams).page))?.[0] ?? 1);
+  const [t, drills, point] = await Promise.all([
+    getT(),
+    listDrills({ clusterId }, { skip: (page - 1) * PAGE_SIZE, take: PAGE_SIZE + 1 }),
+    newestPoint({ clusterId }),
+  ]);
+  const base = `/clusters/${clusterId}/backups/drills`;
+  const button = buttonClass('plain', true);
+  const actions = (
+    <>
+      {page > 1 ? (
+        <Link className={button} href={`${base}?page=${page - 1}`}>
+          {t({ en: 'Newer', zh: '较新' })}
+        </Link>
+      ) : null}
+      {drills.length > PAGE_SIZE ? (
+        <Link className={button} href={`${base}?page=${page + 1}`}>
+          {t({ en: 'Older', zh: '更早' })}
+        </Link>
+      ) : null}
+      {point && hasRole(user.role, 'operator') ? (
+        <DrillButton primary clusterId={clusterId} pointId={point.id} />
+      ) : null}
+    </>
+  );
+  return (
+    <Panel title={t({ en: 'Restore drills', zh: '恢复演练' })} actions={actions}>
+      <RefreshOnRun clusterId={clusterId} />
+      {drills.length > 0 ? (
+        <DrillsTable base={base} drills={drills.slice(0, PAGE_SIZE)} t={t} />
+      ) : (
+        <EmptyState
+          title={t({ en: 'No restore drills yet', zh: '还没有恢复演练' })}
+          action={
+            <Link className={buttonClass()} href={`/clusters/${clusterId}/backups/tables`}>
+              {t({ en: 'Go to backup policies', zh: '前往备份策略' })}
+            </Link>
+          }
+        >
+          {t({
+            en: 'A drill proves that a backup can be restored, and measures how long that takes. It does not change live tables. You can schedule drills in a backup policy.',
+            zh: '演练用于验证备份能够恢复，并记录恢复耗时，不会改动在用的表。可以在备份策略中设置定期演练。',
+          })}
+        </EmptyState>
+      )}
+    </Panel>
+  );
+}

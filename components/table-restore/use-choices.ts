@@ -1,0 +1,35 @@
+'use client';
+
+import { useEffect, useState } from 'react';
+import { shownError, useRead } from '@/components/config/requests';
+import type { RestoreChoices } from '@/lib/operations/table-restore/choices';
+
+const PAUSE_MS = 500;
+
+export interface PointDialogProps {
+  clusterId: string;
+  pointId: string;
+  onClose: () => void;
+}
+
+export function useChoices({ clusterId, pointId }: PointDialogProps) {
+  const { data, error } = useRead<RestoreChoices>(
+    ['restore-choices', clusterId, pointId],
+    `/api/clusters/${clusterId}/restore-choices?${new URLSearchParams({ pointId })}`,
+  );
+  return { choices: data, error: error ? shownError(error) : undefined };
+}
+
+/** Returns the input once the user has paused, and undefined until then. Each review queries the cluster and a host. */
+export function useSettled<T>(input: T): T | undefined {
+  const current = JSON.stringify(input);
+  const [settled, setSettled] = useState(current);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(current), PAUSE_MS);
+    return () => clearTimeout(timer);
+  }, [current]);
+  return settled === current ? input : undefined;
+}
+
+/** Leaves out empty fields, so that the operation uses its defaults. */
+export const given = (text: string): string | undefined => text.trim() || undefined;
