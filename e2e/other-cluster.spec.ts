@@ -172,6 +172,7 @@ function questions({ documents, licenceId, packageId }: Known) {
       ['saveBackupPolicyAction', { policy: {} }],
       ['deleteBackupPolicyAction', { policyId: 'none' }],
       ['pinRestorePointAction', { pointId: 'none', pinned: true }],
+      ...['table-restore', 'restore-drill'].map((kind) => operation('begin', kind, { pointId: 'none' })),
       operation('begin', 'move-finalize'),
       operation('begin', 'restore', { ...noBackup, what: ['metadata'] }),
       ['storeKeptAction', { hostId: 'none', dir: solo.installDir, name: 'none' }],

@@ -19,6 +19,8 @@ export type RunKind =
   | 'verify-backup'
   | 'delete-backup'
   | 'restore'
+  | 'table-restore'
+  | 'restore-drill'
   | 'table-backup'
   | 'delete-restore-point'
   | `services-${'install' | 'enable' | 'disable' | 'remove'}`

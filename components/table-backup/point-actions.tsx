@@ -2,6 +2,7 @@
 
 import { useState } from 'react';
 import { type Action, useAction } from '@/components/form/use-action';
+import { DrillButton, RestoreButton } from '@/components/table-restore/point-buttons';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
@@ -28,6 +29,12 @@ export function PointActions({
   return (
     <div className="flex flex-col gap-1">
       <div className="flex flex-wrap gap-1">
+        {status === 'deleting' ? null : (
+          <>
+            <RestoreButton {...{ clusterId, pointId }} />
+            <DrillButton {...{ clusterId, pointId }} />
+          </>
+        )}
         {status === 'deleting' ? null : (
           <Button
             small

@@ -27,6 +27,7 @@ export const clusterPages = [
   '/backups',
   '/backups/tables',
   '/backups/points',
+  '/backups/drills',
   '/upgrade',
   '/upgrade/compatibility',
   '/runs',

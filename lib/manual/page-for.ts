@@ -9,6 +9,7 @@ const PAGES: [pattern: RegExp, page: string][] = [
   [/^\/clusters\/[^/]+\/services/, 'start-stop'],
   [/^\/clusters\/[^/]+\/logs/, 'logs'],
   [/^\/clusters\/[^/]+\/backups\/(tables|points)/, 'table-backups'],
+  [/^\/clusters\/[^/]+\/backups\/drills/, 'table-restore'],
   [/^\/clusters\/[^/]+\/backups/, 'backups'],
   [/^\/clusters\/[^/]+\/licence/, 'licence'],
   [/^\/clusters\/[^/]+\/(upgrade\/)?compatibility/, 'compatibility'],

@@ -58,6 +58,7 @@ import { saveRowsAction } from './nodes/save-rows';
 import { replicaActions } from './replicas/actions';
 import { disableUnit, enableUnit, installUnit, removeUnit } from './services/units';
 import { tableBackupActions } from './table-backup/actions';
+import { tableRestoreActions } from './table-restore/actions';
 import { markInstallation } from './take-over/mark-installation';
 import { checkContainers, copyContainers, endContainers, lendAddresses } from './take-over/old-containers';
 import { checkRollback } from './upgrade/actions/check-rollback';
@@ -158,6 +159,7 @@ export const allActions: readonly Action<unknown>[] = [
   deleteBackup,
   forgetBackup,
   discoverBackups,
+  ...tableRestoreActions,
   ...tableBackupActions,
   markInstallation,
   recordLaunch,

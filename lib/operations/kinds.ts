@@ -14,6 +14,8 @@ import { repairReplicas } from './replicas/repair';
 import { services } from './services/operation';
 import { deletePoint } from './table-backup/delete';
 import { tableBackup } from './table-backup/operation';
+import { restoreDrill } from './table-restore/drill';
+import { tableRestore } from './table-restore/operation';
 import { continueUpgrade } from './upgrade/continue';
 import { end } from './upgrade/end';
 import { finalize } from './upgrade/finalize';
@@ -39,6 +41,8 @@ export const operations = {
   'verify-backup': verify,
   'delete-backup': remove,
   restore,
+  'table-restore': tableRestore,
+  'restore-drill': restoreDrill,
   'table-backup': tableBackup,
   'delete-restore-point': deletePoint,
   'services-install': services('install'),

@@ -9,6 +9,7 @@ export default async function BackupsLayout({ children, params }: ClusterLayoutP
   const tabs = [
     tab('tables', t({ en: 'Protection', zh: '保护状态' })),
     tab('points', t({ en: 'Restore points', zh: '恢复点' })),
+    tab('drills', t({ en: 'Drills', zh: '恢复演练' })),
     { href: base, label: t({ en: 'Metadata', zh: '元数据' }) },
   ];
   return (
