@@ -1,9 +1,12 @@
 import 'server-only';
 import { betterAuth } from 'better-auth';
 import { prismaAdapter } from 'better-auth/adapters/prisma';
+import { APIError, createAuthEndpoint } from 'better-auth/api';
+import { setSessionCookie } from 'better-auth/cookies';
 import { hashPassword, verifyPassword } from 'better-auth/crypto';
 import { nextCookies } from 'better-auth/next-js';
 import { username } from 'better-auth/plugins/username';
+import { z } from 'zod';
 import { databaseProvider, db } from '@/lib/db/client';
 import { env } from '@/lib/env';
 import { turns } from '@/lib/keyed-mutex';
@@ -12,10 +15,23 @@ import { singleton } from '@/lib/singleton';
 import { UserName } from './password';
 import { passwordRules } from './password-rules';
 
-/** Rejects a disabled account only after the password check, so that timing does not reveal it. */
+/** A disabled account gets no session. */
 async function mayBegin({ userId }: { userId: string }): Promise<boolean> {
   return (await db().user.count({ where: { id: userId, disabledAt: null } })) > 0;
 }
+
+/** Starts a session for a user whom lib/sign-in has authenticated. Like every endpoint of the library, it has no HTTP route. */
+const beginSession = createAuthEndpoint(
+  '/begin-session',
+  { method: 'POST', body: z.object({ userId: z.string() }), metadata: { SERVER_ONLY: true } },
+  async (context) => {
+    const { internalAdapter } = context.context;
+    const user = await internalAdapter.findUserById(context.body.userId);
+    const session = user && (await internalAdapter.createSession(user.id));
+    if (!user || !session) throw new APIError('UNAUTHORIZED');
+    await setSessionCookie(context, { session, user });
+  },
+);
 
 function build() {
   // A hash keeps a processor busy for a tenth of a second; many at once would keep those waiting who are signed in.
@@ -53,6 +69,7 @@ function build() {
         maxUsernameLength: 40,
         usernameValidator: (name) => UserName.safeParse(name).success,
       }),
+      { id: 'begin-session', endpoints: { beginSession } },
       nextCookies(),
     ],
   });

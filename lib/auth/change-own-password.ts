@@ -21,7 +21,12 @@ export async function changeOwnPassword(
   const throttled = [`own-password:${userId}`];
   await countTry(throttled);
   const { password } = await auth().$context;
-  const account = await db().account.findFirstOrThrow({ where: { userId, providerId: 'credential' } });
+  const account = await db().account.findFirst({ where: { userId, providerId: 'credential' } });
+  if (!account)
+    throw new AppError('PASSWORD-EXTERNAL', {
+      en: 'You sign in with your company account. Change its password in your company’s system.',
+      zh: '您使用企业账户登录，请在企业系统中修改密码。',
+    });
   const right = await password.verify({ hash: account.password ?? '', password: input.current });
   if (!right) {
     throw new AppError('PASSWORD-WRONG', {

@@ -1,11 +1,11 @@
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { db } from '@/lib/db/client';
+import { signIn } from '@/lib/sign-in/sign-in';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { auth } from './auth';
 import { changeOwnPassword } from './change-own-password';
 import { createFirstAdministrator, createUser } from './create-user';
 import { currentUser } from './session';
-import { signIn } from './sign-in';
 import { deleteUser, updateUser } from './update-user';
 
 const hashing = vi.hoisted(() => ({ now: 0, most: 0, verified: 0 }));

@@ -44,6 +44,14 @@ export function countTry(keys: string[], now = new Date()): Promise<void> {
   });
 }
 
+/** Takes back an attempt whose password could not be checked. */
+export async function refundTry(keys: string[]): Promise<void> {
+  await db().signInThrottle.updateMany({
+    where: { key: { in: keys }, failures: { gt: 0 } },
+    data: { failures: { decrement: 1 }, blockedUntil: null },
+  });
+}
+
 /** Forgets the tries of the keys. */
 export async function forgetTries(keys: string[], tx: Tx = db()): Promise<void> {
   await tx.signInThrottle.deleteMany({ where: { key: { in: keys } } });

@@ -1,23 +1,56 @@
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import { AuthForm } from '@/components/shell/auth-form';
+import { buttonClass } from '@/components/ui/button';
+import { ErrorNotice } from '@/components/ui/error-notice';
 import { needsFirstUser } from '@/lib/auth/create-user';
 import { wayBack } from '@/lib/auth/return-url';
 import { currentUser } from '@/lib/auth/session';
+import { env } from '@/lib/env';
+import { getT } from '@/lib/i18n/locale';
+import { oidcFailure } from '@/lib/sign-in/oidc/flow';
+import { providerView } from '@/lib/sign-in/providers';
 import { signInAction } from '../actions';
 
 export const metadata: Metadata = { title: 'Sign in · 登录' };
 
-export default async function SignInPage({ searchParams }: { searchParams: Promise<{ back?: unknown }> }) {
+const directoryHint = {
+  en: 'Use your company account or a local Deck account.',
+  zh: '请使用企业账户或 Deck 本地账户登录。',
+};
+
+export default async function SignInPage(props: {
+  searchParams: Promise<{ back?: unknown; failed?: unknown }>;
+}) {
   if (await needsFirstUser()) redirect('/setup');
-  const back = wayBack((await searchParams).back);
+  const query = await props.searchParams;
+  const back = wayBack(query.back);
   if (await currentUser()) redirect(back);
+  const [t, ldap, oidc] = await Promise.all([getT(), providerView('ldap'), providerView('oidc')]);
+  const label = oidc?.config.label;
+  // The provider returns to DECK_URL, so the sign-in's cookie must be set there.
+  const start = new URL(`/sign-in/oidc?back=${encodeURIComponent(back)}`, env().DECK_URL);
   return (
-    <AuthForm
-      action={signInAction}
-      back={back}
-      title={{ en: 'Sign in', zh: '登录' }}
-      button={{ en: 'Sign in', zh: '登录' }}
-    />
+    <div className="flex flex-col gap-4">
+      <AuthForm
+        action={signInAction}
+        back={back}
+        title={{ en: 'Sign in', zh: '登录' }}
+        lead={ldap?.enabled ? directoryHint : undefined}
+        button={{ en: 'Sign in', zh: '登录' }}
+      />
+      {oidc?.enabled ? (
+        <div className="flex flex-col gap-4 border-line border-t pt-4">
+          <ErrorNotice error={query.failed ? await oidcFailure.read() : undefined} />
+          <a href={start.href} className={buttonClass()}>
+            <span className="truncate">
+              {label
+                ? t({ en: `Sign in with ${label}`, zh: `使用 ${label} 登录` })
+                : t({ en: 'Use single sign-on', zh: '使用单点登录' })}
+            </span>
+          </a>
+        </div>
+      ) : null}
+    </div>
   );
 }

@@ -1,0 +1,34 @@
+import type { Metadata } from 'next';
+import { headers } from 'next/headers';
+import { redirect } from 'next/navigation';
+import { SecondStep } from '@/components/sign-in/second-step';
+import { wayBack } from '@/lib/auth/return-url';
+import { currentUser } from '@/lib/auth/session';
+import { waitingUser } from '@/lib/sign-in/steps';
+import { offerAuthenticator } from '@/lib/sign-in/two-factor/enrol';
+import { cancelSignInAction, enrolAtSignInAction, secondStepAction } from './actions';
+
+export const metadata: Metadata = { title: 'Two-factor sign-in · 双重认证' };
+
+export default async function SecondStepPage({
+  searchParams,
+}: {
+  searchParams: Promise<{ back?: unknown }>;
+}) {
+  const back = wayBack((await searchParams).back);
+  const user = await waitingUser();
+  // The page must stay to show the recovery codes. Next renders it again in the action that starts the session,
+  // whose request has no session cookie yet.
+  const stays = user || (await headers()).has('next-action') || (await currentUser());
+  if (!stays) redirect(`/sign-in?back=${encodeURIComponent(back)}`);
+  return (
+    <SecondStep
+      back={back}
+      name={user?.name}
+      offer={user && !user.isEnrolled ? offerAuthenticator(user) : undefined}
+      verify={secondStepAction}
+      enrol={enrolAtSignInAction}
+      cancel={cancelSignInAction}
+    />
+  );
+}

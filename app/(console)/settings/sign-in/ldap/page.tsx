@@ -1,0 +1,24 @@
+import type { Metadata } from 'next';
+import { BackLink } from '@/components/sign-in/back-link';
+import { LdapForm } from '@/components/sign-in/ldap-form';
+import { PageHeader } from '@/components/ui/panel';
+import { pageUser } from '@/lib/auth/session';
+import { getT } from '@/lib/i18n/locale';
+import { providerView } from '@/lib/sign-in/providers';
+import { clusterChoices } from '@/lib/sign-in/queries';
+import { methodNames } from '@/lib/sign-in/words';
+import { saveLdapAction, testLdapAction } from '../actions';
+
+export const metadata: Metadata = { title: 'LDAP · 目录登录' };
+
+export default async function LdapPage() {
+  await pageUser('administrator');
+  const [t, view, clusters] = await Promise.all([getT(), providerView('ldap'), clusterChoices()]);
+  return (
+    <>
+      <BackLink href="/settings/sign-in">{t({ en: 'Sign-in', zh: '登录方式' })}</BackLink>
+      <PageHeader title={t(methodNames.ldap)} />
+      <LdapForm view={view} clusters={clusters} save={saveLdapAction} test={testLdapAction} />
+    </>
+  );
+}

@@ -1,0 +1,45 @@
+import type { Metadata } from 'next';
+import { BackLink } from '@/components/sign-in/back-link';
+import { PolicyForm } from '@/components/sign-in/policy-form';
+import { ProviderPanel } from '@/components/sign-in/provider-panel';
+import { SignInUsers } from '@/components/sign-in/sign-in-users';
+import { PageHeader } from '@/components/ui/panel';
+import { pageUser } from '@/lib/auth/session';
+import { getT } from '@/lib/i18n/locale';
+import { providerView } from '@/lib/sign-in/providers';
+import { listSignInUsers } from '@/lib/sign-in/queries';
+import { twoFactorPolicy } from '@/lib/sign-in/two-factor/policy';
+import { checkUsersAction, resetTwoFactorAction, saveTwoFactorPolicyAction } from './actions';
+
+export const metadata: Metadata = { title: 'Sign-in · 登录方式' };
+
+export default async function SignInSettingsPage() {
+  const user = await pageUser('administrator');
+  const [t, ldap, oidc, policy, users] = await Promise.all([
+    getT(),
+    providerView('ldap'),
+    providerView('oidc'),
+    twoFactorPolicy(),
+    listSignInUsers(),
+  ]);
+  return (
+    <>
+      <BackLink href="/settings">{t({ en: 'Settings', zh: '设置' })}</BackLink>
+      <PageHeader
+        title={t({ en: 'Sign-in', zh: '登录方式' })}
+        lead={t({
+          en: 'Let users sign in with their company accounts. Local users can always sign in, even when the directory is down.',
+          zh: '让用户使用企业账户登录。即使目录服务不可用，本地用户也始终可以登录。',
+        })}
+      />
+      <div className="flex flex-col gap-5">
+        <div className="grid grid-cols-2 gap-5">
+          <ProviderPanel id="ldap" view={ldap} address={ldap?.config.urls} check={checkUsersAction} />
+          <ProviderPanel id="oidc" view={oidc} address={oidc?.config.issuer} check={checkUsersAction} />
+        </div>
+        <PolicyForm value={policy} save={saveTwoFactorPolicyAction} />
+        <SignInUsers rows={users} ownId={user.id} reset={resetTwoFactorAction} />
+      </div>
+    </>
+  );
+}

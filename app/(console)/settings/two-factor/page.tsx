@@ -1,0 +1,39 @@
+import type { Metadata } from 'next';
+import { BackLink } from '@/components/sign-in/back-link';
+import { TwoFactorPanel } from '@/components/sign-in/two-factor-panel';
+import { PageHeader } from '@/components/ui/panel';
+import { pageUser } from '@/lib/auth/session';
+import { getT } from '@/lib/i18n/locale';
+import { ownSignIn } from '@/lib/sign-in/queries';
+import {
+  enrolAuthenticatorAction,
+  offerAuthenticatorAction,
+  renewRecoveryCodesAction,
+  turnOffTwoFactorAction,
+} from './actions';
+
+export const metadata: Metadata = { title: 'Two-factor sign-in · 双重认证' };
+
+export default async function TwoFactorPage() {
+  const user = await pageUser('viewer', 'any');
+  const t = await getT();
+  return (
+    <>
+      <BackLink href="/settings">{t({ en: 'Settings', zh: '设置' })}</BackLink>
+      <PageHeader
+        title={t({ en: 'Two-factor sign-in', zh: '双重认证' })}
+        lead={t({
+          en: 'When you sign in, Deck also asks for a code from an authenticator app on your phone. The app needs no internet connection.',
+          zh: '登录时，Deck 还会要求输入手机上身份验证器显示的验证码。身份验证器无需联网。',
+        })}
+      />
+      <TwoFactorPanel
+        state={await ownSignIn(user.id)}
+        getOffer={offerAuthenticatorAction}
+        enrol={enrolAuthenticatorAction}
+        renew={renewRecoveryCodesAction}
+        turnOff={turnOffTwoFactorAction}
+      />
+    </>
+  );
+}

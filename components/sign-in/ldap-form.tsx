@@ -1,0 +1,115 @@
+'use client';
+
+import { Button } from '@/components/ui/button';
+import { TextField } from '@/components/ui/field';
+import { Panel } from '@/components/ui/panel';
+import { useT } from '@/lib/i18n/client';
+import type { LdapConfig } from '@/lib/sign-in/schemas';
+import { ProviderForm, type ProviderProps } from './provider-form';
+
+const presets = {
+  'Active Directory': {
+    userFilter: '(&(objectCategory=person)(objectClass=user))',
+    nameAttribute: 'sAMAccountName',
+  },
+  OpenLDAP: { userFilter: '(objectClass=person)', nameAttribute: 'uid' },
+};
+const defaults: LdapConfig = {
+  urls: '',
+  ca: '',
+  bindDn: '',
+  userBase: '',
+  groupBase: '',
+  mappings: [],
+  ...presets.OpenLDAP,
+};
+
+export function LdapForm(props: ProviderProps<LdapConfig>) {
+  const t = useT();
+  return (
+    <ProviderForm
+      {...props}
+      defaults={defaults}
+      secretLabel={{ en: 'Bind password', zh: '绑定密码' }}
+      groupExample="cn=dba,ou=groups,dc=example,dc=com"
+      findsUsers
+    >
+      {({ set, field, secretField, caField }) => (
+        <>
+          <Panel title={t({ en: 'Connection', zh: '连接' })}>
+            <div className="grid grid-cols-2 gap-3 p-4">
+              <TextField
+                className="col-span-full"
+                label={t({ en: 'Servers', zh: '服务器' })}
+                help={t({
+                  en: 'Separate several servers with spaces. An ldap:// address always uses StartTLS.',
+                  zh: '多个服务器以空格分隔。ldap:// 地址始终使用 StartTLS。',
+                })}
+                placeholder="ldaps://dc1.example.com ldaps://dc2.example.com"
+                mono
+                required
+                {...field('urls')}
+              />
+              {caField}
+              <TextField
+                label={t({ en: 'Bind DN', zh: '绑定 DN' })}
+                help={t({
+                  en: 'An account that may read users and groups. Leave it empty to search anonymously.',
+                  zh: '有权读取用户和用户组的账户。留空则匿名查询。',
+                })}
+                placeholder="cn=deck,ou=services,dc=example,dc=com"
+                mono
+                autoComplete="off"
+                {...field('bindDn')}
+              />
+              {secretField}
+            </div>
+          </Panel>
+          <Panel
+            title={t({ en: 'Users and groups', zh: '用户和用户组' })}
+            actions={Object.entries(presets).map(([name, preset]) => (
+              <Button key={name} small onClick={() => set(preset)}>
+                {t({ en: `Use ${name} defaults`, zh: `使用 ${name} 默认值` })}
+              </Button>
+            ))}
+          >
+            <div className="grid grid-cols-2 gap-3 p-4">
+              <TextField
+                label={t({ en: 'User base DN', zh: '用户 Base DN' })}
+                placeholder="ou=people,dc=example,dc=com"
+                mono
+                required
+                {...field('userBase')}
+              />
+              <TextField
+                label={t({ en: 'User filter', zh: '用户过滤器' })}
+                mono
+                required
+                {...field('userFilter')}
+              />
+              <TextField
+                label={t({ en: 'User name attribute', zh: '用户名属性' })}
+                help={t({
+                  en: 'Users can also type DOMAIN\\name or their user principal name.',
+                  zh: '用户也可以输入“域\\用户名”或用户主体名称（UPN）。',
+                })}
+                mono
+                required
+                {...field('nameAttribute')}
+              />
+              <TextField
+                label={t({ en: 'Group base DN', zh: '用户组 Base DN' })}
+                help={t({
+                  en: 'Leave it empty to read each user’s memberOf attribute. Nested groups count either way.',
+                  zh: '留空则读取用户的 memberOf 属性。两种方式都支持嵌套组。',
+                })}
+                mono
+                {...field('groupBase')}
+              />
+            </div>
+          </Panel>
+        </>
+      )}
+    </ProviderForm>
+  );
+}

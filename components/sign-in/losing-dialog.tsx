@@ -1,0 +1,33 @@
+'use client';
+
+import { ConfirmDialog } from '@/components/ui/confirm-dialog';
+import { useT } from '@/lib/i18n/client';
+
+interface Props {
+  /** The names of the users. The dialog is open while there are any. */
+  losing: string[];
+  busy: boolean;
+  onClose: () => void;
+  onConfirm: () => void;
+}
+
+/** Asks before saving settings that end users' access. */
+export function LosingDialog({ losing, ...rest }: Props) {
+  const t = useT();
+  return (
+    <ConfirmDialog
+      open={losing.length > 0}
+      {...rest}
+      title={t({ en: 'End the access of these users?', zh: '终止这些用户的访问权限？' })}
+      action={t({ en: 'Save and end access', zh: '保存并终止权限' })}
+    >
+      <p>
+        {t({
+          en: 'With the new settings, these users are signed out and their API tokens are revoked permanently:',
+          zh: '按新的设置，以下用户将退出登录，其 API 令牌将被永久吊销：',
+        })}
+      </p>
+      <p className="mt-2 break-words font-medium">{losing.join(', ')}</p>
+    </ConfirmDialog>
+  );
+}

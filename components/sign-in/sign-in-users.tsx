@@ -1,0 +1,82 @@
+'use client';
+
+import { useState } from 'react';
+import { RemoveDialog } from '@/components/form/remove-dialog';
+import type { Action } from '@/components/form/use-action';
+import { Badge } from '@/components/ui/badge';
+import { Button } from '@/components/ui/button';
+import { Panel } from '@/components/ui/panel';
+import { Table, Td } from '@/components/ui/table';
+import { Time } from '@/components/ui/time';
+import { useT } from '@/lib/i18n/client';
+import type { SignInUser } from '@/lib/sign-in/queries';
+import { methodNames } from '@/lib/sign-in/words';
+
+interface Props {
+  rows: SignInUser[];
+  ownId: string;
+  reset: Action<{ id: string }, void>;
+}
+
+const states = {
+  active: { en: 'active', zh: '有效' },
+  disabled: { en: 'disabled', zh: '已停用' },
+  removed: { en: 'access ended', zh: '权限已终止' },
+};
+
+export function SignInUsers({ rows, ownId, reset }: Props) {
+  const t = useT();
+  const [resetting, setResetting] = useState<SignInUser>();
+  const title = t({ en: 'Users', zh: '用户' });
+  const heads = [
+    t({ en: 'User name', zh: '用户名' }),
+    t({ en: 'Signs in with', zh: '登录方式' }),
+    t({ en: 'State', zh: '状态' }),
+    t({ en: 'Groups last confirmed', zh: '上次确认用户组' }),
+    t({ en: 'Two-factor sign-in', zh: '双重认证' }),
+  ];
+  return (
+    <Panel title={title}>
+      <Table label={title} heads={heads}>
+        {rows.map((row) => (
+          <tr key={row.id}>
+            <Td>{row.name}</Td>
+            <Td>{t(methodNames[row.source])}</Td>
+            <Td>
+              <Badge tone={row.state === 'active' ? 'running' : 'stopped'}>{t(states[row.state])}</Badge>
+            </Td>
+            <Td>{row.confirmedAt ? <Time at={row.confirmedAt} /> : '–'}</Td>
+            <Td>
+              <div className="flex items-center gap-3">
+                {row.hasTwoFactor ? t({ en: 'on', zh: '已开启' }) : t({ en: 'off', zh: '未开启' })}
+                {row.hasTwoFactor && row.id !== ownId ? (
+                  <Button small onClick={() => setResetting(row)}>
+                    {t({ en: 'Reset…', zh: '重置…' })}
+                  </Button>
+                ) : null}
+              </div>
+            </Td>
+          </tr>
+        ))}
+      </Table>
+      <RemoveDialog
+        row={resetting}
+        remove={reset}
+        title={{
+          en: `Reset two-factor sign-in for ${resetting?.name}?`,
+          zh: `重置 ${resetting?.name} 的双重认证？`,
+        }}
+        action={{ en: 'Reset', zh: '重置' }}
+        success={{ en: 'Two-factor sign-in was reset.', zh: '已重置双重认证。' }}
+        onClose={() => setResetting(undefined)}
+      >
+        <p>
+          {t({
+            en: 'The user is signed out, and their authenticator app and recovery codes stop working. Anyone who knows their password can then set up a new app, so confirm who is asking.',
+            zh: '该用户将退出登录，其身份验证器和恢复码随即失效。此后知道其密码的人都能重新设置，请先核实申请人的身份。',
+          })}
+        </p>
+      </RemoveDialog>
+    </Panel>
+  );
+}

@@ -1,0 +1,95 @@
+'use client';
+
+import { useState } from 'react';
+import { type Action, useAction } from '@/components/form/use-action';
+import { Badge } from '@/components/ui/badge';
+import { Button } from '@/components/ui/button';
+import { Dialog } from '@/components/ui/dialog';
+import { ErrorNotice } from '@/components/ui/error-notice';
+import { Panel } from '@/components/ui/panel';
+import { useT } from '@/lib/i18n/client';
+import type { OwnSignIn } from '@/lib/sign-in/queries';
+import type { EnrolInput } from '@/lib/sign-in/schemas';
+import type { Offer } from '@/lib/sign-in/two-factor/enrol';
+import { CodeForm } from './code-form';
+import { EnrolForm } from './enrol-form';
+import { RecoveryCodes } from './recovery-codes';
+
+interface Props {
+  state: OwnSignIn;
+  getOffer: Action<Record<string, never>, Offer>;
+  enrol: Action<EnrolInput, string[]>;
+  renew: Action<{ code: string }, string[]>;
+  turnOff: Action<{ code: string }, void>;
+}
+
+const titles = {
+  enrol: { en: 'Set up an authenticator app', zh: '设置身份验证器' },
+  renew: { en: 'Create new recovery codes', zh: '重新生成恢复码' },
+  off: { en: 'Turn off two-factor sign-in', zh: '关闭双重认证' },
+  codes: { en: 'Recovery codes', zh: '恢复码' },
+};
+type Step = { kind: 'enrol'; offer: Offer } | { kind: 'codes'; codes: string[] } | { kind: 'renew' | 'off' };
+
+export function TwoFactorPanel({ state, getOffer, enrol, renew, turnOff }: Props) {
+  const t = useT();
+  const { hasTwoFactor, isRequired, recoveryCodesLeft: left } = state;
+  const [step, setStep] = useState<Step>();
+  const start = useAction(getOffer, { done: (offer) => setStep({ kind: 'enrol', offer }) });
+  const close = () => setStep(undefined);
+  const showCodes = (codes: string[]) => setStep({ kind: 'codes', codes });
+  return (
+    <Panel className="flex max-w-3xl flex-col items-start gap-3 p-4">
+      <Badge tone={hasTwoFactor ? 'running' : 'stopped'}>
+        {hasTwoFactor ? t({ en: 'on', zh: '已开启' }) : t({ en: 'off', zh: '未开启' })}
+      </Badge>
+      <p>
+        {hasTwoFactor
+          ? t({ en: `Unused recovery codes: ${left}.`, zh: `剩余恢复码：${left} 个。` })
+          : t({
+              en: 'When you turn it on, Deck signs you out of your other browsers.',
+              zh: '开启后，您在其他浏览器中的会话将退出。',
+            })}
+      </p>
+      <ErrorNotice error={start.error} />
+      <div className="flex flex-wrap gap-2">
+        <Button kind={hasTwoFactor ? 'plain' : 'primary'} busy={start.busy} onClick={() => start.run({})}>
+          {hasTwoFactor
+            ? t({ en: 'Replace the app…', zh: '更换身份验证器…' })
+            : t({ en: 'Set up…', zh: '设置…' })}
+        </Button>
+        {hasTwoFactor ? (
+          <>
+            <Button onClick={() => setStep({ kind: 'renew' })}>{t(titles.renew)}…</Button>
+            <Button
+              kind="danger"
+              blocked={
+                isRequired &&
+                t({ en: 'An administrator requires two-factor sign-in.', zh: '管理员要求使用双重认证。' })
+              }
+              onClick={() => setStep({ kind: 'off' })}
+            >
+              {t({ en: 'Turn off…', zh: '关闭…' })}
+            </Button>
+          </>
+        ) : null}
+      </div>
+      <Dialog open={step !== undefined} onClose={close} title={step && t(titles[step.kind])}>
+        {step?.kind === 'enrol' ? (
+          <EnrolForm offer={step.offer} replaces={hasTwoFactor} enrol={enrol} done={showCodes} />
+        ) : null}
+        {step?.kind === 'renew' ? (
+          <CodeForm
+            send={renew}
+            done={showCodes}
+            verb={{ en: 'Replace all recovery codes', zh: '替换全部恢复码' }}
+          />
+        ) : null}
+        {step?.kind === 'off' ? (
+          <CodeForm send={turnOff} done={close} verb={{ en: 'Turn off', zh: '关闭' }} />
+        ) : null}
+        {step?.kind === 'codes' ? <RecoveryCodes codes={step.codes} done={close} /> : null}
+      </Dialog>
+    </Panel>
+  );
+}

@@ -1,0 +1,56 @@
+import { show } from '@/lib/config/show';
+import { AppError } from '@/lib/errors';
+
+/** Explains why a connection to a directory or provider failed. */
+export function connectionError(address: string, thrown: unknown): AppError {
+  // fetch wraps the socket's error.
+  const error = ((thrown as Error).cause ?? thrown) as NodeJS.ErrnoException;
+  const code = typeof error.code === 'string' ? error.code : '';
+  const seen = show(error.message || code);
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
+    return new AppError('SIGN-IN-CERTIFICATE', {
+      en: `The certificate of ${address} was issued for another name.`,
+      zh: `${address} 的证书是为其他名称签发的。`,
+      seen: error.message.slice(0, 400),
+      remedy: { en: 'Use a host name that the certificate lists.', zh: '请使用证书中列出的主机名。' },
+    });
+  if (/^CERT_(HAS_EXPIRED|NOT_YET_VALID)/.test(code))
+    return new AppError('SIGN-IN-CERTIFICATE', {
+      en: `The certificate of ${address} has expired or is not valid yet.`,
+      zh: `${address} 的证书已过期或尚未生效。`,
+      seen,
+      remedy: {
+        en: 'Renew the certificate, or correct Deck’s clock.',
+        zh: '请更新证书，或校准 Deck 的时钟。',
+      },
+    });
+  if (/CERT|UNABLE_TO_VERIFY|INVALID_CA/.test(code))
+    return new AppError('SIGN-IN-CERTIFICATE', {
+      en: `Deck does not trust the certificate of ${address}.`,
+      zh: `Deck 不信任 ${address} 的证书。`,
+      seen,
+      remedy: {
+        en: 'Paste the certificates of your root CA and any intermediate CA into the CA certificate field.',
+        zh: '请将根 CA 及中间 CA 的证书粘贴到“CA 证书”中。',
+      },
+    });
+  if (/^ERR_SSL|^EPROTO$|^ECONNRESET$/.test(code) || /Connection closed|Socket error/.test(error.message))
+    return new AppError('SIGN-IN-UNREACHABLE', {
+      en: `${address} closed the connection, or does not use TLS as expected.`,
+      zh: `${address} 关闭了连接，或未按预期使用 TLS。`,
+      seen,
+      remedy: {
+        en: 'Check that the scheme matches the port. The usual ports are 636 for ldaps://, 389 for ldap:// and 443 for https://.',
+        zh: '请确认协议与端口匹配。通常 ldaps:// 使用 636，ldap:// 使用 389，https:// 使用 443。',
+      },
+    });
+  return new AppError('SIGN-IN-UNREACHABLE', {
+    en: `Deck cannot reach ${address}, or it did not respond in time.`,
+    zh: `Deck 无法连接 ${address}，或对方未及时响应。`,
+    seen,
+    remedy: {
+      en: 'Check the host name, the port and the firewall between Deck and the server.',
+      zh: '请检查主机名、端口以及 Deck 与该服务器之间的防火墙。',
+    },
+  });
+}

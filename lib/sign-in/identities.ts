@@ -1,0 +1,160 @@
+import 'server-only';
+import { randomUUID } from 'node:crypto';
+import { NO_ROLE } from '@/lib/access';
+import { type Actor, about, writeAudit } from '@/lib/audit/write';
+import { accessChanged, storeAccess } from '@/lib/auth/grants';
+import { show } from '@/lib/config/show';
+import { db, type Tx } from '@/lib/db/client';
+import { AppError } from '@/lib/errors';
+import { endAccess, type Loss } from './end-access';
+import { accessFor } from './mapping';
+import { providerNames } from './providers';
+import type { Mapping, ProviderId } from './schemas';
+import { encryptFor } from './secrets';
+
+/** Someone whom a directory or provider has just authenticated. */
+export interface Identity {
+  source: ProviderId;
+  subject: string;
+  name: string;
+  groups: string[];
+  refreshToken?: string;
+}
+
+/** An active user of a directory or provider, as Deck last saw them. */
+export interface KnownUser {
+  id: string;
+  name: string;
+  subject: string;
+  groups: string[];
+  refreshTokenSealed: string | null;
+  confirmedAt: Date;
+}
+
+/** What a check found. Groups that are not `confirmed` are the stored ones. */
+export type Checked = { user: KnownUser } & ({ lost: Loss } | { groups: string[]; confirmed: boolean });
+
+export const providerActor = (source: ProviderId): Actor => ({ userName: `Deck (${providerNames[source]})` });
+
+/** Removes what would let one name pass for another: full-width letters, invisible characters and extra spaces. */
+export const cleanName = (name: string): string =>
+  name
+    .normalize('NFKC')
+    .replace(/[\p{Cc}\p{Cf}]/gu, '')
+    .replace(/\s+/g, ' ')
+    .trim()
+    .slice(0, 100);
+
+const nameColumns = (name: string) => ({ name, username: name.toLowerCase(), displayUsername: name });
+
+/** Returns whether the user may have this name. Someone who was removed from the directory gives it up. */
+async function freeName(tx: Tx, name: string, id: string): Promise<boolean> {
+  const holder = await tx.user.findUnique({
+    where: { username: name.toLowerCase() },
+    include: { externalIdentity: true },
+  });
+  if (!holder || holder.id === id) return true;
+  if (!holder.disabledAt || !holder.externalIdentity?.removedAt) return false;
+  await tx.user.update({
+    where: { id: holder.id },
+    data: nameColumns(`${holder.name} (${holder.id.slice(0, 8)})`),
+  });
+  return true;
+}
+
+const nameTaken = (name: string) =>
+  new AppError('SIGN-IN-NAME-TAKEN', {
+    en: `Deck already has a different user named ${show(name)}.`,
+    zh: `Deck 中已有另一个名为 ${show(name)} 的用户。`,
+    remedy: {
+      en: 'Sign in as that user, or ask an administrator to delete that user first.',
+      zh: '请以该用户登录，或请管理员先删除该用户。',
+    },
+  });
+
+/**
+ * Creates or updates the user of an identity, with the roles of their groups, and returns the user's id.
+ * Only the subject links the two, so a local user of the same name is never taken over.
+ * Throws SIGN-IN-NO-ROLE, SIGN-IN-NAME-TAKEN and SIGN-IN-DISABLED.
+ */
+export async function admit(identity: Identity, mappings: Mapping[]): Promise<string> {
+  const { source, subject, groups, refreshToken } = identity;
+  const actor = providerActor(source);
+  const access = accessFor(source, mappings, groups);
+  if (!access) {
+    const known = await db().externalIdentity.findUnique({ where: { subject } });
+    if (known) await endAccess(known, 'no-group', actor);
+    throw new AppError('SIGN-IN-NO-ROLE', {
+      en: 'None of your groups has a role in Deck. Ask an administrator for access.',
+      zh: '您所属的用户组在 Deck 中都没有角色，请联系管理员开通权限。',
+    });
+  }
+  const name = cleanName(identity.name) || subject.slice(-40);
+  const { id, changed } = await db().$transaction(async (tx) => {
+    const known = await tx.externalIdentity.findUnique({ where: { subject }, include: { user: true } });
+    const disabledAt = known?.user.disabledAt;
+    if (disabledAt && disabledAt.getTime() !== known.removedAt?.getTime())
+      throw new AppError('SIGN-IN-DISABLED', {
+        en: 'An administrator has disabled your account in Deck.',
+        zh: '您的 Deck 账户已被管理员停用。',
+      });
+    const id = known?.id ?? randomUUID();
+    const isFree = await freeName(tx, name, id);
+    if (known)
+      await tx.user.update({ where: { id }, data: { disabledAt: null, ...(isFree && nameColumns(name)) } });
+    else {
+      if (!isFree) throw nameTaken(name);
+      await tx.user.create({
+        data: { id, source, role: NO_ROLE, email: `${id}@external.deck.invalid`, ...nameColumns(name) },
+      });
+      await writeAudit(tx, actor, { action: 'user.create', ...about('user', id, name) });
+    }
+    if (disabledAt)
+      await writeAudit(tx, actor, {
+        action: 'user.update',
+        ...about('user', id, name),
+        details: { disabled: false },
+      });
+    const data = {
+      groupNames: groups,
+      confirmedAt: new Date(),
+      removedAt: null,
+      refreshTokenSealed: refreshToken ? encryptFor('refreshToken', id, refreshToken) : null,
+    };
+    await tx.externalIdentity.upsert({ where: { id }, create: { id, subject, ...data }, update: data });
+    return { id, changed: await storeAccess(tx, id, access, actor) };
+  });
+  if (changed) await accessChanged(id, actor);
+  return id;
+}
+
+/** Returns the users of a provider who are not disabled. */
+export async function knownUsers(source: ProviderId): Promise<KnownUser[]> {
+  const rows = await db().externalIdentity.findMany({
+    where: { user: { source, disabledAt: null } },
+    include: { user: { select: { name: true } } },
+    orderBy: { id: 'asc' },
+  });
+  return rows.map((row) => ({ ...row, name: row.user.name, groups: row.groupNames as string[] }));
+}
+
+/** Gives a user the roles that a check found, or ends their access. A sign-in since the check started wins. */
+export async function applyCheck(
+  source: ProviderId,
+  mappings: Mapping[],
+  checked: Checked,
+  actor: Actor,
+): Promise<void> {
+  const { id, confirmedAt } = checked.user;
+  if ('lost' in checked) return endAccess(checked.user, checked.lost, actor);
+  const access = accessFor(source, mappings, checked.groups);
+  if (!access) return endAccess(checked.user, 'no-group', actor);
+  const changed = await db().$transaction(async (tx) => {
+    const { count } = await tx.externalIdentity.updateMany({
+      where: { id, confirmedAt },
+      data: { groupNames: checked.groups, ...(checked.confirmed && { confirmedAt: new Date() }) },
+    });
+    return count > 0 && storeAccess(tx, id, access, actor);
+  });
+  if (changed) await accessChanged(id, actor);
+}

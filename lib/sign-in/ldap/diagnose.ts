@@ -1,0 +1,106 @@
+import { show } from '@/lib/config/show';
+import { finding } from '@/lib/make-finding';
+import { roleNames } from '@/lib/roles';
+import { mappingsFor } from '../mapping';
+import { type TestReport, tryStep } from '../report';
+import { noUsersVisible } from './check';
+import { type Connection, type Ldap, readEntry, search, serverUrls, withServer } from './connect';
+import { groupReader } from './groups';
+import { findByName, findPeople } from './people';
+
+async function testSettings(connection: Connection, report: TestReport): Promise<void> {
+  const { groupBase, mappings, nameAttribute } = connection.config;
+  const people = await findPeople(connection);
+  if (people.length === 0) throw noUsersVisible();
+  report.passed.push({ en: 'The bind account can read users.', zh: '绑定账户可以读取用户。' });
+  if (people.every(({ name }) => name === ''))
+    report.findings.push(
+      finding.warning('LDAP-NAME-ATTRIBUTE', {
+        en: `The first users that Deck found have no ${nameAttribute} attribute.`,
+        zh: `Deck 查到的前几个用户没有 ${nameAttribute} 属性。`,
+        remedy: {
+          en: 'Use sAMAccountName for Active Directory, and uid for most other directories.',
+          zh: 'Active Directory 请使用 sAMAccountName，其他目录服务通常使用 uid。',
+        },
+      }),
+    );
+  if (groupBase) await search(connection, groupBase, { scope: 'base', attributes: ['1.1'] });
+  for (const group of new Set(mappings.map((mapping) => mapping.group)))
+    if (!(await readEntry(connection, group, ['1.1'])))
+      report.findings.push(
+        finding.warning('LDAP-GROUP', {
+          en: `The group ${show(group)} does not exist, or the bind account may not read it.`,
+          zh: `用户组 ${show(group)} 不存在，或绑定账户无权读取。`,
+        }),
+      );
+}
+
+async function testUser(connection: Connection, typed: string, report: TestReport): Promise<void> {
+  const name = show(typed);
+  const [person, other] = await findByName(connection, typed);
+  const { findings } = report;
+  if (!person || other) {
+    const { nameAttribute } = connection.config;
+    findings.push(
+      other
+        ? finding.error('LDAP-USER', {
+            en: `More than one user is named ${name}, so none of them can sign in. Narrow the user base DN or the user filter.`,
+            zh: `有多个用户名为 ${name}，他们都无法登录。请缩小用户 Base DN 或用户过滤器的范围。`,
+            seen: `${person?.dn}\n${other.dn}`,
+          })
+        : finding.error('LDAP-USER', {
+            en: `No user has ${nameAttribute}=${name}. Check the user base DN, the user filter and the user name attribute.`,
+            zh: `没有 ${nameAttribute}=${name} 的用户。请检查用户 Base DN、用户过滤器和用户名属性。`,
+          }),
+    );
+    return;
+  }
+  report.passed.push({ en: `Found ${person.dn}.`, zh: `已找到 ${person.dn}。` });
+  report.groups = await groupReader(connection)(person);
+  const applied = mappingsFor('ldap', connection.config.mappings, report.groups);
+  for (const { group, role } of applied)
+    report.passed.push({
+      en: `${name} gets the ${role} role from ${group}.`,
+      zh: `${name} 通过 ${group} 获得“${roleNames[role].zh}”角色。`,
+    });
+  if (person.disabled)
+    findings.push(
+      finding.error('LDAP-USER', {
+        en: `The account of ${name} is disabled or has expired in the directory.`,
+        zh: `${name} 的账户在目录中已停用或已过期。`,
+      }),
+    );
+  if (applied.length === 0)
+    findings.push(
+      finding.error('SIGN-IN-NO-ROLE', {
+        en: `${name} is in no group that has a role, and cannot sign in.`,
+        zh: `${name} 不属于任何已分配角色的用户组，无法登录。`,
+        remedy: {
+          en: 'Give one of the user’s groups a role. If groups are missing from the list, enter or correct the group base DN.',
+          zh: '请为该用户所属的某个组分配角色。如果列出的用户组不全，请填写或更正用户组 Base DN。',
+        },
+      }),
+    );
+}
+
+/** Tests every server, and on the first one that works, the searches and the groups of `user`. */
+export async function diagnoseLdap(config: Ldap, user?: string): Promise<TestReport> {
+  const report: TestReport = { passed: [], findings: [] };
+  let searched = false;
+  for (const url of serverUrls(config)) {
+    await tryStep(report, () =>
+      withServer(url, config, async (connection) => {
+        report.passed.push({
+          en: `${url} has a trusted certificate and accepts the bind account.`,
+          zh: `${url} 的证书可信，绑定成功。`,
+        });
+        if (searched) return;
+        searched = true;
+        await testSettings(connection, report);
+        if (user) await testUser(connection, user, report);
+      }),
+    );
+    if (report.findings.some(({ rule }) => rule === 'LDAP-BIND')) break;
+  }
+  return report;
+}

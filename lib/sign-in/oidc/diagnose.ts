@@ -1,0 +1,89 @@
+import 'server-only';
+import { show } from '@/lib/config/show';
+import { AppError } from '@/lib/errors';
+import { finding } from '@/lib/make-finding';
+import { type TestReport, tryStep } from '../report';
+import { signingKeys } from './claims';
+import {
+  authorizationUrl,
+  discover,
+  oauthError,
+  type Provider,
+  redeemCode,
+  redirectUri,
+  scopesOf,
+} from './client';
+import { newChallenge } from './flow';
+import { type Oidc, request } from './request';
+
+/** A provider that accepts the request, and may show no page, reports at the redirect URI that nobody is signed in. */
+async function testRedirect(provider: Provider, report: TestReport): Promise<void> {
+  const url = await authorizationUrl(provider, newChallenge());
+  url.searchParams.set('prompt', 'none');
+  const { status, location } = await request(provider.config, url.href);
+  const query = location?.startsWith(redirectUri()) ? new URL(location).searchParams : undefined;
+  if (!query) {
+    const text = {
+      en: `The provider did not confirm the redirect URI. Register exactly ${redirectUri()} for this client.`,
+      zh: `身份提供方未确认回调地址。请为该客户端准确登记 ${redirectUri()}。`,
+      seen: `HTTP ${status}`,
+    };
+    report.findings.push(
+      status >= 400 ? finding.error('OIDC-REDIRECT', text) : finding.warning('OIDC-REDIRECT', text),
+    );
+    return;
+  }
+  if (!/_required$/.test(query.get('error') ?? 'login_required'))
+    throw new AppError('OIDC-DENIED', {
+      en: 'The provider rejected the sign-in request. Check the scopes and the client’s settings.',
+      zh: '身份提供方拒绝了登录请求。请检查 Scope 和客户端设置。',
+      seen: oauthError(Object.fromEntries(query)),
+    });
+  report.passed.push({ en: 'The provider accepts the redirect URI.', zh: '身份提供方已接受回调地址。' });
+}
+
+function testOffers(provider: Provider, { findings }: TestReport): void {
+  const { claims_supported: claims, grant_types_supported: grants } = provider.metadata;
+  const { groupsClaim } = provider.config;
+  if (claims && !claims.some((claim) => claim === groupsClaim || groupsClaim.startsWith(`${claim}.`)))
+    findings.push(
+      finding.warning('OIDC-GROUPS', {
+        en: `The provider does not list the claim ${show(groupsClaim)}. Make sure that it sends this claim to Deck.`,
+        zh: `身份提供方未列出声明 ${show(groupsClaim)}。请确认它会向 Deck 发送该声明。`,
+        seen: claims.join(', '),
+      }),
+    );
+  if (!scopesOf(provider).includes('offline_access') || grants?.includes('refresh_token') === false)
+    findings.push(
+      finding.warning('OIDC-REFRESH', {
+        en: 'Deck may get no lasting refresh token. Without one, it cannot notice that a user was removed until their session ends.',
+        zh: 'Deck 可能无法获得长期有效的刷新令牌。没有刷新令牌时，Deck 在会话结束前无法发现用户已被移除。',
+        remedy: {
+          en: 'Allow the offline_access scope and the refresh token grant for this client.',
+          zh: '请为该客户端开放 offline_access 和刷新令牌模式。',
+        },
+      }),
+    );
+}
+
+/** Tests everything that needs no user: discovery, keys, the client's secret and the redirect URI. */
+export async function diagnoseOidc(config: Oidc): Promise<TestReport> {
+  const report: TestReport = { passed: [], findings: [] };
+  await tryStep(report, async () => {
+    const provider = await discover(config);
+    await signingKeys(provider);
+    report.passed.push({
+      en: 'Deck read the provider’s discovery document and signing keys.',
+      zh: '已读取身份提供方的发现文档和签名密钥。',
+    });
+    testOffers(provider, report);
+    // Providers authenticate the client before they reject the made-up code.
+    await redeemCode(provider, 'deck-test', newChallenge().codeVerifier);
+    report.passed.push({
+      en: 'The provider did not reject the client ID and secret.',
+      zh: '身份提供方未拒绝客户端 ID 和密钥。',
+    });
+    await testRedirect(provider, report);
+  });
+  return report;
+}

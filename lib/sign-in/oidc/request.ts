@@ -1,0 +1,57 @@
+import { fetch } from 'undici';
+import { isLoopback } from '@/lib/auth/setup-token';
+import { proxyDispatcher } from '@/lib/proxy';
+import { connectionError } from '../connection-error';
+import type { OidcConfig, WithSecret } from '../schemas';
+
+const REQUEST_MS = 10_000;
+
+export type Oidc = WithSecret<OidcConfig>;
+
+export interface Reply {
+  status: number;
+  location: string | null;
+  /** Empty unless the body is a JSON object. */
+  json: Record<string, unknown>;
+}
+
+/** Returns whether secrets may go to this address: HTTPS, or HTTP that stays on this machine. */
+export function isSafeUrl(text: unknown): text is string {
+  if (typeof text !== 'string' || !URL.canParse(text)) return false;
+  const { protocol, hostname, username, password } = new URL(text);
+  if (username || password) return false;
+  return protocol === 'https:' || (protocol === 'http:' && isLoopback(hostname.replace(/^\[|\]$/g, '')));
+}
+
+function objectIn(text: string): Record<string, unknown> {
+  try {
+    return Object(JSON.parse(text));
+  } catch {
+    return {};
+  }
+}
+
+/** Sends a request to the provider, with its CA and a deadline, and follows no redirect. Throws SIGN-IN-UNREACHABLE and SIGN-IN-CERTIFICATE. */
+export async function request(
+  { ca }: OidcConfig,
+  url: string,
+  { body, headers }: { body?: URLSearchParams; headers?: Record<string, string> } = {},
+): Promise<Reply> {
+  const dispatcher = proxyDispatcher(ca);
+  try {
+    const response = await fetch(url, {
+      method: body ? 'POST' : 'GET',
+      body: body?.toString(),
+      headers,
+      dispatcher,
+      redirect: 'manual',
+      signal: AbortSignal.timeout(REQUEST_MS),
+    });
+    const json = objectIn(await response.text());
+    return { status: response.status, location: response.headers.get('location'), json };
+  } catch (error) {
+    throw connectionError(new URL(url).origin, error);
+  } finally {
+    await dispatcher.destroy();
+  }
+}

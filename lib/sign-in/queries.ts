@@ -1,0 +1,57 @@
+import 'server-only';
+import { db } from '@/lib/db/client';
+import type { ProviderId } from './schemas';
+import { mustUseTwoFactor } from './two-factor/policy';
+
+export interface SignInUser {
+  id: string;
+  name: string;
+  source: ProviderId | 'local';
+  hasTwoFactor: boolean;
+  /** `removed`: Deck disabled the user, because the directory or provider no longer confirms them. */
+  state: 'active' | 'disabled' | 'removed';
+  confirmedAt?: string;
+}
+
+/** Returns how each user signs in. */
+export async function listSignInUsers(): Promise<SignInUser[]> {
+  const users = await db().user.findMany({
+    include: {
+      twoFactor: { select: { id: true } },
+      externalIdentity: { select: { confirmedAt: true, removedAt: true } },
+    },
+    orderBy: { username: 'asc' },
+  });
+  return users.map(({ id, name, source, disabledAt, twoFactor, externalIdentity }) => {
+    const isRemoved = disabledAt?.getTime() === externalIdentity?.removedAt?.getTime();
+    return {
+      id,
+      name,
+      source: source as SignInUser['source'],
+      hasTwoFactor: twoFactor !== null,
+      state: disabledAt ? (isRemoved ? 'removed' : 'disabled') : 'active',
+      confirmedAt: externalIdentity?.confirmedAt.toISOString(),
+    };
+  });
+}
+
+export interface OwnSignIn {
+  source: string;
+  hasTwoFactor: boolean;
+  isRequired: boolean;
+  recoveryCodesLeft: number;
+}
+
+export async function ownSignIn(id: string): Promise<OwnSignIn> {
+  const { source } = await db().user.findUniqueOrThrow({ where: { id } });
+  return {
+    source,
+    hasTwoFactor: (await db().twoFactor.count({ where: { id } })) > 0,
+    isRequired: await mustUseTwoFactor(source),
+    recoveryCodesLeft: await db().recoveryCode.count({ where: { userId: id } }),
+  };
+}
+
+/** Returns the clusters that a group's role can name. */
+export const clusterChoices = (): Promise<{ id: string; name: string }[]> =>
+  db().cluster.findMany({ select: { id: true, name: true }, orderBy: { name: 'asc' } });

@@ -1,0 +1,37 @@
+import { randomUUID } from 'node:crypto';
+import { whileSignedIn } from '@/lib/auth/streams';
+import { db } from '@/lib/db/client';
+
+/** The cookies of the browser whose request a test is in. */
+export const jar = new Map<string, string>();
+
+/** Stands in for `next/headers`: `vi.mock('next/headers', () => import('@/lib/testing/sign-in/browser').then((m) => m.nextHeaders))`. */
+export const nextHeaders = {
+  headers: async () => new Headers({ 'x-forwarded-for': '10.1.1.1' }),
+  cookies: async () => ({
+    get: (name: string) => (jar.has(name) ? { value: jar.get(name) } : undefined),
+    set: (name: string, value: string) => jar.set(name, value),
+  }),
+};
+
+/** Returns what a promise gives, or the code of its error. */
+export const orCode = <T>(promise: Promise<T>): Promise<T | string> =>
+  promise.catch((error: Error & { code?: string }) => error.code ?? String(error));
+
+export const userNamed = (username: string) => db().user.findUniqueOrThrow({ where: { username } });
+
+export const sessionsOf = (username: string): Promise<number> =>
+  db().session.count({ where: { user: { username } } });
+
+/** Gives a signed-in user an API token and an open stream. Returns a function that lists which of the three they still have. */
+export async function equip(username: string): Promise<() => Promise<string[]>> {
+  const { id } = await userNamed(username);
+  const stream = whileSignedIn({ id, sessionId: 'tab' });
+  const data = { ownerId: id, name: 'script', hash: randomUUID(), role: 'viewer', expiresAt: new Date(4e12) };
+  const token = await db().apiToken.create({ data });
+  return async () => [
+    ...((await sessionsOf(username)) > 0 ? ['session'] : []),
+    ...(stream.aborted ? [] : ['stream']),
+    ...((await db().apiToken.count({ where: { id: token.id, revokedAt: null } })) > 0 ? ['token'] : []),
+  ];
+}
