@@ -23,6 +23,7 @@ import { startReplicaJob } from '@/lib/replicas/job';
 import { startConfigurationJob } from '@/lib/revisions/job';
 import { startEngine } from '@/lib/runs/boot';
 import { stopEngine } from '@/lib/runs/shutdown';
+import { startUserChecks } from '@/lib/sign-in/check-users';
 import { announceFailover } from '@/lib/standby/announce-failover';
 import { becomeActive, type Term } from '@/lib/standby/election';
 import { startHeartbeat } from '@/lib/standby/heartbeat';
@@ -81,6 +82,7 @@ async function bringUp(): Promise<void> {
   startProtection();
   startDailyBackup();
   startAuditForwarding();
+  startUserChecks();
   await announceSetupToken();
   endOnSignals(term);
   term?.open();

@@ -64,6 +64,7 @@ export function tour({ clusterId, hostId, runId }: InstallPaths): string[] {
     '/settings',
     '/settings/tokens',
     '/settings/audit-forwarding',
+    ...['sign-in', 'sign-in/ldap', 'sign-in/oidc', 'two-factor'].map((page) => `/settings/${page}`),
     '/manual/upgrade',
     '/forbidden?needs=administrator',
     '/no-such-page',

@@ -1,10 +1,10 @@
 import 'server-only';
 import { type Dispatcher, fetch, type Response } from 'undici';
+import { proxyDispatcher } from '@/lib/proxy';
 import type { Outcome, Preset } from './channel-schemas';
 import type { Notice } from './compose';
 import { hide } from './hide';
 import { isAccepted, webhookRequest } from './presets';
-import { webhookDispatcher } from './proxy';
 
 const readBytes = 4096;
 const lineChars = 200;
@@ -49,7 +49,7 @@ export async function sendWebhook(
   });
   let dispatcher: Dispatcher | undefined;
   try {
-    dispatcher = webhookDispatcher();
+    dispatcher = proxyDispatcher();
     const { url, body, headers } = webhookRequest(preset, target, notice, Date.now());
     const response = await fetch(url, {
       method: 'POST',

@@ -36,6 +36,11 @@ export const serverCommands: Record<string, Command> = {
     takesArgument: true,
     load: async () => (await import('./reset-password')).resetPassword,
   },
+  'reset-two-factor': {
+    flags: ['data'],
+    takesArgument: true,
+    load: async () => (await import('./reset-two-factor')).resetSecondFactor,
+  },
 };
 
 /** Runs one of them. A flag of another command is an error: `backup --dir X` must not quietly use the default directory. */

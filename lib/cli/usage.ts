@@ -6,6 +6,7 @@ export const USAGE = `usage: deck serve [--data DIR] [--host ADDRESS] [--port PO
        deck copy-database [--data DIR] [--force]   copy Deck's data into DECK_DATABASE_URL (stop Deck first)
        deck rotate-key [--data DIR] [--force]   encrypt all secrets with a new key (stop Deck first)
        deck reset-password USER [--data DIR]    read a new password from standard input (stop Deck first)
+       deck reset-two-factor USER [--data DIR]  remove a user's second factor (stop Deck first)
 
        deck status [CLUSTER]                    show the health of all clusters, or the nodes of one
        deck run                                 list the operations and their inputs

@@ -24,6 +24,7 @@ const PAGES: [pattern: RegExp, page: string][] = [
   [/^\/settings\/audit-forwarding/, 'audit-forwarding'],
   [/^\/forbidden/, 'access'],
   [/^\/audit/, 'security'],
+  [/^\/settings\/(sign-in|two-factor)/, 'sign-in'],
   [/^\/settings/, 'running-deck'],
 ];
 

@@ -58,5 +58,6 @@ test('a new encrypted column, or a new user of the key, has to be made known to 
     'installations/sessions/fix-login.ts',
     'secrets/seal.ts',
     'secrets/sealed-values.ts',
+    'sign-in/secrets.ts',
   ]);
 });

@@ -1,8 +1,8 @@
 import 'server-only';
 import { fetch } from 'undici';
-import { webhookDispatcher } from '@/lib/alerts/proxy';
 import { env } from '@/lib/env';
 import { logger } from '@/lib/logger';
+import { proxyDispatcher } from '@/lib/proxy';
 import { onShutdown } from '@/lib/shutdown';
 import { healthz } from '@/lib/status/healthz';
 
@@ -10,7 +10,7 @@ const TIMEOUT_MS = 10_000;
 
 /** Returns why the call failed, without the URL: its path is usually a secret. */
 async function call(url: string): Promise<string | undefined> {
-  const dispatcher = webhookDispatcher();
+  const dispatcher = proxyDispatcher();
   try {
     const { status } = await fetch(url, {
       dispatcher,

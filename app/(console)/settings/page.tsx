@@ -7,6 +7,7 @@ import { MetricsPanel } from '@/components/settings/metrics-panel';
 import { OwnPasswordPanel } from '@/components/settings/own-password-panel';
 import { StatusPanel } from '@/components/settings/status-panel';
 import { UsersPanel } from '@/components/settings/users-panel';
+import { SignInSection } from '@/components/sign-in/sign-in-section';
 import { TokensSection } from '@/components/tokens/tokens-section';
 import { PageHeader } from '@/components/ui/panel';
 import { pageUser } from '@/lib/auth/session';
@@ -45,7 +46,9 @@ export default async function SettingsPage() {
     return (
       <>
         <PageHeader title={t({ en: 'Settings', zh: '设置' })} />
-        <OwnPasswordPanel change={changeOwnPasswordAction} />
+        <SignInSection user={user}>
+          <OwnPasswordPanel change={changeOwnPasswordAction} />
+        </SignInSection>
         <div className="mt-5">
           <TokensSection />
         </div>
@@ -84,7 +87,9 @@ export default async function SettingsPage() {
             remove={deleteUserAction}
           />
         ) : null}
-        <OwnPasswordPanel change={changeOwnPasswordAction} />
+        <SignInSection user={user}>
+          <OwnPasswordPanel change={changeOwnPasswordAction} />
+        </SignInSection>
         <DownloadPanel base={base} images={images} mayEdit={mayManage} save={saveDownloadBaseAction} />
         <StatusPanel value={status} mayEdit={mayManage} save={saveStatusSettingsAction} />
         <ConfigurationPanel
