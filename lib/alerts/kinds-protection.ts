@@ -1,0 +1,67 @@
+import { GRACE_HOURS } from '@/lib/protection/assess';
+
+const hours = { unit: { en: 'h', zh: '小时' }, min: 1, max: 720, step: 1 };
+const warning = { enabled: true, severity: 'warning', threshold: null, forS: 0, clearS: 0 } as const;
+
+/** The alerts about table backups. All are silent for a cluster that has never had a backup policy. */
+export const protectionKinds = {
+  'table-backup-failed': {
+    name: { en: 'Table backup failed', zh: '库表备份失败' },
+    explanation: {
+      en: 'The last backup of a policy failed or could not start. The alert clears when a backup succeeds.',
+      zh: '某个策略最近一次备份失败或未能开始。备份成功后解除。',
+    },
+    remedy: {
+      en: 'Open the run from the cluster’s Backups tab. Fix the cause, then resume the run or back up again.',
+      zh: '请在集群的“备份”页打开该任务，排除原因后继续执行或重新备份。',
+    },
+    standard: warning,
+  },
+  'table-backup-overdue': {
+    name: { en: 'Table backup overdue', zh: '库表备份逾期' },
+    explanation: {
+      en: 'A database still has no new restore point this many hours after its scheduled backup time.',
+      zh: '计划备份时间已过去设定的小时数，数据库仍没有新的恢复点。',
+    },
+    remedy: {
+      en: 'Check the policy on the cluster’s Backups tab, then choose “Back up now”.',
+      zh: '请在集群的“备份”页检查该策略，然后选择“立即备份”。',
+    },
+    limit: hours,
+    standard: { ...warning, severity: 'critical', threshold: GRACE_HOURS.backup },
+  },
+  'restore-drill-failed': {
+    name: { en: 'Restore drill failed', zh: '恢复演练失败' },
+    explanation: {
+      en: 'The last restore drill of a policy failed, so its backups may not be restorable. The alert clears when a drill passes.',
+      zh: '某个策略最近一次恢复演练失败，其备份可能无法恢复。演练通过后解除。',
+    },
+    remedy: {
+      en: 'Read the drill’s report on the cluster’s Backups tab. Take a new backup and run a drill on it.',
+      zh: '请在集群的“备份”页查看演练报告，重新备份后再次演练。',
+    },
+    standard: { ...warning, severity: 'critical' },
+  },
+  'restore-drill-overdue': {
+    name: { en: 'Restore drill overdue', zh: '恢复演练逾期' },
+    explanation: {
+      en: 'A database still has not passed a restore drill this many hours after the scheduled time.',
+      zh: '计划演练时间已过去设定的小时数，数据库仍未通过恢复演练。',
+    },
+    remedy: { en: 'Run a drill from the cluster’s Backups tab.', zh: '请在集群的“备份”页发起演练。' },
+    limit: hours,
+    standard: { ...warning, threshold: GRACE_HOURS.drill },
+  },
+  'database-unprotected': {
+    name: { en: 'Database without a backup policy', zh: '数据库没有备份策略' },
+    explanation: {
+      en: 'No enabled backup policy covers some tables. Deck raises one alert per cluster, and only for clusters that have a policy or a restore point.',
+      zh: '部分表未被任何已启用的备份策略覆盖。每个集群只产生一条告警，且仅针对已有策略或恢复点的集群。',
+    },
+    remedy: {
+      en: 'Add the databases to a policy on the cluster’s Backups tab.',
+      zh: '请在集群的“备份”页将这些数据库加入备份策略。',
+    },
+    standard: warning,
+  },
+} as const;

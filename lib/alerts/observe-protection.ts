@@ -1,0 +1,73 @@
+import { type DatabaseProtection, isOverdue } from '@/lib/protection/assess';
+import type { Attempt } from '@/lib/protection/state';
+import type { Text } from '@/lib/text';
+import type { Observed, Rule, Scene } from './types';
+
+const NAMED = 5;
+const fine: Text = { en: 'Table backups are in order.', zh: '库表备份正常。' };
+const good: Observed = { state: 'good', message: fine, seen: '' };
+
+/** One alert names all affected databases, so that one fault sends one message. */
+function aboutDatabases(databases: DatabaseProtection[], sentence: (names: Text) => Text): Observed[] {
+  const paths = databases.map(({ path }) => path);
+  if (paths.length === 0) return [good];
+  const [first, rest] = [paths.slice(0, NAMED), paths.length - NAMED];
+  const names = {
+    en: `${first.join(', ')}${rest > 0 ? ` and ${rest} more` : ''}`,
+    zh: `${first.join('、')}${rest > 0 ? ` 等 ${paths.length} 个数据库` : ''}`,
+  };
+  return [{ state: 'bad', message: sentence(names), seen: '' }];
+}
+
+/** Only a success clears the alert: a new attempt that is running or was cancelled proves nothing. */
+function aboutAttempt(subject: string, attempt: Attempt | undefined, failed: Text): Observed {
+  if (!attempt || attempt.state === 'succeeded') return { ...good, subject };
+  if (attempt.state !== 'failed') return { ...good, subject, state: 'between' };
+  const { text, code = '' } = attempt.error ?? {};
+  const message = text ? { en: `${failed.en} ${text.en}`, zh: `${failed.zh}${text.zh}` } : failed;
+  return { subject, state: 'bad', message, seen: code };
+}
+
+export function observeProtection(
+  { facts: { protection }, now }: Scene,
+  { kind, threshold }: Rule,
+): Observed[] {
+  if (!protection?.inUse) return [];
+  const { policies, databases } = protection;
+  const late = (field: 'backupDueAt' | 'drillDueAt') =>
+    databases.filter((each) => isOverdue(each[field], threshold ?? 0, now));
+  switch (kind) {
+    case 'table-backup-failed':
+      return policies.map(({ policy: { name }, backup }) =>
+        aboutAttempt(name, backup, {
+          en: `The last backup of policy ${name} failed.`,
+          zh: `策略 ${name} 最近一次备份失败。`,
+        }),
+      );
+    case 'restore-drill-failed':
+      return policies.map(({ policy: { name }, drill }) =>
+        aboutAttempt(name, drill, {
+          en: `The last restore drill of policy ${name} failed.`,
+          zh: `策略 ${name} 最近一次恢复演练失败。`,
+        }),
+      );
+    case 'table-backup-overdue':
+      return aboutDatabases(late('backupDueAt'), ({ en, zh }) => ({
+        en: `The scheduled backup is overdue for ${en}.`,
+        zh: `定时备份已逾期：${zh}。`,
+      }));
+    case 'restore-drill-overdue':
+      return aboutDatabases(late('drillDueAt'), ({ en, zh }) => ({
+        en: `The scheduled restore drill is overdue for ${en}.`,
+        zh: `恢复演练已逾期：${zh}。`,
+      }));
+    default:
+      return aboutDatabases(
+        databases.filter(({ uncovered }) => uncovered.length > 0),
+        ({ en, zh }) => ({
+          en: `No backup policy covers some or all tables of ${en}.`,
+          zh: `以下数据库有表未被备份策略覆盖：${zh}。`,
+        }),
+      );
+  }
+}

@@ -1,0 +1,126 @@
+import { beforeEach, expect, test } from 'vitest';
+import { db } from '@/lib/db/client';
+import { protectionMetricsText } from '@/lib/protection/metrics';
+import { statusWith } from '@/lib/testing/alerts/scene';
+import { newCluster } from '@/lib/testing/runs/database';
+import { withDatabase } from '@/lib/testing/runs/with-database';
+import { policyInput } from '@/lib/testing/table-backups';
+import { Evaluator } from './evaluator';
+
+const HOUR = 3_600_000;
+let clusterId: string;
+let now: number;
+let evaluator: Evaluator;
+
+withDatabase();
+beforeEach(async () => {
+  await db().cluster.deleteMany();
+  clusterId = await newCluster();
+  now = Date.parse('2026-03-20T00:00Z');
+  evaluator = new Evaluator(
+    () => statusWith(clusterId, { datanode1: 'running' }, now),
+    () => now,
+  );
+  const databases = ['dfs://a', 'dfs://b'].map((path) => ({ path, tables: ['t', 'u'], since: now }));
+  await db().knownDatabases.create({ data: { clusterId, databases, checkedAt: new Date(now) } });
+});
+
+async function policy(change = {}): Promise<string> {
+  const data = {
+    ...policyInput(),
+    timeZone: 'UTC',
+    ...change,
+    clusterId,
+    createdBy: 'anna',
+    scheduledSince: new Date(now),
+  };
+  return (await db().backupPolicy.create({ data })).id;
+}
+
+const point = (policyId: string, paths: string[]) =>
+  db().restorePoint.create({
+    data: {
+      ...{
+        id: `p${now}`,
+        clusterId,
+        policyId,
+        hostId: 'h',
+        nodeAlias: 'n',
+        path: '/p',
+        serverVersion: '3.00.2',
+      },
+      ...{
+        hasSettings: false,
+        manifestSha256: '',
+        sizeBytes: 1,
+        newBytes: 1,
+        takenAt: new Date(now),
+        createdBy: 'anna',
+      },
+      databases: paths.map((path) => ({ path, whole: true, tables: [] })),
+    },
+  });
+
+async function run(status: string, kind = 'table-backup'): Promise<string> {
+  const plan = { version: 1, kind, title: { en: '', zh: '' }, stages: [] };
+  return (await db().run.create({ data: { clusterId, kind, plan, status, requestedBy: 'schedule' } })).id;
+}
+
+async function alertsAfter(hours = 0): Promise<string[]> {
+  now += hours * HOUR;
+  for (let round = 0; round < 2; round++) {
+    now += 20_000;
+    await evaluator.evaluate(clusterId);
+  }
+  const open = await db().alert.findMany({ where: { clearedAt: null }, orderBy: { rule: 'asc' } });
+  return open.map(({ message }) => (message as { en: string }).en);
+}
+
+test('unprotected databases raise one alert, and none before the cluster has a policy', async () => {
+  expect(await alertsAfter(1000)).toEqual([]);
+  expect(await protectionMetricsText(now)).toMatch(/^deck_database_has_backup_policy\{.*dfs:\/\/a"\} 0$/m);
+  await policy({ selection: [{ database: 'dfs://a', tables: ['t'] }] });
+  expect(await alertsAfter()).toEqual(['No backup policy covers some or all tables of dfs://a, dfs://b.']);
+  await policy({ name: 'all' });
+  expect(await alertsAfter()).toEqual([]);
+});
+
+test('a database is overdue six hours after its scheduled time, until it has a restore point', async () => {
+  const id = await policy({ cron: '0 2 * * *' });
+  expect(await alertsAfter(7)).toEqual([]);
+  await point(id, ['dfs://a']);
+  expect(await alertsAfter(2)).toEqual(['The scheduled backup is overdue for dfs://b.']);
+  expect(await protectionMetricsText(now)).toMatch(/^deck_table_backup_overdue\{.*dfs:\/\/b"\} 1$/m);
+  await point(id, ['dfs://a', 'dfs://b']);
+  expect(await alertsAfter()).toEqual([]);
+});
+
+test('a failed backup is reported once, until a backup succeeds or the policy is deleted', async () => {
+  const id = await policy();
+  const last = async (status: string) => {
+    await db().backupPolicy.update({ where: { id }, data: { lastRunId: await run(status) } });
+    return alertsAfter();
+  };
+  const failed = ['The last backup of policy nightly failed.'];
+  expect(await last('failed')).toEqual(failed);
+  expect(await last('cancelled')).toEqual(failed);
+  expect(await last('succeeded')).toEqual([]);
+  expect(await last('failed')).toEqual(failed);
+  await db().backupPolicy.delete({ where: { id } });
+  expect(await alertsAfter()).toEqual([]);
+});
+
+test('drills alert when they fail or are overdue, until one passes', async () => {
+  const policyId = await policy({ drillCron: '0 4 1 * *' });
+  const drill = (status: string) =>
+    db().restoreDrill.create({
+      data: { clusterId, policyId, status, databases: ['dfs://a', 'dfs://b'], startedAt: new Date(now) },
+    });
+  await drill('failed');
+  expect(await alertsAfter(14 * 24)).toEqual([
+    'The last restore drill of policy nightly failed.',
+    'The scheduled restore drill is overdue for dfs://a, dfs://b.',
+  ]);
+  await drill('passed');
+  expect(await alertsAfter()).toEqual([]);
+});
