@@ -167,7 +167,9 @@ async function showingForbidden(person: Person): Promise<string[]> {
   for (const each of [...reading, ...surface.layouts.keys()])
     for (const target of person.deck ? [permitted] : [permitted, forbidden]) {
       const { text } = await ask(each, person, target);
-      if (traces.some((trace) => text.includes(trace))) showing.add(each);
+      // A layout may repeat the id from its own address, in the links of its tabs.
+      const shown = surface.layouts.has(each) ? text.replaceAll(`/clusters/${target.clusterId}/`, '') : text;
+      if (traces.some((trace) => shown.includes(trace))) showing.add(each);
     }
   return [...showing];
 }

@@ -26,6 +26,11 @@ test('a user of one cluster sees no other, and queries it with their own Dolphin
     await page.getByLabel('Name').press('Enter');
     await page.waitForURL('**/download');
     hidden = `/clusters/${page.url().split('/').at(-2)}`;
+    await page.goto(page.url().replace(/download$/, 'start'));
+    await page.getByLabel('Run queries with').selectOption('own');
+    await expect(page.getByText('Saved.')).toBeVisible();
+    await page.reload();
+    await expect(page.getByLabel('Run queries with')).toHaveValue('own');
     await page.goto('/settings');
     await expect(warning).toBeVisible();
     await page.getByRole('button', { name: 'Add user' }).click();

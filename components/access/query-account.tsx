@@ -83,24 +83,31 @@ export function LoggedInAs({ clusterId, user, logOut }: LoggedInProps) {
 
 interface SettingProps extends OwnAccountsInput {
   mayTurnOff: boolean;
+  /** Saves without a button. The wizard’s Deploy button would otherwise discard the choice. */
+  atOnce: boolean;
   save: Action<OwnAccountsInput, void>;
 }
 
 /** The cluster's setting for own accounts. */
-export function OwnAccountsPanel({ clusterId, on: saved, mayTurnOff, save }: SettingProps) {
+export function OwnAccountsPanel({ clusterId, on: saved, mayTurnOff, atOnce, save }: SettingProps) {
   const t = useT();
   const router = useRouter();
   const [on, setOn] = useState(saved);
   const { run, busy, error } = useAction(save, {
     success: { en: 'Saved.', zh: '已保存。' },
     done: () => router.refresh(),
+    failed: () => setOn(saved),
   });
+  const choose = (chosen: boolean) => {
+    setOn(chosen);
+    if (atOnce) run({ clusterId, on: chosen });
+  };
   return (
     <Panel title={t({ en: 'Query access', zh: '查询权限' })}>
       <Form className="flex flex-col gap-3 p-4" onSubmit={() => run({ clusterId, on })}>
-        <OwnAccountsField on={on} disabled={saved && !mayTurnOff} onChange={setOn} />
+        <OwnAccountsField on={on} disabled={saved && !mayTurnOff} onChange={choose} />
         <ErrorNotice error={error} />
-        {on === saved ? null : (
+        {on === saved || atOnce ? null : (
           <div className="flex items-center gap-3">
             <Button type="submit" kind="primary" busy={busy}>
               {t({ en: 'Save', zh: '保存' })}

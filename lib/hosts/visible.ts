@@ -52,6 +52,17 @@ function routeTo(host: Stored, hosts: Stored[]): Stored[] {
   return [...route];
 }
 
+/** Returns the ids of all clusters on the machines of a cluster and of some more hosts. */
+export async function neighboursOf(clusterId: string, hostIds: string[]): Promise<string[]> {
+  const hosts = await readHosts();
+  const same = sameMachine(hosts);
+  const own = hosts.filter(
+    ({ id, clusters }) => hostIds.includes(id) || clusters.some((each) => each.clusterId === clusterId),
+  );
+  const shared = hosts.filter((host) => own.some((each) => same(host, each)));
+  return [...new Set(shared.flatMap(({ clusters }) => clusters.map((each) => each.clusterId)))];
+}
+
 export interface UsableHost {
   id: string;
   name: string;

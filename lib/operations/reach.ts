@@ -3,10 +3,7 @@ import { posix } from 'node:path';
 import { type Access, can, notVisible, requireOn } from '@/lib/access';
 import { db } from '@/lib/db/client';
 import { AppError } from '@/lib/errors';
-import { serversOf } from '@/lib/hosts/claims';
-import { forNodes } from '@/lib/hosts/node-address';
-import { usableHosts } from '@/lib/hosts/visible';
-import { serverOf } from '@/lib/topology/claims';
+import { neighboursOf, usableHosts } from '@/lib/hosts/visible';
 import { ClusterSpec } from '@/lib/topology/spec';
 
 /** Returns every string in a JSON value with the name of its field. */
@@ -36,20 +33,20 @@ const expanded = (path: string, aliases: string[]) =>
     posix.resolve('/', each),
   );
 
-async function readClusters() {
+async function readClusters(ids: string[]) {
   const clusters = await db().cluster.findMany({
+    where: { id: { in: ids } },
     select: {
       ...{ id: true, spec: true },
-      hosts: { select: { host: { select: { address: true, nodeAddress: true } } } },
       installations: { select: { dir: true, places: true } },
+      backupPolicies: { select: { directory: true } },
     },
     orderBy: { id: 'asc' },
   });
-  return clusters.map(({ id, spec, hosts, installations }) => ({
+  return clusters.map(({ id, ...stored }) => ({
     id,
-    addresses: hosts.map(({ host }) => forNodes(host).address),
-    aliases: ClusterSpec.safeParse(spec).data?.nodes.map(({ alias }) => alias) ?? [],
-    paths: pathsIn([spec, installations]),
+    aliases: ClusterSpec.safeParse(stored.spec).data?.nodes.map(({ alias }) => alias) ?? [],
+    paths: pathsIn(stored),
   }));
 }
 
@@ -66,21 +63,15 @@ const foreignPath = (path: string) =>
 async function requireOwnPaths(
   access: Access,
   input: { clusterId: string },
-  joining: string[],
+  hostIds: string[],
 ): Promise<void> {
   const wanted = new Set(pathsIn(input));
   if (wanted.size === 0) return;
-  const [clusters, hosts] = await Promise.all([
-    readClusters(),
-    db().host.findMany({ orderBy: { id: 'asc' } }),
-  ]);
+  const clusters = await readClusters(await neighboursOf(input.clusterId, hostIds));
   const own = clusters.find(({ id }) => id === input.clusterId);
   if (!own) return;
-  const known = { servers: serversOf(hosts.map(forNodes)) };
-  const servers = new Set([...own.addresses, ...joining].map((address) => serverOf(known, address)));
   const theirs = clusters
     .filter(({ id }) => !can(access, 'operator', id))
-    .filter(({ addresses }) => addresses.some((address) => servers.has(serverOf(known, address))))
     .flatMap(({ paths, aliases }) =>
       paths.filter((path) => path.startsWith('/')).flatMap((path) => expanded(path, aliases)),
     );
@@ -107,10 +98,10 @@ export async function requireReach(access: Access, input: { clusterId: string })
     if (/clusterIds?$/i.test(field)) requireOn(access, 'operator', id);
   const named = stringsIn(input).filter(([field, text]) => text && /hostIds?$|^(host|address)$/i.test(field));
   const usable = named.length > 0 ? await usableHosts(access, input.clusterId) : [];
-  const addresses = named.map(([field, text]) => {
+  const hostIds = named.map(([field, text]) => {
     const host = usable.find(({ id, address }) => text === (/hostId/i.test(field) ? id : address));
     if (!host) throw notVisible();
-    return host.address;
+    return host.id;
   });
-  await requireOwnPaths(access, input, addresses);
+  await requireOwnPaths(access, input, hostIds);
 }

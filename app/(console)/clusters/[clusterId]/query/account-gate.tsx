@@ -18,7 +18,13 @@ export async function AccountGate({ clusterId, children }: { clusterId: string; 
 }
 
 /** The setting that decides which account runs users' scripts. */
-export async function OwnAccountsSetting({ clusterId }: { clusterId: string }) {
+export async function OwnAccountsSetting({
+  clusterId,
+  atOnce = false,
+}: {
+  clusterId: string;
+  atOnce?: boolean;
+}) {
   const user = await pageUser('operator', { clusterId });
   const { ownAccounts } = await loginState(clusterId, user);
   return (
@@ -27,6 +33,7 @@ export async function OwnAccountsSetting({ clusterId }: { clusterId: string }) {
       clusterId={clusterId}
       on={ownAccounts}
       mayTurnOff={user.role === 'administrator'}
+      atOnce={atOnce}
       save={setOwnAccountsAction}
     />
   );

@@ -34,7 +34,7 @@ async function StartStep({ cluster, done, settled, findings }: StepData) {
         save={updateDraftAction}
         confirm={hasRole(user.role, 'administrator') ? confirmAccountAction : undefined}
       />
-      <OwnAccountsSetting clusterId={cluster.id} />
+      <OwnAccountsSetting clusterId={cluster.id} atOnce={!cluster.deployed} />
       <RunStep
         clusterId={cluster.id}
         until="start"
