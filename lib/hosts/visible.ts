@@ -1,5 +1,5 @@
 import 'server-only';
-import { type Access, can, notVisible, visibleClusters } from '@/lib/access';
+import { type Access, can, visibleClusters } from '@/lib/access';
 import { db } from '@/lib/db/client';
 import type { Prisma } from '@/lib/db/generated/client';
 import { serversOf } from './claims';
@@ -91,11 +91,4 @@ export async function usableHosts(access: Access, clusterId: string): Promise<Us
     !withJumpHosts.some((other) => same(host, other)) &&
     !routeTo(host, hosts).some((hop) => foreign.some((other) => same(hop, other)));
   return hosts.filter((host) => isOwn(host) || isFree(host)).map(shown);
-}
-
-/** Throws NOT-FOUND unless the user may choose all these hosts for the cluster. */
-export async function requireHosts(access: Access, clusterId: string, hostIds: string[]): Promise<void> {
-  if (can(access, 'operator')) return;
-  const usable = new Set((await usableHosts(access, clusterId)).map(({ id }) => id));
-  if (!hostIds.every((id) => usable.has(id))) throw notVisible();
 }
