@@ -34,7 +34,7 @@ function MappingRows({ value, onChange, clusters, example }: Props) {
         const others = (id: string) => clusterIds?.filter((other) => other !== id) ?? [];
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: rows have no id, and all their fields are controlled
-          <div key={index} className="grid grid-cols-[minmax(0,1fr)_9rem_12rem_auto] items-end gap-2">
+          <div key={index} className="grid grid-cols-[minmax(0,1fr)_10rem_14rem_auto] items-end gap-2">
             <TextField
               label={t({ en: 'Group', zh: '用户组' })}
               mono

@@ -26,14 +26,12 @@ async function check(id: ProviderId): Promise<void> {
   if (users.length === 0) return;
   const apply = (mappings: Mapping[], checked: Checked) =>
     applyCheck(id, mappings, checked, providerActor(id));
-  if (id === 'oidc') {
-    const config = await activeProvider(id);
-    if (config) await checkAtProvider(config, users, (checked) => apply(config.mappings, checked));
-  } else {
-    const config = await activeProvider(id);
-    if (config)
-      for (const checked of await checkInDirectory(config, users)) await apply(config.mappings, checked);
-  }
+  const config = await activeProvider(id);
+  // An administrator can enable a user after their provider was turned off.
+  if (!config) for (const user of users) await apply([], { user, lost: 'provider-off' });
+  else if ('issuer' in config)
+    await checkAtProvider(config, users, (checked) => apply(config.mappings, checked));
+  else for (const checked of await checkInDirectory(config, users)) await apply(config.mappings, checked);
 }
 
 /** Checks a provider's users now, and records the outcome for the settings page. A failure removes nobody. */
@@ -48,9 +46,9 @@ export function checkUsers(id: ProviderId): Promise<void> {
   });
 }
 
-/** Checks the users of each provider whose interval has passed. */
+/** Checks a provider's users if its interval has passed. */
 export async function checkWhenDue(id: ProviderId, now = Date.now()): Promise<void> {
-  const row = await db().signInProvider.findFirst({ where: { id, enabled: true } });
+  const row = await db().signInProvider.findUnique({ where: { id } });
   if (!row) return;
   const wait =
     (row.checkError as PublicError | null)?.code === 'LDAP-BIND' ? AFTER_REJECTED_BIND_MS : EVERY_MS[id];

@@ -229,6 +229,10 @@ test('the next server takes over, and settings that end access are saved only wh
   expect(await left()).toEqual(everything);
   await save({}, { enabled: false });
   expect([await left(), await enter('emma')]).toEqual([[], REFUSED]);
+  const { id } = await userNamed('emma');
+  await updateUser({ id, disabled: false }, admin);
+  await checkWhenDue('ldap');
+  expect(await accessOf(id)).toBeUndefined();
 });
 
 test('the bind password is stored encrypted, and is not sent elsewhere unless it is typed again', async () => {

@@ -4,7 +4,7 @@ import { env } from '@/lib/env';
 import { isAppError } from '@/lib/errors';
 import type { Checked, KnownUser } from '../identities';
 import { encryptFor, tryDecrypt } from '../secrets';
-import { type Keys, profileOf, signingKeys, verifyIdToken } from './claims';
+import { type Keys, profileOf, signingKeys, subjectOf, verifyIdToken } from './claims';
 import { discover, type Provider, refresh } from './client';
 import type { Oidc } from './request';
 
@@ -20,6 +20,8 @@ async function checkUser(
   user: KnownUser,
   refreshToken: string,
 ): Promise<Checked> {
+  // A refresh token goes only to the provider that issued it.
+  if (!user.subject.startsWith(subjectOf(provider, ''))) return { user, lost: 'provider-off' };
   const tokens = await refresh(provider, refreshToken);
   if (!tokens) return { user, lost: 'rejected' };
   // Stored before anything else can fail: the provider may no longer accept the old one.
@@ -49,8 +51,9 @@ export async function checkAtProvider(
     try {
       await apply(refreshToken ? await checkUser(provider, keys, user, refreshToken) : unconfirmed(user));
     } catch (error) {
-      if (!isAppError(error) || !['OIDC-RESPONSE', 'OIDC-GROUPS'].includes(error.code)) throw error;
-      if (error.code === 'OIDC-GROUPS') await apply(unconfirmed(user));
+      if (!isAppError(error) || !['OIDC-RESPONSE', 'OIDC-GROUPS', 'OIDC-UNAVAILABLE'].includes(error.code))
+        throw error;
+      if (error.code !== 'OIDC-UNAVAILABLE') await apply(unconfirmed(user));
       failure = error;
     }
   }

@@ -105,7 +105,7 @@ export const oauthError = ({ error, error_description: more }: Record<string, un
 function tokensIn({ status, json }: Reply): Tokens | undefined {
   const { data } = Tokens.safeParse(json);
   if (status === 200 && data) return data;
-  if (json.error === 'invalid_grant' && status < 500 && status !== 429) return undefined;
+  if (json.error === 'invalid_grant') return undefined;
   const seen = `HTTP ${status} ${oauthError(json)}`;
   if (status === 401 || json.error === 'invalid_client' || json.error === 'unauthorized_client')
     throw new AppError('OIDC-CLIENT', {

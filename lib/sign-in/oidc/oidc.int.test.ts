@@ -95,6 +95,7 @@ test('roles follow the groups at the provider, across rotating refresh tokens', 
 test('an outage removes nobody, and a deleted account loses sessions, streams and tokens', async () => {
   await enter('bob');
   const left = await equip('bob');
+  await db().externalIdentity.updateMany({ data: { confirmedAt: new Date(0) } });
   for (const paths of [/./, /^\/token/, /^\/me/, /^\/jwks/]) {
     provider.outage.paths = paths;
     await checkUsers('oidc');

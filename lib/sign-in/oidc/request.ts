@@ -1,5 +1,6 @@
 import { fetch } from 'undici';
 import { isLoopback } from '@/lib/auth/setup-token';
+import { AppError, isAppError } from '@/lib/errors';
 import { proxyDispatcher } from '@/lib/proxy';
 import { connectionError } from '../connection-error';
 import type { OidcConfig, WithSecret } from '../schemas';
@@ -31,7 +32,7 @@ function objectIn(text: string): Record<string, unknown> {
   }
 }
 
-/** Sends a request to the provider, with its CA and a deadline, and follows no redirect. Throws SIGN-IN-UNREACHABLE and SIGN-IN-CERTIFICATE. */
+/** Sends a request to the provider, with its CA and a deadline, and follows no redirect. Throws OIDC-UNAVAILABLE, SIGN-IN-UNREACHABLE and SIGN-IN-CERTIFICATE. */
 export async function request(
   { ca }: OidcConfig,
   url: string,
@@ -47,10 +48,16 @@ export async function request(
       redirect: 'manual',
       signal: AbortSignal.timeout(REQUEST_MS),
     });
+    if (response.status >= 500 || response.status === 429)
+      throw new AppError('OIDC-UNAVAILABLE', {
+        en: 'The provider is temporarily unavailable. Try again later.',
+        zh: '身份提供方暂时不可用，请稍后重试。',
+        seen: `HTTP ${response.status}`,
+      });
     const json = objectIn(await response.text());
     return { status: response.status, location: response.headers.get('location'), json };
   } catch (error) {
-    throw connectionError(new URL(url).origin, error);
+    throw isAppError(error) ? error : connectionError(new URL(url).origin, error);
   } finally {
     await dispatcher.destroy();
   }
