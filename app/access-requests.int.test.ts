@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { beforeAll, expect, test, vi } from 'vitest';
-import { signOut } from '@/lib/auth/sign-in';
+import { signOut } from '@/lib/auth/sign-out';
 import { listUsers, updateUser } from '@/lib/auth/update-user';
 import { type RoleName, roles } from '@/lib/roles';
 import { statusHub } from '@/lib/status/hub';
