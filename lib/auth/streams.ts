@@ -1,8 +1,11 @@
 import 'server-only';
 import { singleton } from '@/lib/singleton';
-import type { SessionUser } from './session';
 
-type Reader = Pick<SessionUser, 'id' | 'sessionId'>;
+/** A user in one session. */
+interface Reader {
+  id: string;
+  sessionId: string;
+}
 
 /** By user, then by session. */
 const open = () => singleton('streams-of-users', () => new Map<string, Map<string, AbortController>>());
