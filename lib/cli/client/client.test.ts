@@ -96,7 +96,7 @@ test('an unknown certificate and a redirect end with 5, and a token is not accep
 
 test('encodings, line endings and comments that the cluster cannot store are no differences', async () => {
   write('cluster.cfg', Buffer.from('\uFEFF# 调优\r\n\r\nworkerNum=4\r\n', 'utf16le'));
-  write('agent1/agent.cfg', '\uFEFFmode=agent\nmetricsToken=***\n');
+  write('agent-agent1.cfg', '\uFEFFmode=agent\nmetricsToken=***\n');
   expect((await deck('config diff')).code).toBe(0);
   texts['cluster.cfg'] = 'workerNum=8\n';
   await deck('config pull');
@@ -105,22 +105,22 @@ test('encodings, line endings and comments that the cluster cannot store are no 
 
 test('apply sends only edited files, repeats a lost request with its key, and leaves no secret behind', async () => {
   const before = texts['agent.cfg:agent1'];
-  write('agent1/agent.cfg', 'mode=agent\nmetricsToken=Fresh-secret\n');
+  write('agent-agent1.cfg', 'mode=agent\nmetricsToken=Fresh-secret\n');
   dropResponses = 1;
   const { code, output } = await deck('config apply');
   expect(code).toBe(0);
   const edit = { key: 'agent.cfg:agent1', text: 'mode=agent\r\nmetricsToken=Fresh-secret\r\n' };
   const start = { key: expect.any(String), documents: [{ ...edit, baseHash: `hash of ${before}` }] };
   expect(starts).toEqual([start, starts[0]]);
-  expect(output + read('agent1/agent.cfg')).not.toContain('Fresh-secret');
-  expect(JSON.parse(read('deck-lock.json')).files['agent1/agent.cfg']).toBe(
+  expect(output + read('agent-agent1.cfg')).not.toContain('Fresh-secret');
+  expect(JSON.parse(read('deck-lock.json')).files['agent-agent1.cfg']).toBe(
     sha256('mode=agent\nmetricsToken=***\n'),
   );
 });
 
 test('apply never undoes a change made since the pull, and pull never loses an edit', async () => {
   texts['cluster.cfg'] = 'workerNum=4\nmaxMemSize=2\n';
-  write('agent1/agent.cfg', 'mode=agent\n');
+  write('agent-agent1.cfg', 'mode=agent\n');
   expect(await deck('config apply')).toMatchObject({
     code: 3,
     output: expect.stringContaining('CLIENT-STALE'),
@@ -130,9 +130,9 @@ test('apply never undoes a change made since the pull, and pull never loses an e
   expect([starts, read('cluster.cfg')]).toEqual([[], 'workerNum=6\n']);
   write('cluster.cfg', 'workerNum=4\n');
   expect((await deck('config pull')).code).toBe(0);
-  expect([read('cluster.cfg'), read('agent1/agent.cfg')]).toEqual([texts['cluster.cfg'], 'mode=agent\n']);
+  expect([read('cluster.cfg'), read('agent-agent1.cfg')]).toEqual([texts['cluster.cfg'], 'mode=agent\n']);
   expect((await deck('config apply')).code).toBe(0);
-  write('agent1/agent.cfg', 'mode=agent\nworkerNum=2\n');
+  write('agent-agent1.cfg', 'mode=agent\nworkerNum=2\n');
   expect([(await deck('config apply')).code, starts.length]).toEqual([0, 2]);
 });
 
@@ -149,6 +149,6 @@ test('the file of a removed node blocks apply until a pull deletes it', async ()
   texts = { 'cluster.cfg': 'workerNum=4\n' };
   expect((await deck('config apply')).code).toBe(3);
   await deck('config pull');
-  expect(existsSync(path.join(dir, 'agent1/agent.cfg'))).toBe(false);
+  expect(existsSync(path.join(dir, 'agent-agent1.cfg'))).toBe(false);
   expect((await deck('config diff')).code).toBe(0);
 });

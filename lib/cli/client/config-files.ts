@@ -72,17 +72,8 @@ export function writeLock(directory: string, { cluster, files }: Lock): Promise<
   return writeFiles(directory, { [LOCK_FILE]: `${JSON.stringify({ cluster, files: sorted }, null, 2)}\n` });
 }
 
-/** Lists the config files in a directory and one level below it. */
 async function localFiles(directory: string): Promise<string[]> {
-  const entries = (await readdir(directory, { withFileTypes: true }).catch(ifMissing)) ?? [];
-  const names = await Promise.all(
-    entries.map(async (entry) =>
-      entry.isDirectory() && !entry.name.startsWith('.')
-        ? (await readdir(path.join(directory, entry.name))).map((name) => `${entry.name}/${name}`)
-        : [entry.name],
-    ),
-  );
-  return names.flat().filter(classify).sort();
+  return ((await readdir(directory).catch(ifMissing)) ?? []).filter(classify).sort();
 }
 
 async function compareFile(
@@ -92,7 +83,8 @@ async function compareFile(
   lock: Lock,
 ): Promise<ConfigFile> {
   const { key, kind, alias } = live;
-  const file = alias ? `${alias}/${kind}` : kind;
+  // Names that `deck lint` recognises.
+  const file = alias ? `${path.parse(kind).name}-${alias}.cfg` : kind;
   // The Raft group stores no comments or blank lines, so a local file is free to have them.
   const normalise = (text: string) =>
     ha && isGroupKey(key) ? groupText(key, groupLines(key, text)) : plain(text);

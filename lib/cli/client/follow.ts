@@ -65,7 +65,7 @@ export async function followRun(
       for (const { key, status, title, host } of stages.flatMap(({ steps }) => steps)) {
         if (printed.has(key) || (status !== 'succeeded' && status !== 'skipped')) continue;
         printed.add(key);
-        out.progress(`[${printed.size}/${total}] ${out.t(title)}${host ? ` (${host})` : ''}`);
+        out.progress(`[${printed.size}/${total}] ${out.step(title, host)}`);
       }
       return !active;
     },

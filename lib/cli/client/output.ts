@@ -25,6 +25,12 @@ export class Output {
     return typeof text === 'string' ? text : text[this.locale];
   }
 
+  /** Returns a step's title, with its host unless the title names it. */
+  step(title: Text, host: string | undefined): string {
+    const text = this.t(title);
+    return host && !text.includes(host) ? `${text} (${host})` : text;
+  }
+
   /** Prints for people only. */
   line(text: Text | string): void {
     if (!this.json) process.stdout.write(printable(this.t(text)));

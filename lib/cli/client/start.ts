@@ -50,7 +50,7 @@ async function preview(path: string, input: object, review: Review, context: Con
   if (review.blocked) return { review, exitCode: EXIT.rejected };
   const dryRun = await api.post<DryRun>(`${path}/dry-run`, { input });
   for (const { state, title, host, commands, files, why } of dryRun.steps) {
-    out.line(`[${state}] ${out.t(title)}${host ? ` (${host})` : ''}${why ? `: ${out.t(why.text)}` : ''}`);
+    out.line(`[${state}] ${out.step(title, host)}${why ? `: ${out.t(why.text)}` : ''}`);
     for (const command of commands) out.line(command.replace(/^/gm, '    '));
     for (const file of files) out.line(`${file.path}\n${diffText(file.lines)}`.replace(/^/gm, '    '));
   }
