@@ -204,3 +204,18 @@ test('a freeze and a second approval hold for a token, and a refusal does not us
   expect(await call((await newToken()).secret, approve)).toMatchObject({ state: 'started', runId });
   expect((await ended(runId)).attempt).toBe(2);
 });
+
+test('restore points are listed with their sizes, and pinned only through their own cluster', async () => {
+  const { secret } = await newToken();
+  const tables = [{ name: 'trades', partitions: 2, rows: 5e9, bytes: 7e11 }];
+  const point = { id: 'point-1', hostId: 'h', nodeAlias: 'dn1', path: '/backups', serverVersion: '3.00.2' };
+  const contents = { databases: [{ path: 'dfs://a', tables }], hasSettings: false, manifestSha256: '' };
+  const taken = { sizeBytes: 7e11, newBytes: 0, takenAt: new Date(), createdBy: 'anna' };
+  await db().restorePoint.create({ data: { clusterId, ...point, ...contents, ...taken } });
+  const pin = (id: string) =>
+    call(secret, `POST /clusters/${id}/restore-points/point-1/pin`, { pinned: true });
+  expect((await pin(await newCluster())).status).toBe(404);
+  expect(await pin(clusterId)).toMatchObject({ pinned: true, sizeBytes: 7e11 });
+  const { items } = await call(secret, `GET /clusters/${clusterId}/restore-points`);
+  expect(items).toMatchObject([{ id: 'point-1', databases: [{ tables: [{ rows: 5e9 }] }] }]);
+});

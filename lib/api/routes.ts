@@ -6,19 +6,23 @@ import { clusterRoutes } from './routes/clusters';
 import { configRoutes } from './routes/config';
 import { inventoryRoutes } from './routes/inventory';
 import { operationRoutes } from './routes/operations';
+import { replicaRoutes } from './routes/replicas';
 import { requestRoutes } from './routes/requests';
 import { runRoutes } from './routes/runs';
+import { tableBackupRoutes } from './routes/table-backups';
 import { tokenRoutes } from './routes/token';
 
 /** Every route of /api/v1 except the public /openapi.json. */
 export const apiRoutes: readonly ApiRoute[] = [
   ...tokenRoutes,
   ...clusterRoutes,
+  ...replicaRoutes,
   ...configRoutes,
   ...operationRoutes,
   ...runRoutes,
   ...requestRoutes,
   ...backupRoutes,
+  ...tableBackupRoutes,
   ...inventoryRoutes,
   ...alertRoutes,
   ...auditRoutes,

@@ -1,10 +1,10 @@
 import 'server-only';
 import { z } from 'zod';
 import { listBackups } from '@/lib/operations/backup/store';
-import { shownCluster } from '@/lib/operations/mask-secrets';
 import { Paging, pageNewest, pageOf } from '../paging';
 import { type ApiRoute, route } from '../route';
 import { Time } from '../schemas';
+import { existingCluster } from './existing-cluster';
 
 const Location = z.object({ address: z.string(), path: z.string() });
 
@@ -38,9 +38,6 @@ export const backupRoutes: ApiRoute[] = [
     summary: 'List backups of metadata and configuration, newest first',
     query: Paging,
     response: pageOf(Backup),
-    async handle({ params: { clusterId }, query }) {
-      await shownCluster(clusterId);
-      return pageNewest(await listBackups(clusterId), query);
-    },
+    handle: async ({ params, query }) => pageNewest(await listBackups(await existingCluster(params)), query),
   }),
 ];

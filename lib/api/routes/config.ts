@@ -2,12 +2,13 @@ import 'server-only';
 import { z } from 'zod';
 import { hideSecrets } from '@/lib/config/secret-values';
 import { db } from '@/lib/db/client';
-import { shownCluster, shownConfig, shownDrift, shownRevision } from '@/lib/operations/mask-secrets';
+import { shownConfig, shownDrift, shownRevision } from '@/lib/operations/mask-secrets';
 import { settleRevisions } from '@/lib/revisions/store';
 import { numberCursor, Paging, pageOf, toPage } from '../paging';
 import { invalidField } from '../parse';
 import { type ApiRoute, route } from '../route';
 import { FileDiff, named, Text, Time } from '../schemas';
+import { existingCluster } from './existing-cluster';
 
 const Document = z.object({
   key: z.string().describe('cluster.cfg, cluster.nodes, controller.cfg:ALIAS or agent.cfg:ALIAS.'),
@@ -64,7 +65,7 @@ const Drift = z.object({
 });
 
 async function revisionPage(clusterId: string, paging: Paging) {
-  await shownCluster(clusterId);
+  await existingCluster({ clusterId });
   await settleRevisions(clusterId);
   const rows = await db().configRevision.findMany({
     where: { clusterId, number: { lt: numberCursor(paging) } },
@@ -105,10 +106,7 @@ export const configRoutes: ApiRoute[] = [
     path: '/clusters/{clusterId}/config/drift',
     summary: 'Get the result of the last check for changes made outside Deck',
     response: Drift,
-    async handle({ params, actor }) {
-      await shownCluster(params.clusterId);
-      return shownDrift(params.clusterId, actor.role);
-    },
+    handle: async ({ params, actor }) => shownDrift(await existingCluster(params), actor.role),
   }),
   route({
     ...read,

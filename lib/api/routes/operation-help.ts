@@ -1,12 +1,11 @@
-import type { Kind } from '@/lib/operations/kinds';
-
 const nodes = '`aliases` lists the nodes. Without it, the operation applies to the whole cluster.';
 const hosts = '`hostIds` lists the hosts. Without it, the operation applies to all hosts of the cluster.';
 const backup = '`id` is the id of a backup.';
+const point = '`pointId` is the id of a restore point.';
 const upgrade = '`upgradeId` is the id of an upgrade.';
 
 /** The summary and input notes of each operation. An operation that is missing here is still served, under its name. */
-export const operationHelp: Partial<Record<Kind, [summary: string, input?: string]>> = {
+export const operationHelp: Record<string, [summary: string, input?: string]> = {
   deploy: [
     'Deploy a draft',
     '`until` is the last wizard step to carry out. `password` replaces DolphinDB’s default admin password.',
@@ -39,6 +38,15 @@ export const operationHelp: Partial<Record<Kind, [summary: string, input?: strin
   'verify-backup': ['Verify a metadata backup', `${backup} \`how: "proof"\` makes a test restore.`],
   'delete-backup': ['Delete a metadata backup', backup],
   restore: ['Restore metadata or configuration from a backup', backup],
+  'table-backup': ['Back up tables', '`policyId` is the id of a backup policy.'],
+  'delete-restore-point': ['Delete a restore point', point],
+  'table-restore': [
+    'Restore tables from a restore point',
+    `${point} \`database\`, \`table\` and \`partitions\` narrow what is restored. Without \`newDatabase\` or \`newTable\`, the restore replaces the current data. \`sourceClusterId\` names another cluster that has the restore point.`,
+  ],
+  'restore-drill': ['Test a restore point in a scratch database', point],
+  'offsite-copy': ['Copy a restore point off-site', point],
+  'offsite-fetch': ['Download an off-site copy as a restore point'],
   'services-install': ['Install systemd services', hosts],
   'services-enable': ['Enable systemd services', hosts],
   'services-disable': ['Disable systemd services', hosts],

@@ -135,7 +135,9 @@ export const runRoutes: ApiRoute[] = [
     query: Paging.extend({
       after: z.coerce
         .number()
-        .pipe(z.int32().min(0))
+        .int()
+        .min(0)
+        .max(2 ** 31 - 1)
         .default(0)
         .describe('Only lines with a higher `seq`. Use it to follow an active run.'),
       stepKey: z.string().max(500).optional(),

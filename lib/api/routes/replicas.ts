@@ -1,0 +1,48 @@
+import 'server-only';
+import { z } from 'zod';
+import { replicaView } from '@/lib/replicas/check';
+import { repairsOf } from '@/lib/replicas/diagnose';
+import { problemKinds, repairKinds } from '@/lib/replicas/types';
+import { type ApiRoute, route } from '../route';
+import { Text, Time } from '../schemas';
+
+const ReplicaReport = z.object({
+  checkedAt: Time.optional(),
+  failure: Text.optional().describe('Why the last check failed. The rest of the report is then older.'),
+  chunks: z.number(),
+  offline: z.array(z.string()).describe('The data nodes that could not be checked.'),
+  counts: z
+    .record(z.string(), z.number().optional())
+    .describe('The number of chunks with each kind of problem.'),
+  problems: z
+    .array(
+      z.object({
+        id: z.string().describe('The chunk id, for the operation `repair-replicas`.'),
+        path: z.string(),
+        kind: z.enum(problemKinds),
+        repairs: z.array(z.enum(repairKinds)).describe('The repairs that apply, mildest first.'),
+        replicas: z.array(z.object({ alias: z.string(), version: z.number(), state: z.string() })),
+      }),
+    )
+    .describe('The most serious problems. `counts` covers all of them.'),
+});
+
+export const replicaRoutes: ApiRoute[] = [
+  route({
+    id: 'getReplicas',
+    method: 'GET',
+    path: '/clusters/{clusterId}/replicas',
+    tag: 'Clusters',
+    summary: 'Get the result of the last replica check',
+    role: 'viewer',
+    response: ReplicaReport,
+    async handle({ params }) {
+      const { checkedAt, problems, ...report } = await replicaView(params.clusterId);
+      return {
+        ...report,
+        checkedAt: checkedAt === undefined ? undefined : new Date(checkedAt).toISOString(),
+        problems: problems.map((problem) => ({ ...problem, repairs: repairsOf(problem) })),
+      };
+    },
+  }),
+];

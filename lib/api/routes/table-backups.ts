@@ -1,0 +1,161 @@
+import 'server-only';
+import { z } from 'zod';
+import { db } from '@/lib/db/client';
+import { pinPoint } from '@/lib/protection/policies';
+import { protectionOf } from '@/lib/protection/state';
+import { getPoint, type Point, pointsOf, policiesOf } from '@/lib/restore-points/store';
+import { olderThanCursor, Paging, pageList, pageOf, toPage } from '../paging';
+import { type ApiRoute, route } from '../route';
+import { named, Time } from '../schemas';
+import { existingCluster } from './existing-cluster';
+
+const Policy = z.object({
+  id: z.string(),
+  name: z.string(),
+  enabled: z.boolean(),
+  selection: z
+    .array(z.object({ database: z.string(), tables: z.array(z.string()).optional() }))
+    .describe('Empty for all databases. A database without `tables` includes all its tables.'),
+  nodeAlias: z.string(),
+  directory: z.string(),
+  cron: z.string().nullable(),
+  drillCron: z.string().nullable(),
+  timeZone: z.string(),
+  nextBackupAt: Time.optional(),
+  keepDaily: z.number(),
+  keepWeekly: z.number(),
+  keepMonthly: z.number(),
+  lastRunId: z.string().nullable(),
+});
+
+const RestorePoint = named(
+  'RestorePoint',
+  z.object({
+    id: z.string(),
+    policyId: z.string().nullable(),
+    runId: z.string().nullable(),
+    status: z.string().describe('verified, damaged or deleting.'),
+    takenAt: Time,
+    createdBy: z.string(),
+    nodeAlias: z.string(),
+    path: z.string(),
+    serverVersion: z.string(),
+    sizeBytes: z.number(),
+    pinned: z.boolean().describe('Retention does not delete it.'),
+    drilled: z.boolean().describe('It has passed a restore drill.'),
+    databases: z.array(
+      z.object({
+        path: z.string(),
+        tables: z.array(z.object({ name: z.string(), partitions: z.number(), rows: z.number() })),
+      }),
+    ),
+  }),
+);
+
+const Protection = z.object({
+  path: z.string(),
+  exists: z.boolean().describe('False if the database only exists in restore points.'),
+  uncovered: z.array(z.string()).describe('The tables that no enabled policy covers.'),
+  lastBackupAt: Time.optional(),
+  lastDrillAt: Time.optional(),
+  backupDueAt: Time.optional().describe('The first scheduled time that has no restore point yet.'),
+});
+
+const Drill = z.object({
+  id: z.string(),
+  restorePointId: z.string().nullable(),
+  runId: z.string().nullable(),
+  databases: z.array(z.string()),
+  status: z.string().describe('running, passed or failed.'),
+  startedAt: Time,
+  endedAt: Time.optional(),
+});
+
+const iso = (at: Date | number | null | undefined) => (at ? new Date(at).toISOString() : undefined);
+
+const pointView = (point: Point) => ({
+  ...point,
+  takenAt: point.takenAt.toISOString(),
+  sizeBytes: Number(point.sizeBytes),
+});
+
+const list = { method: 'GET', tag: 'Backups', role: 'viewer', query: Paging } as const;
+
+export const tableBackupRoutes: ApiRoute[] = [
+  route({
+    ...list,
+    id: 'listBackupPolicies',
+    path: '/clusters/{clusterId}/backup-policies',
+    summary: 'List table backup policies by name',
+    response: pageOf(Policy),
+    async handle(call) {
+      const policies = await policiesOf(await existingCluster(call.params));
+      const views = policies.map((policy) => ({ ...policy, nextBackupAt: iso(policy.nextBackupAt) }));
+      return pageList(views, call.query, ({ name }) => name);
+    },
+  }),
+  route({
+    ...list,
+    id: 'listRestorePoints',
+    path: '/clusters/{clusterId}/restore-points',
+    summary: 'List restore points, newest first',
+    response: pageOf(RestorePoint),
+    async handle(call) {
+      const points = (await pointsOf({ clusterId: await existingCluster(call.params) })).map(pointView);
+      return pageList(points, call.query, ({ takenAt, id }) => `${takenAt} ${id}`, 'desc');
+    },
+  }),
+  route({
+    id: 'pinRestorePoint',
+    method: 'POST',
+    path: '/clusters/{clusterId}/restore-points/{pointId}/pin',
+    tag: 'Backups',
+    summary: 'Pin or unpin a restore point',
+    role: 'operator',
+    body: z.object({ pinned: z.boolean() }),
+    response: RestorePoint,
+    async handle({ params: { clusterId, pointId }, body, actor }) {
+      await pinPoint(clusterId, pointId, body.pinned, actor);
+      return pointView(await getPoint(clusterId, pointId));
+    },
+  }),
+  route({
+    ...list,
+    id: 'listProtection',
+    path: '/clusters/{clusterId}/protection',
+    summary: 'List databases with their last backup and drill',
+    response: pageOf(Protection),
+    async handle(call) {
+      const { databases } = await protectionOf(await existingCluster(call.params));
+      const views = databases.map((each) => ({
+        ...each,
+        lastBackupAt: iso(each.lastBackupAt),
+        lastDrillAt: iso(each.lastDrillAt),
+        backupDueAt: iso(each.backupDueAt),
+      }));
+      return pageList(views, call.query, ({ path }) => path);
+    },
+  }),
+  route({
+    ...list,
+    id: 'listRestoreDrills',
+    path: '/clusters/{clusterId}/restore-drills',
+    summary: 'List restore drills, newest first',
+    response: pageOf(Drill),
+    async handle(call) {
+      const drills = await db().restoreDrill.findMany({
+        where: { clusterId: await existingCluster(call.params), ...olderThanCursor(call.query, 'startedAt') },
+        omit: { report: true },
+        orderBy: [{ startedAt: 'desc' }, { id: 'desc' }],
+        take: call.query.limit + 1,
+      });
+      const views = drills.map((drill) => ({
+        ...drill,
+        databases: drill.databases as string[],
+        startedAt: drill.startedAt.toISOString(),
+        endedAt: iso(drill.endedAt),
+      }));
+      return toPage(views, call.query, ({ startedAt, id }) => [startedAt, id]);
+    },
+  }),
+];
