@@ -23,11 +23,14 @@ export default {
     ],
     'viewer on cluster': [
       ...get(`${cluster}/requests/{requestId}`),
+      ...get(`${cluster}/backup-policies`, `${cluster}/restore-points`, `${cluster}/restore-drills`),
+      ...get(`${cluster}/protection`, `${cluster}/replicas`),
       ...get(cluster, `${cluster}/status`, `${cluster}/nodes`, `${cluster}/backups`, `${cluster}/upgrades`),
       ...get(`${cluster}/config`, `${cluster}/config/drift`, `${cluster}/config/revisions`),
       ...get(`${cluster}/config/revisions/{number}`, '/runs/{runId}', '/runs/{runId}/log', '/hosts/{hostId}'),
     ],
     'operator on cluster': [
+      ...post(`${cluster}/restore-points/{pointId}/pin`),
       ...post(...['approve', 'reject', 'withdraw'].map((verb) => `${cluster}/requests/{requestId}/${verb}`)),
       ...post(...['review', 'dry-run', 'start'].map((verb) => `${cluster}/operations/*/${verb}`)),
       ...post(
