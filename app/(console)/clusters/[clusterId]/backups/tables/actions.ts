@@ -3,6 +3,7 @@
 import { revalidatePath } from 'next/cache';
 import { z } from 'zod';
 import { defineAction } from '@/lib/auth/action';
+import { requireReach } from '@/lib/operations/reach';
 import { deletePolicy, pinPoint, savePolicy } from '@/lib/protection/policies';
 import { PolicyInput } from '@/lib/protection/policy-input';
 
@@ -11,7 +12,9 @@ const Id = z.string().max(64);
 export const saveBackupPolicyAction = defineAction(
   'administrator',
   z.object({ clusterId: Id, policyId: Id.optional(), policy: PolicyInput }),
-  async ({ policy, ...which }, { actor }) => {
+  async ({ policy, ...which }, { user, actor }) => {
+    const destination = { clusterId: which.clusterId, directory: policy.directory };
+    await requireReach(user.access, destination);
     await savePolicy(which, policy, actor);
     revalidatePath(`/clusters/${which.clusterId}/backups/tables`);
   },
