@@ -104,7 +104,7 @@ export function PointsTable({ clusterId, points, mayOperate, pin }: Props) {
               {when.time(new Date(point.takenAt))}
             </span>
             <div className="text-[13px] text-muted">
-              {point.policy ?? t({ en: 'Policy deleted', zh: '策略已删除' })}
+              {point.policy ?? t({ en: 'No policy', zh: '无所属策略' })}
             </div>
           </Td>
           <Td>

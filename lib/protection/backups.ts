@@ -8,7 +8,7 @@ import { nextOccurrence } from '@/lib/restore-points/schedule';
 import { resumeRun } from '@/lib/runs/resume';
 import { json } from '@/lib/runs/store';
 import { willResume } from './resume';
-import { isBusy, isWait, scheduler, startScheduled } from './start';
+import { isBusy, isFrozen, isWait, scheduler, startScheduled } from './start';
 
 /** Each rejected attempt queries the cluster and writes an audit entry. */
 const RETRY_MS = 5 * 60_000;
@@ -56,7 +56,7 @@ export async function resumeInterruptedBackups(now: Date): Promise<void> {
     orderBy: { createdAt: 'asc' },
   });
   for (const run of runs) {
-    if (!willResume(run, now) || (await isBusy(run.clusterId))) continue;
+    if (!willResume(run, now) || (await isBusy(run.clusterId)) || (await isFrozen(run.clusterId))) continue;
     await resumeRun({ runId: run.id, actor: scheduler }).catch(async (err: unknown) => {
       if (isWait(err)) return;
       // The cluster has changed since, so the plan no longer holds. A new backup takes its place.

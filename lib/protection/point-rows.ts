@@ -10,7 +10,7 @@ export interface PointRow {
   id: string;
   takenAt: number;
   status: string;
-  /** Absent once the policy is deleted. */
+  /** Absent if the policy was deleted, or another Deck made it. */
   policy?: string | undefined;
   location: string;
   serverVersion: string;

@@ -32,7 +32,7 @@ export const PolicyInput = z.object({
 });
 export type PolicyInput = z.infer<typeof PolicyInput>;
 
-const DIRECTORY = /^(\/[\p{L}\p{N}_][\p{L}\p{N}._+-]*)+$/u;
+const DIRECTORY = /^(\/\.?[\p{L}\p{N}_][\p{L}\p{N}._+-]*)+$/u;
 /** Their contents do not survive a restart. */
 const TEMPORARY = /^\/(dev|proc|sys|run)(\/|$)/;
 const LIMITS = { keepDaily: 366, keepWeekly: 520, keepMonthly: 360 } as const;
@@ -41,6 +41,14 @@ const badSchedule: Text = {
   en: 'Enter five cron fields that match at least one date, such as 30 2 * * *.',
   zh: '请输入能匹配到日期的五段式 cron 表达式，例如 30 2 * * *。',
 };
+
+export function directoryProblem(path: string): Text | undefined {
+  if (DIRECTORY.test(path) && path.length <= 200 && !TEMPORARY.test(path)) return undefined;
+  return {
+    en: 'Enter an absolute path on a disk, such as /backup/dolphindb. Use only letters, digits and . _ + -',
+    zh: '请输入磁盘上的绝对路径，例如 /backup/dolphindb。只能包含文字、数字和 . _ + -',
+  };
+}
 
 /** Returns what is wrong with each field. `dataNodes` are the aliases of the cluster's data nodes. */
 export function policyProblems(input: PolicyInput, dataNodes: string[]): Record<string, Text> {
@@ -51,12 +59,8 @@ export function policyProblems(input: PolicyInput, dataNodes: string[]): Record<
     problems.selection = { en: 'Select each database only once.', zh: '每个数据库只能选择一次。' };
   if (!dataNodes.includes(input.nodeAlias))
     problems.nodeAlias = { en: 'Choose a data node of this cluster.', zh: '请选择本集群的数据节点。' };
-  if (!DIRECTORY.test(input.directory) || input.directory.length > 200 || TEMPORARY.test(input.directory)) {
-    problems.directory = {
-      en: 'Enter an absolute path on a disk, such as /backup/dolphindb. Use only letters, digits and . _ + -',
-      zh: '请输入磁盘上的绝对路径，例如 /backup/dolphindb。只能包含文字、数字和 . _ + -',
-    };
-  }
+  const badDirectory = directoryProblem(input.directory);
+  if (badDirectory) problems.directory = badDirectory;
   const zone = input.timeZone && isZone(input.timeZone) ? input.timeZone : undefined;
   if (!zone)
     problems.timeZone = {

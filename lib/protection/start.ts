@@ -1,15 +1,23 @@
 import 'server-only';
 import type { Actor } from '@/lib/audit/write';
+import { freezeOf, rulesOf } from '@/lib/change-control/rules';
 import { db } from '@/lib/db/client';
 import { isAppError } from '@/lib/errors';
 import { begin, type Operation } from '@/lib/operations/operation';
 import { activeStatuses } from '@/lib/runs/transitions';
+import { singleton } from '@/lib/singleton';
 
 export const scheduler: Actor = { userName: 'schedule' };
 
 export async function isBusy(clusterId: string): Promise<boolean> {
   return (await db().run.count({ where: { clusterId, status: { in: activeStatuses } } })) > 0;
 }
+
+export const isFrozen = async (clusterId: string): Promise<boolean> =>
+  freezeOf(await rulesOf(clusterId)) !== undefined;
+
+/** Operations that a freeze has rejected, by kind and cluster. Each further attempt would query the cluster and write an audit entry. */
+const frozenOut = () => singleton('protection-frozen-out', () => new Set<string>());
 
 /** True for a rejection that only means "not now". */
 export const isWait = (error: unknown): boolean =>
@@ -21,9 +29,13 @@ export async function startScheduled<I extends { clusterId: string }, F, S>(
   input: I,
 ): Promise<string | undefined> {
   if (await isBusy(input.clusterId)) return undefined;
+  const key = `${operation.kind} ${input.clusterId}`;
+  if (frozenOut().has(key) && (await isFrozen(input.clusterId))) return undefined;
+  frozenOut().delete(key);
   try {
     return await begin(operation, input, { accepted: [] }, scheduler);
   } catch (error) {
+    if (isAppError(error) && error.code === 'CHANGE-FROZEN') frozenOut().add(key);
     if (isWait(error)) return undefined;
     throw error;
   }

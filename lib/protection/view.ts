@@ -23,11 +23,25 @@ export interface PolicyRow {
   drill?: Attempt | undefined;
 }
 
-/** What the policy form offers. */
-export interface PolicyChoices {
-  databases: DatabaseEntry[];
+/** The data nodes that can hold backups, and a suggested directory. */
+export interface Destinations {
   nodes: { alias: string; address: string }[];
   directory: string;
+}
+
+export async function destinationsOf(clusterId: string): Promise<Destinations> {
+  const cluster = await resolveCluster(clusterId);
+  const nodes = dataNodesOf(cluster);
+  return {
+    nodes: nodes.map(({ alias, address }) => ({ alias, address })),
+    // Upgrades and node changes leave `.deck` alone.
+    directory: `${nodes[0]?.dir ?? cluster.installDir}/.deck/table-backups`,
+  };
+}
+
+/** What the policy form offers. */
+export interface PolicyChoices extends Destinations {
+  databases: DatabaseEntry[];
   offsiteTargets: { id: string; name: string }[];
 }
 
@@ -66,8 +80,8 @@ export async function protectionView(clusterId: string): Promise<ProtectionView>
       refreshDatabases(clusterId).catch(() => false),
       waitMs,
     )) === true;
-  const [cluster, known, protection, grace] = await Promise.all([
-    resolveCluster(clusterId),
+  const [destinations, known, protection, grace] = await Promise.all([
+    destinationsOf(clusterId),
     knownDatabases(clusterId),
     protectionOf(clusterId),
     graceHours(),
@@ -81,9 +95,8 @@ export async function protectionView(clusterId: string): Promise<ProtectionView>
     })),
     policies: protection.policies.map(policyRow),
     choices: {
+      ...destinations,
       databases: known?.databases ?? [],
-      nodes: dataNodesOf(cluster).map(({ alias, address }) => ({ alias, address })),
-      directory: `${cluster.installDir.replace(/\/+$/, '')}/table-backups`,
       offsiteTargets: [],
     },
     checkedAt: protection.checkedAt,

@@ -2,6 +2,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { db } from '@/lib/db/client';
 import { withHost } from '@/lib/hosts/check-hosts';
 import { startDueBackups } from '@/lib/protection/backups';
+import { findPoints } from '@/lib/protection/find-points';
 import { pinPoint } from '@/lib/protection/policies';
 import { protectionOf } from '@/lib/protection/state';
 import { readManifest, verifyFiles } from '@/lib/restore-points/files';
@@ -207,4 +208,28 @@ test('a scheduled backup that cannot start counts as failed', async () => {
     state: 'failed',
     error: { code: 'TABLE-BACKUP-EMPTY' },
   });
+});
+
+test('a Deck that has lost its records finds the restore points on the host', async () => {
+  const [latest, older] = (await pointsOf({ clusterId, policyId })) as [Point, Point];
+  await db().restorePoint.deleteMany({ where: { policyId } });
+  await onHost(0, `truncate -s 100 ${older.path}/manifest.json`);
+  const search = () =>
+    findPoints({ clusterId, nodeAlias: 'datanode1', directory: '/opt/dolphindb/备份' }, anna);
+  expect(await search()).toEqual({ added: 1, known: 0, unreadable: [older.path], more: false });
+  expect(await pointsOf({ clusterId, id: latest.id })).toEqual([{ ...latest, policyId: null, runId: null }]);
+  expect(await search()).toMatchObject({ added: 0, known: 1 });
+});
+
+test('a scheduled backup waits for a freeze, and is rejected only once', async () => {
+  await db().backupPolicy.updateMany({ data: { nextBackupAt: null } });
+  await db().backupPolicy.update({ where: { id: policyId }, data: { nextBackupAt: new Date(0) } });
+  const windows = [{ days: [1, 2, 3, 4, 5, 6, 7], from: '00:00', to: '00:00' }];
+  const rules = { approval: false, lockDirect: false, timeZone: 'UTC', windows, exceptions: [] };
+  await db().changePolicy.create({ data: { clusterId, rules } });
+  const refusals = () => db().auditEntry.count({ where: { userName: 'schedule', outcome: 'refused' } });
+  const before = await refusals();
+  for (let tick = 0; tick < 3; tick++) await startDueBackups(new Date());
+  expect(await refusals()).toBe(before + 1);
+  expect(await getPolicy(clusterId, policyId)).toMatchObject({ nextBackupAt: new Date(0), startError: null });
 });

@@ -6,13 +6,12 @@ import { db } from '@/lib/db/client';
 import { version } from '@/lib/dolphindb/nodes';
 import { isAppError } from '@/lib/errors';
 import { formatBytes } from '@/lib/format/units';
+import { columnsFrom } from '@/lib/restore-points/columns';
 import { readWhole } from '@/lib/restore-points/files';
 import { FILE_LIST, MANIFEST_FILE, pointDir, SETTINGS_FILE } from '@/lib/restore-points/layout';
-import { Manifest, parseManifest, summarise } from '@/lib/restore-points/manifest';
+import { Manifest } from '@/lib/restore-points/manifest';
 import { NodeLink } from '@/lib/restore-points/node-job';
 import type { Action, ActionContext } from '@/lib/runs/action';
-import { json } from '@/lib/runs/store';
-import { sha256 } from '@/lib/sha256';
 import { SealArgs, stagingDir } from './args';
 import type { CheckedDatabase } from './check';
 import { onBackupHost, writeOnBackupHost } from './disk';
@@ -89,28 +88,21 @@ async function complete(ctx: ActionContext, args: SealArgs): Promise<string> {
 }
 
 async function record(ctx: ActionContext, args: SealArgs, text: string): Promise<void> {
-  const manifest = parseManifest(text);
-  const { bytes, newBytes = bytes } = manifest.files;
+  const columns = columnsFrom(text);
+  const { sizeBytes: bytes, newBytes } = columns;
   const { cluster, requestedBy, requestedById } = await runOf(ctx);
   await db().$transaction(async (tx) => {
     const policy = await tx.backupPolicy.findUnique({ where: { id: args.policy.id }, select: { id: true } });
     await tx.restorePoint.create({
       data: {
-        id: manifest.id,
+        id: args.pointId,
         clusterId: cluster.id,
         policyId: policy?.id ?? null,
         runId: ctx.runId,
         hostId: args.node.hostId,
         nodeAlias: args.node.alias,
         path: pointDir(args.root, args.pointId),
-        serverVersion: manifest.serverVersion,
-        databases: json(summarise(manifest)),
-        hasSettings: manifest.settingsFile !== null,
-        manifestSha256: sha256(text),
-        sizeBytes: bytes,
-        newBytes,
-        takenAt: new Date(manifest.takenAt),
-        createdBy: requestedBy,
+        ...columns,
       },
     });
     await writeAudit(
@@ -119,13 +111,13 @@ async function record(ctx: ActionContext, args: SealArgs, text: string): Promise
       {
         action: 'restore-point.create',
         ...about('cluster', cluster.id, cluster.name),
-        details: { point: manifest.id, runId: ctx.runId },
+        details: { point: args.pointId, runId: ctx.runId },
       },
     );
   });
   ctx.log({
-    en: `Restore point ${manifest.id} holds ${formatBytes(bytes)}, of which ${formatBytes(newBytes)} is new.`,
-    zh: `恢复点 ${manifest.id} 共 ${formatBytes(bytes)}，其中新增 ${formatBytes(newBytes)}。`,
+    en: `Restore point ${args.pointId} holds ${formatBytes(bytes)}, of which ${formatBytes(newBytes)} is new.`,
+    zh: `恢复点 ${args.pointId} 共 ${formatBytes(bytes)}，其中新增 ${formatBytes(newBytes)}。`,
   });
 }
 

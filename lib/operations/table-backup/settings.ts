@@ -64,6 +64,7 @@ export const saveSettings: Action<SettingsArgs> = {
       return;
     }
     const conn = await ctx.connect(args.node.hostId);
+    await conn.exec(shell`mkdir -p ${stagingDir(args)}`, briefly(ctx));
     const options = { timeoutMs: MINUTE, signal: ctx.signal, mode: 0o600 };
     await conn.writeFile(`${stagingDir(args)}/${SETTINGS_FILE}`, content, options);
   },

@@ -1,15 +1,18 @@
 import type { Metadata } from 'next';
 import { RefreshOnRun } from '@/components/live/refresh-on-run';
+import { FindPoints } from '@/components/table-backup/find-points';
 import { PointsTable } from '@/components/table-backup/points-table';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { EmptyState, Panel } from '@/components/ui/panel';
+import { can } from '@/lib/access';
 import { pageUser } from '@/lib/auth/session';
 import { getT } from '@/lib/i18n/locale';
 import { pointRows } from '@/lib/protection/point-rows';
+import { destinationsOf } from '@/lib/protection/view';
 import { hasRole } from '@/lib/roles';
 import { clusterOr404 } from '../../cluster';
-import { pinRestorePointAction } from '../tables/actions';
+import { findRestorePointsAction, pinRestorePointAction } from '../tables/actions';
 
 export const metadata: Metadata = { title: 'Restore points · 恢复点' };
 
@@ -17,8 +20,14 @@ export default async function RestorePointsPage({ params }: { params: Promise<{ 
   const user = await pageUser('viewer', params);
   const { id } = await clusterOr404((await params).clusterId);
   const [t, points] = await Promise.all([getT(), pointRows(id)]);
+  const find = can(user.access, 'administrator') && (
+    <FindPoints clusterId={id} destinations={await destinationsOf(id)} find={findRestorePointsAction} />
+  );
   return (
-    <Panel title={t({ en: `Restore points (${points.length})`, zh: `恢复点（${points.length}）` })}>
+    <Panel
+      actions={find}
+      title={t({ en: `Restore points (${points.length})`, zh: `恢复点（${points.length}）` })}
+    >
       <RefreshOnRun clusterId={id} />
       {points.length > 0 ? (
         <PointsTable

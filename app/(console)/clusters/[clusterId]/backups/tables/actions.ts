@@ -4,6 +4,7 @@ import { revalidatePath } from 'next/cache';
 import { z } from 'zod';
 import { defineAction } from '@/lib/auth/action';
 import { requireReach } from '@/lib/operations/reach';
+import { findPoints } from '@/lib/protection/find-points';
 import { deletePolicy, pinPoint, savePolicy } from '@/lib/protection/policies';
 import { PolicyInput } from '@/lib/protection/policy-input';
 
@@ -36,4 +37,16 @@ export const pinRestorePointAction = defineAction(
     await pinPoint(clusterId, pointId, pinned, actor);
     revalidatePath(`/clusters/${clusterId}/backups/points`);
   },
+);
+
+/** It can reach the backups of any cluster on the host, so it needs the role for all of Deck. */
+export const findRestorePointsAction = defineAction(
+  'administrator',
+  PolicyInput.pick({ nodeAlias: true, directory: true }).extend({ clusterId: Id }),
+  async (input, { actor }) => {
+    const found = await findPoints(input, actor);
+    revalidatePath(`/clusters/${input.clusterId}/backups/points`);
+    return found;
+  },
+  { on: 'deck' },
 );

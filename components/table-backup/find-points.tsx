@@ -1,0 +1,98 @@
+'use client';
+
+import { useState } from 'react';
+import { type Action, useAction } from '@/components/form/use-action';
+import { Button } from '@/components/ui/button';
+import { Dialog } from '@/components/ui/dialog';
+import { DialogFooter } from '@/components/ui/dialog-footer';
+import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
+import { Form } from '@/components/ui/form';
+import { Notice } from '@/components/ui/notice';
+import { useT } from '@/lib/i18n/client';
+import type { FoundPoints } from '@/lib/protection/find-points';
+import type { Destinations } from '@/lib/protection/view';
+
+interface Props {
+  clusterId: string;
+  destinations: Destinations;
+  find: Action<{ clusterId: string; nodeAlias: string; directory: string }, FoundPoints>;
+}
+
+function Result({ added, known, unreadable, more }: FoundPoints) {
+  const t = useT();
+  return (
+    <Notice kind={added > 0 && unreadable.length === 0 && !more ? 'ok' : 'warning'}>
+      <p>
+        {t({
+          en: `Restore points added: ${added}. Already listed: ${known}.`,
+          zh: `新增 ${added} 个恢复点，另有 ${known} 个已在列表中。`,
+        })}
+      </p>
+      {more ? (
+        <p>{t({ en: 'There are more. Search again to add them.', zh: '还有更多恢复点，请再次查找。' })}</p>
+      ) : null}
+      {unreadable.map((path) => (
+        <p key={path} className="break-all">
+          {t({ en: `Deck cannot read the manifest in ${path}.`, zh: `无法读取 ${path} 中的清单。` })}
+        </p>
+      ))}
+    </Notice>
+  );
+}
+
+/** Adds restore points that another Deck made, or that were copied to a host by hand. */
+export function FindPoints({ clusterId, destinations: { nodes, directory: usual }, find }: Props) {
+  const t = useT();
+  const [open, setOpen] = useState(false);
+  const [nodeAlias, setNodeAlias] = useState(nodes[0]?.alias ?? '');
+  const [directory, setDirectory] = useState(usual);
+  const [found, setFound] = useState<FoundPoints>();
+  const { run, busy, error } = useAction(find, { done: setFound, failed: () => setFound(undefined) });
+  const close = () => {
+    setOpen(false);
+    setFound(undefined);
+  };
+  return (
+    <>
+      <Button small onClick={() => setOpen(true)}>
+        {t({ en: 'Find on a host…', zh: '在主机上查找…' })}
+      </Button>
+      <Dialog
+        open={open}
+        onClose={close}
+        title={t({ en: 'Find restore points on a host', zh: '在主机上查找恢复点' })}
+      >
+        <Form onSubmit={() => run({ clusterId, nodeAlias, directory })}>
+          <p className="text-muted">
+            {t({
+              en: 'Use this after you reinstall Deck or take over the cluster again. Deck keeps the restore points that it finds until you delete them.',
+              zh: '适用于重新安装 Deck 或重新接管集群之后。找到的恢复点会一直保留，直到手动删除。',
+            })}
+          </p>
+          <SelectField
+            label={t({ en: 'Data node', zh: '数据节点' })}
+            value={nodeAlias}
+            onChange={(event) => setNodeAlias(event.target.value)}
+          >
+            <NamedOptions
+              of={nodes.map(({ alias, address }) => ({ id: alias, name: `${alias} (${address})` }))}
+            />
+          </SelectField>
+          <TextField
+            mono
+            required
+            label={t({ en: 'Directory of the earlier policy', zh: '原策略的备份目录' })}
+            value={directory}
+            onChange={(event) => setDirectory(event.target.value)}
+          />
+          {found && !busy ? <Result {...found} /> : null}
+          <DialogFooter onClose={close} error={error}>
+            <Button type="submit" kind="primary" busy={busy}>
+              {t({ en: 'Search', zh: '查找' })}
+            </Button>
+          </DialogFooter>
+        </Form>
+      </Dialog>
+    </>
+  );
+}

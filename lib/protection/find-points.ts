@@ -1,0 +1,75 @@
+import 'server-only';
+import { posix } from 'node:path';
+import { type Actor, about, writeAudit } from '@/lib/audit/write';
+import { resolveCluster } from '@/lib/clusters/resolve-cluster';
+import { shell } from '@/lib/commands/quote';
+import { db } from '@/lib/db/client';
+import { AppError, isAppError } from '@/lib/errors';
+import { withHost } from '@/lib/hosts/check-hosts';
+import { linesOf } from '@/lib/installations/remote';
+import { dataNodesOf } from '@/lib/operations/table-backup/inventory';
+import { columnsFrom } from '@/lib/restore-points/columns';
+import { readWhole } from '@/lib/restore-points/files';
+import { MANIFEST_FILE } from '@/lib/restore-points/layout';
+import { PointId } from '@/lib/restore-points/manifest';
+import { directoryProblem } from './policy-input';
+
+const options = { timeoutMs: 30_000 };
+/** Manifests can be large, and a request must end. */
+const BUDGET_MS = 60_000;
+
+export interface FoundPoints {
+  added: number;
+  known: number;
+  /** Directories whose manifest is damaged, or of a newer format. */
+  unreadable: string[];
+  /** Time ran out. Searching again continues with the rest. */
+  more: boolean;
+}
+
+/** Adds the restore points that are in a directory of a data node's host and that Deck does not list. Throws RESTORE-POINT-SEARCH and SSH errors. */
+export async function findPoints(
+  { clusterId, nodeAlias, directory }: { clusterId: string; nodeAlias: string; directory: string },
+  actor: Actor,
+): Promise<FoundPoints> {
+  const cluster = await resolveCluster(clusterId);
+  const node = dataNodesOf(cluster).find(({ alias }) => alias === nodeAlias);
+  const problem = directoryProblem(directory);
+  if (problem || !node)
+    throw new AppError(
+      'RESTORE-POINT-SEARCH',
+      problem ?? { en: 'Choose a data node of this cluster.', zh: '请选择本集群的数据节点。' },
+    );
+  const began = performance.now();
+  return withHost(node.hostId, async (conn) => {
+    const search = shell`find -H ${directory} -maxdepth 4 -type f -path ${`*/points/*/${MANIFEST_FILE}`} 2>/dev/null | sort -r`;
+    const paths = linesOf((await conn.exec(search, options)).stdout).map((file) => posix.dirname(file));
+    const found: FoundPoints = { added: 0, known: 0, unreadable: [], more: false };
+    for (const path of paths) {
+      const id = posix.basename(path);
+      if (!PointId.safeParse(id).success || !path.endsWith(`/points/${id}`)) continue;
+      if ((await db().restorePoint.count({ where: { id } })) > 0) {
+        found.known++;
+        continue;
+      }
+      if (performance.now() - began > BUDGET_MS) return { ...found, more: true };
+      try {
+        const columns = columnsFrom(
+          (await readWhole(conn, `${path}/${MANIFEST_FILE}`, options)).toString('utf8'),
+        );
+        await db().$transaction(async (tx) => {
+          await tx.restorePoint.create({
+            data: { ...columns, id, clusterId, path, nodeAlias, hostId: node.hostId },
+          });
+          const entry = { ...about('cluster', clusterId, cluster.name), details: { point: id, dir: path } };
+          await writeAudit(tx, actor, { action: 'restore-point.create', ...entry });
+        });
+        found.added++;
+      } catch (error) {
+        if (!isAppError(error) || !error.code.startsWith('RESTORE-POINT-')) throw error;
+        found.unreadable.push(path);
+      }
+    }
+    return found;
+  });
+}
