@@ -111,12 +111,14 @@ function batching(): Promise<number> {
 /** Times the backup pages and the review in a browser, for a cluster of 100,000 chunks. */
 export async function benchLargeCluster(dataDir: string): Promise<void> {
   const { spec, clusterId } = await storeLargeCluster();
-  const end = await startSimulation(
-    spec,
-    (_, request) => answers.find(([asked]) => request.includes(asked))?.[1],
-  );
+  const simulation = await startSimulation(spec, {
+    more: (_, request) => answers.find(([asked]) => request.includes(asked))?.[1],
+  });
   const deck = await benchDeck(dataDir);
-  const browser = await chromium.launch();
+  const browser = await chromium.launch({
+    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell',
+    args: ['--no-sandbox', '--disable-gpu'],
+  });
   try {
     const page = await browser.newPage({ baseURL: deck.url, extraHTTPHeaders: { cookie: deck.cookie } });
     const open = (path: string, text: string) => async () => {
@@ -140,7 +142,7 @@ export async function benchLargeCluster(dataDir: string): Promise<void> {
     console.log(verdict('pages, s', pages, { atMost: 2 }));
   } finally {
     await browser.close();
-    end();
+    simulation.end();
     await deck.stop();
   }
 }

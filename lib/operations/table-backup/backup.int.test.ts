@@ -70,6 +70,8 @@ test('a backup shows its size first, and leaves a restore point that describes i
   expect(await logOf(first.runId ?? '')).toMatch(/Copying 63 of 64 partitions .* in 3 batches/);
   expect(rowsOf(first)).toEqual({ codes: 60, empty: 0, orders: 3, ticks: 60 });
   const manifest = await intact(first);
+  // The sandbox's default server is too old for `backupSettings`; SANDBOX_VERSION=3.00.2 has it.
+  expect(first.hasSettings).toBe(first.serverVersion.startsWith('3.'));
   const orders = manifest.databases[0]?.tables.find(({ name }) => name === 'orders');
   expect(orders?.partitions.map(({ path }) => path).sort()).toEqual(['/1', '/2', '/3']);
   expect(orders?.partitions.every(({ bytes }) => bytes > 0)).toBe(true);
