@@ -9,6 +9,7 @@ const benches: Record<string, () => Promise<void>> = {
   explain: async () => (await import('./explain')).benchExplain(),
   fleet: async () => (await import('./fleet')).benchFleet(),
   replicas: async () => (await import('./replicas')).benchReplicas(),
+  'table-backup': async () => (await import('./table-backup')).benchTableBackup(),
   scale: async () => (await import('./status-scale')).benchScale(),
 };
 

@@ -170,6 +170,7 @@ function questions({ documents, licenceId, packageId }: Known) {
       operation('begin', 'table-backup', { policyId: 'none' }),
       operation('begin', 'delete-restore-point', { pointId: 'none' }),
       ['saveBackupPolicyAction', { policy: {} }],
+      ['findRestorePointsAction', { nodeAlias: 'datanode1', directory: '/none' }],
       ['deleteBackupPolicyAction', { policyId: 'none' }],
       ['pinRestorePointAction', { pointId: 'none', pinned: true }],
       ...['table-restore', 'restore-drill'].map((kind) => operation('begin', kind, { pointId: 'none' })),
