@@ -111,7 +111,7 @@ loadTable("${DB}", "orders").append!(table([3] as day, [3] as id))`);
     await submit(page, 'Restore and replace');
     await until('the restore is under way', () => onHost(first, `ls ${HOOKS}.held 2>/dev/null || true`));
     await deck.kill9();
-    expect(await ask(`existsTable("${DB}", "ticks")`)).toBe(false);
+    expect(Number(await ask(`existsTable("${DB}", "ticks")`))).toBe(0);
     expect(Number(await ask(`exec count(*) from loadTable("${DB}", "orders")`))).toBe(3);
     await deck.restart();
     await page.reload();

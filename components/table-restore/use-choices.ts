@@ -1,7 +1,8 @@
 'use client';
 
 import { useEffect, useState } from 'react';
-import { shownError, useRead } from '@/components/config/requests';
+import { readShown, shownError } from '@/components/config/requests';
+import type { ShownError } from '@/components/ui/error-notice';
 import type { RestoreChoices } from '@/lib/operations/table-restore/choices';
 
 const PAUSE_MS = 500;
@@ -13,11 +14,15 @@ export interface PointDialogProps {
 }
 
 export function useChoices({ clusterId, pointId }: PointDialogProps) {
-  const { data, error } = useRead<RestoreChoices>(
-    ['restore-choices', clusterId, pointId],
-    `/api/clusters/${clusterId}/restore-choices?${new URLSearchParams({ pointId })}`,
-  );
-  return { choices: data, error: error ? shownError(error) : undefined };
+  const [state, setState] = useState<{ choices?: RestoreChoices; error?: ShownError }>({});
+  useEffect(() => {
+    const address = `/api/clusters/${clusterId}/restore-choices?${new URLSearchParams({ pointId })}`;
+    readShown<RestoreChoices>(address).then(
+      (choices) => setState({ choices }),
+      (error: unknown) => setState({ error: shownError(error) }),
+    );
+  }, [clusterId, pointId]);
+  return state;
 }
 
 /** Returns the input once the user has paused, and undefined until then. Each review queries the cluster and a host. */
