@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { Finding } from '@/lib/finding';
 import type { DocumentDiff } from '@/lib/revisions/types';
 import type { StageOutline } from '@/lib/runs/outline-view';
+import type { Text } from '@/lib/text';
 import type { Freeze } from './calendar';
 
 const Sentence = z.object({ en: z.string(), zh: z.string() });
@@ -77,6 +78,8 @@ export interface StoredReview {
   findings: Finding[];
   stages: StageOutline[];
   diffs: DocumentDiff[];
+  /** The consequences, where the operation spells them out. */
+  meaning?: Text[] | undefined;
   /** The operation's input without secrets, as pairs of name and value. */
   parameters: [string, string][];
   disruptive: boolean;

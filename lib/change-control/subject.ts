@@ -18,7 +18,6 @@ import {
   startExamined,
 } from '@/lib/operations/operation';
 import { requireReach } from '@/lib/operations/reach';
-import type { ConfigReview } from '@/lib/revisions/types';
 import type { Clearance } from '@/lib/runs/guards';
 import { outlineOf } from '@/lib/runs/outline';
 import type { Plan } from '@/lib/runs/plan';
@@ -102,7 +101,8 @@ export function examineIntent(intent: Intent, actor: Actor): Promise<Subject> {
 
 /** Returns what the approver needs to see. */
 export function storedReview({ input }: Intent, { review, plan }: Subject, estimateMs: number): StoredReview {
-  const diffs = (review.shown as Partial<ConfigReview> | undefined)?.diffs ?? [];
+  // Operations that show file differences or consequences all use these two names.
+  const { diffs = [], meaning } = (review.shown ?? {}) as Partial<StoredReview>;
   const parameters = Object.entries(hideSecrets(input as Record<string, unknown>))
     .filter(([name, value]) => name !== 'clusterId' && name !== 'documents' && (value ?? '') !== '')
     .map(([name, value]): [string, string] => [
@@ -113,6 +113,7 @@ export function storedReview({ input }: Intent, { review, plan }: Subject, estim
     findings: review.findings,
     stages: review.stages,
     diffs,
+    meaning,
     parameters,
     disruptive: impactOf(plan) === 'disruptive',
     estimateMs,

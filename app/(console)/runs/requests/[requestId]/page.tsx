@@ -60,6 +60,15 @@ export default async function RequestPage({ params }: { params: Promise<{ reques
         {isOpen ? <RefreshWhileOpen /> : null}
         <ErrorNotice error={request.error ?? undefined} />
         <RequestFacts request={request} />
+        {review.meaning?.length ? (
+          <Panel title={t({ en: 'Impact', zh: '影响' })}>
+            <ul className="list-disc py-2 pr-4 pl-9">
+              {review.meaning.map((text) => (
+                <li key={text.en}>{t(text)}</li>
+              ))}
+            </ul>
+          </Panel>
+        ) : null}
         {review.diffs.length > 0 ? (
           <Panel title={t({ en: 'Differences', zh: '差异' })}>
             <DocumentDiffs diffs={review.diffs} />
