@@ -84,7 +84,7 @@ export function StartFields({ control, terms, verdict: { freeze, ahead }, onChan
             value={terms.when}
             onChange={({ target }) => onChange({ ...terms, when: target.value })}
           />
-          <Button className="mt-6" onClick={() => onChange({ ...terms, when: undefined })}>
+          <Button className="mt-7" onClick={() => onChange({ ...terms, when: undefined })}>
             {t({ en: 'Clear the time', zh: '清除时间' })}
           </Button>
         </div>

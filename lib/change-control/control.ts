@@ -15,7 +15,7 @@ import { withRole } from './rights';
 import type { Control } from './schemas';
 import type { Subject } from './subject';
 
-/** A minute per stage, or the longest of the cluster's last three such runs if that is longer. */
+/** Half a minute for each step that runs after another, or the longest of the cluster's last three such runs if that is longer. */
 export async function estimateMs(clusterId: string, { kind, stages }: Plan): Promise<number> {
   const runs = await db().run.findMany({
     where: { clusterId, kind, status: 'succeeded', attempt: 1 },
@@ -24,7 +24,11 @@ export async function estimateMs(clusterId: string, { kind, stages }: Plan): Pro
     take: 3,
   });
   const took = runs.map(({ startedAt, endedAt }) => (startedAt && endedAt ? +endedAt - +startedAt : 0));
-  return Math.max(stages.length * MINUTE, ...took);
+  const rounds = stages.reduce(
+    (sum, { steps, parallelism }) => sum + Math.ceil(steps.length / parallelism),
+    0,
+  );
+  return Math.max((rounds * MINUTE) / 2, ...took);
 }
 
 export const needsApproval = (rules: ChangeRules, { plan, approved }: Subject): boolean =>
