@@ -1,0 +1,233 @@
+import { execFileSync } from 'node:child_process';
+import type { Page } from '@playwright/test';
+import { rsyslog } from '../lib/testing/rsyslog.ts';
+import { startDirectory } from '../lib/testing/sign-in/slapd.ts';
+import { runningCluster } from './support/arrange.ts';
+import { findingsInBothThemes } from './support/findings.ts';
+import { sandbox } from './support/hosts.ts';
+import { runEnds, runView, signIn, signInByForm } from './support/pages.ts';
+import { versions } from './support/programs.ts';
+import { expect, test } from './support/test.ts';
+
+test.use({ scenario: runningCluster, shared: true, timezoneId: 'Asia/Shanghai' });
+
+const MINUTE = 60_000;
+const newer = '2.00.12.1';
+const dana = { username: 'dana', password: 'password-of-dana' };
+const omar = { username: 'omar', password: 'password-of-omar' };
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const idIn = (page: Page) => page.url().split('/').at(-1) ?? '';
+
+/** Opens a page and waits for its scripts, because input before that is lost. */
+async function open(page: Page, address: string): Promise<void> {
+  await page.goto(address);
+  await page.waitForFunction(() =>
+    [...document.querySelectorAll('main button')].every((each) =>
+      Object.keys(each).some((key) => key.startsWith('__react')),
+    ),
+  );
+}
+
+async function save(page: Page): Promise<void> {
+  await button(page, 'Save').click();
+  await expect(page.getByText('Saved.')).toBeVisible();
+}
+
+/** Freezes the cluster from an hour ago until `end`, in another time zone than the browser's. */
+async function freezeUntil(page: Page, clusterId: string, end: number, approval: boolean): Promise<void> {
+  const timeZone = 'Asia/Kolkata';
+  const clock = (at: number) => new Date(at).toLocaleTimeString('en-GB', { timeZone, timeStyle: 'short' });
+  await open(page, `/clusters/${clusterId}/runs/change-control`);
+  await page.getByLabel('Time zone').fill(timeZone);
+  const window = page.getByRole('group', { name: 'Window 1' });
+  if (!(await window.isVisible())) await button(page, 'Add a weekly window').click();
+  for (const day of ['Sat', 'Sun']) await window.getByLabel(day).check();
+  await window.getByLabel('From').fill(clock(Date.now() - 60 * MINUTE));
+  await window.getByLabel('Until').fill(clock(end));
+  await page.getByLabel('A second user must approve').setChecked(approval);
+  await save(page);
+  await expect(page.getByText('Disruptive changes are frozen until')).toBeVisible();
+}
+
+test('a freeze holds back restarts, scripts and Resume, until an administrator gives a reason', async ({
+  page,
+  arranged,
+}) => {
+  const clusterId = arranged.clusterId ?? '';
+  const dialog = page.getByRole('dialog');
+  const reviewRestart = async () => {
+    await open(page, `/clusters/${clusterId}`);
+    for (const n of [1, 2, 3]) await page.getByLabel(`Select computenode${n}`).check();
+    await button(page, 'Rolling restart…').click();
+    await dialog.getByLabel('I understand what this means.').check();
+  };
+  await signIn(page);
+  await reviewRestart();
+  await button(page, 'Rolling restart').click();
+  await button(page, 'Cancel run').click();
+  await dialog.getByRole('button', { name: 'Cancel run' }).click();
+  await runEnds(page, 'cancelled');
+  const runId = idIn(page);
+
+  await freezeUntil(page, clusterId, Date.now() + 180 * MINUTE, false);
+  expect(await findingsInBothThemes(page)).toEqual([]);
+  const data = { alias: 'datanode1', script: '1 + 1' };
+  const script = async () => (await page.request.post(`/api/clusters/${clusterId}/shell`, { data })).json();
+  expect(await script()).toMatchObject({ error: { code: 'CHANGE-LOCKED' } });
+  await page.getByLabel('Reason to unlock').fill('Checking a table');
+  await button(page, 'Unlock for one hour').click();
+  await expect(button(page, 'Lock now')).toBeVisible();
+  expect(await script()).not.toHaveProperty('error');
+
+  await open(page, `/runs/${runId}`);
+  await button(page, 'Resume').click();
+  await expect(dialog).toContainText('A freeze blocks this run until');
+  await expect(button(page, 'Start now')).toBeDisabled();
+  await dialog.getByLabel('Reason to override the freeze').fill('The restart is half done');
+  await button(page, 'Start now').click();
+  await expect(page.getByRole('heading', { level: 1 })).not.toContainText('cancelled');
+  await runEnds(page);
+
+  await reviewRestart();
+  await expect(button(page, 'Rolling restart')).toBeDisabled();
+  await button(page, 'Wait until the freeze ends').click();
+  await button(page, 'Schedule').click();
+  await button(page, 'Withdraw').click();
+  await expect(page.getByText('withdrawn', { exact: true })).toBeVisible();
+  await page.goto('/audit');
+  await expect(page.getByRole('row').filter({ hasText: 'Override the freeze' })).toContainText(
+    'The restart is half done',
+  );
+});
+
+test('a directory user requests an upgrade during a freeze, a second user approves it for later, and it starts after the window', async ({
+  page,
+  arranged,
+  browser,
+  deck,
+  watch,
+}) => {
+  const clusterId = arranged.clusterId ?? '';
+  const zip = execFileSync('bash', [sandbox('SH'), 'package', newer], { encoding: 'utf8' })
+    .trim()
+    .split('\n')
+    .at(-1);
+  const [directory, syslog] = [await startDirectory(), await rsyslog()];
+  const signedIn = async (account: typeof dana) => {
+    const own = await (
+      await browser.newContext({ baseURL: deck.url, timezoneId: 'Europe/London' })
+    ).newPage();
+    watch(own);
+    await signInByForm(own, account);
+    return own;
+  };
+  try {
+    await test.step('an administrator connects the directory and syslog, and turns on approval', async () => {
+      const members = [
+        await directory.addUser('dana', dana.password),
+        await directory.addUser('omar', omar.password),
+      ];
+      const group = await directory.addGroup('dba', members);
+      await signIn(page);
+      await open(page, '/settings/audit-forwarding');
+      await page.getByLabel('Host', { exact: true }).fill('127.0.0.1');
+      await page.getByLabel('Use TLS').uncheck();
+      await page.getByLabel('TCP port').fill(String(syslog.port));
+      await save(page);
+      await open(page, '/settings/sign-in/ldap');
+      await page.getByLabel('Servers', { exact: true }).fill(directory.url);
+      await page.getByLabel('CA certificate', { exact: true }).fill(String(directory.ca));
+      await page.getByLabel('Bind DN', { exact: true }).fill(directory.bindDn);
+      await page.getByLabel('Bind password', { exact: true }).fill(directory.bindPassword);
+      await page.getByLabel('User base DN', { exact: true }).fill(directory.userBase);
+      const groupField = page.getByLabel('Group', { exact: true });
+      if (!(await groupField.isVisible())) await button(page, 'Add group').click();
+      await groupField.fill(group);
+      await page.getByLabel('Role', { exact: true }).selectOption('operator');
+      await page.getByLabel('Let users sign in this way').check();
+      await save(page);
+      await open(page, '/packages');
+      await page.getByLabel('Upload a zip').setInputFiles(zip ?? '');
+      await expect(page.getByRole('row').filter({ hasText: newer })).toBeVisible();
+      await freezeUntil(page, clusterId, Date.now() + 180 * MINUTE, true);
+    });
+
+    const requestId = await test.step('dana requests the upgrade', async () => {
+      const hers = await signedIn(dana);
+      await open(hers, `/clusters/${clusterId}/upgrade`);
+      await hers.getByLabel('New package').selectOption({ label: `${newer} (uploaded)` });
+      await button(hers, 'Check').click();
+      await expect(hers.getByText('A freeze blocks this run until')).toBeVisible();
+      await expect(hers.getByLabel('Reason to override the freeze')).toHaveCount(0);
+      await hers.getByLabel('Message to the approver').fill('CHG-1042');
+      await hers.getByLabel('Type market-data to confirm').fill('market-data');
+      for (const box of await hers.getByRole('checkbox').all()) await box.check();
+      await button(hers, 'Request approval').click();
+      await expect(button(hers, 'Withdraw')).toBeVisible();
+      await expect(hers.getByRole('button', { name: /^Approve/ })).toHaveCount(0);
+      const id = idIn(hers);
+      await hers.context().close();
+      return id;
+    });
+
+    const end = await test.step('omar approves it for the end of the freeze', async () => {
+      const his = await signedIn(omar);
+      await his.goto('/runs');
+      await his
+        .getByRole('region', { name: 'Requests' })
+        .getByRole('link', { name: /^Upgrade market-data/ })
+        .click();
+      await expect(his.getByText('CHG-1042')).toBeVisible();
+      await expect(his.getByRole('list', { name: 'Order' })).toContainText('Replace the binaries');
+      await expect(button(his, 'Approve and start now')).toBeDisabled();
+      expect(await findingsInBothThemes(his)).toEqual([]);
+      // The window is shortened only now, so that the steps above cannot outlast it.
+      const soon = Math.ceil((Date.now() + 45_000) / MINUTE) * MINUTE;
+      await freezeUntil(page, clusterId, soon, true);
+      await open(his, `/runs/requests/${requestId}`);
+      await button(his, 'Wait until the freeze ends').click();
+      await button(his, 'Approve for later').click();
+      await expect(his.getByText('scheduled', { exact: true })).toBeVisible();
+      await his.context().close();
+      return soon;
+    });
+
+    await test.step('it starts after the window, although Deck was restarted', async () => {
+      await page.goto('about:blank');
+      await deck.kill9();
+      await deck.restart();
+      await page.goto(`/runs/requests/${requestId}`);
+      await page.getByRole('link', { name: 'Open the run' }).click({ timeout: 4 * MINUTE });
+      await page.waitForURL(/\/runs\/\w+$/);
+      await runEnds(page);
+      expect(Date.parse((await runView(page, idIn(page))).startedAt)).toBeGreaterThanOrEqual(end);
+      expect(await versions()).toEqual([newer]);
+    });
+
+    await test.step('the audit log and syslog show who did what', async () => {
+      await page.goto('/audit');
+      for (const [what, who] of [
+        ['Request approval for “Upgrade', 'dana'],
+        ['Approve “Upgrade', 'omar'],
+        ['started as requested', 'dana'],
+      ] as const)
+        await expect(
+          page.getByRole('row').filter({ hasText: what }).getByRole('cell', { name: who, exact: true }),
+        ).toBeVisible();
+      const forwarded = () =>
+        new Set(syslog.messages().map(({ entry }) => `${entry.userName} ${entry.action}`));
+      await expect
+        .poll(() => [...forwarded()].filter((line) => /change\.|run\.succeeded/.test(line)))
+        .toEqual([
+          'admin change.rules',
+          'dana change.request',
+          'omar change.approve',
+          'dana change.started',
+          'dana run.succeeded',
+        ]);
+    });
+  } finally {
+    await Promise.all([directory.remove(), syslog.close()]);
+  }
+});
