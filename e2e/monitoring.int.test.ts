@@ -9,8 +9,10 @@ import { metricNames } from '@/lib/dolphindb/perf-columns';
 import { dataPath } from '@/lib/env';
 import { createMetricsToken } from '@/lib/settings/metrics-token';
 import { statusHub } from '@/lib/status/hub';
+import { newPoint } from '@/lib/testing/restore-point-files';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
+import { policyInput } from '@/lib/testing/table-backups';
 
 const RULES = `${process.cwd()}/docs/prometheus/deck-rules.yml`;
 const rules: { alert: string; expr: string }[] = parse(readFileSync(RULES, 'utf8')).groups[0].rules;
@@ -22,6 +24,24 @@ let clusterId: string;
 let scraped: string;
 
 withDatabase();
+
+/** One database was backed up and drilled long ago and never since. Another has no policy. */
+async function neglectBackups() {
+  const long = new Date('2020-01-01');
+  const databases = ['dfs://a', 'dfs://b'].map((path) => ({ path, tables: ['t'], since: 0 }));
+  await db().knownDatabases.create({ data: { clusterId, databases, checkedAt: long } });
+  await db().backupPolicy.create({
+    data: {
+      ...policyInput({ cron: '0 1 * * *', drillCron: '0 2 * * *', offsiteTargetId: 'vault' }),
+      ...{ id: 'p', clusterId, createdBy: 'anna', createdAt: long, scheduledSince: long },
+      ...{ selection: [{ database: 'dfs://a' }], startError: { code: 'SSH-TIMEOUT' } },
+    },
+  });
+  await newPoint(clusterId, 'p', long);
+  const drill = { clusterId, policyId: 'p', databases: ['dfs://a'] };
+  await db().restoreDrill.create({ data: { ...drill, status: 'passed', startedAt: long } });
+  await db().restoreDrill.create({ data: { ...drill, status: 'failed' } });
+}
 
 /** Scrapes a Deck on which everything is wrong. */
 beforeAll(async () => {
@@ -39,6 +59,10 @@ beforeAll(async () => {
   Object.assign(globalThis, { deckCertificate: { expires: new Date(1000) } });
   await db().syslogReceiver.create({
     data: { id: 'audit', enabled: true, host: '127.0.0.1', port: 1, tls: false, sentId: 0, unfinished: [] },
+  });
+  await neglectBackups();
+  await db().replicaCheck.create({
+    data: { clusterId, dueAt: new Date(), report: { checkedAt: 0, counts: { missing: 1 }, nodes: [] } },
   });
   const token = await createMetricsToken({ userName: 'anna' });
   scraped = await (await GET(new Request(`http://127.0.0.1/metrics?token=${token}`))).text();

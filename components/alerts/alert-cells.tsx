@@ -42,6 +42,7 @@ function subjectHref(alert: AlertRow): string | undefined {
   if (!cluster) return undefined;
   if (rule === 'config-drift') return `/clusters/${cluster.id}/config/controller`;
   if (rule === 'log-line') return lineHref(cluster.id, alert);
+  if (rule === 'offsite-behind') return `/clusters/${cluster.id}/backups/offsite`;
   if (rule === 'job-failed') return `/clusters/${cluster.id}/work`;
   if (rule === 'backup-missing') return `/clusters/${cluster.id}/backups`;
   if (/^(table-backup|restore-drill|database-unprotected)/.test(rule))

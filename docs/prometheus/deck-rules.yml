@@ -100,3 +100,52 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} of {{ $labels.cluster }} needs a restart to apply its configuration."
           summary_zh: "{{ $labels.cluster }} 的节点 {{ $labels.node }} 需要重启以应用配置。"
+      - alert: DolphinDBBackupFailed
+        expr: deck_table_backup_failed == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The last backup of policy {{ $labels.policy }} in {{ $labels.cluster }} failed."
+          summary_zh: "{{ $labels.cluster }} 的策略 {{ $labels.policy }} 最近一次备份失败。"
+      - alert: DolphinDBBackupOverdue
+        expr: deck_table_backup_overdue == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "The backup of {{ $labels.database }} in {{ $labels.cluster }} is overdue."
+          summary_zh: "{{ $labels.cluster }} 中 {{ $labels.database }} 的备份已逾期。"
+      - alert: DolphinDBRestoreDrillFailed
+        expr: deck_restore_drill_failed == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "The last restore drill of policy {{ $labels.policy }} in {{ $labels.cluster }} failed."
+          summary_zh: "{{ $labels.cluster }} 的策略 {{ $labels.policy }} 最近一次恢复演练失败。"
+      - alert: DolphinDBRestoreDrillOverdue
+        expr: deck_restore_drill_overdue == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The restore drill of {{ $labels.database }} in {{ $labels.cluster }} is overdue."
+          summary_zh: "{{ $labels.cluster }} 中 {{ $labels.database }} 的恢复演练已逾期。"
+      - alert: DolphinDBDatabaseUnprotected
+        expr: deck_database_has_backup_policy == 0
+        for: 1d
+        labels: { severity: info }
+        annotations:
+          summary: "No backup policy covers all tables of {{ $labels.database }} in {{ $labels.cluster }}."
+          summary_zh: "{{ $labels.cluster }} 中 {{ $labels.database }} 有表未被备份策略覆盖。"
+      - alert: DolphinDBOffsiteCopyBehind
+        expr: deck_offsite_copy_lag_seconds > 12 * 3600
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Off-site copies of policy {{ $labels.policy }} in {{ $labels.cluster }} are over 12 hours behind."
+          summary_zh: "{{ $labels.cluster }} 的策略 {{ $labels.policy }} 的异地副本已滞后超过 12 小时。"
+      - alert: DolphinDBReplicaProblems
+        expr: dolphindb_cluster_replica_problems > 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} has chunks with replica problems."
+          summary_zh: "集群 {{ $labels.cluster }} 有分区存在副本问题。"

@@ -1,0 +1,43 @@
+import type { Metadata } from 'next';
+import { RefreshOnRun } from '@/components/live/refresh-on-run';
+import { CopiesPanel } from '@/components/offsite/copies-panel';
+import { PolicyStates } from '@/components/offsite/policy-states';
+import { buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
+import { can } from '@/lib/access';
+import { pageUser } from '@/lib/auth/session';
+import { getT } from '@/lib/i18n/locale';
+import { listTargetNames } from '@/lib/offsite/targets';
+import { offsiteView } from '@/lib/offsite/view';
+import { offsiteStates } from '@/lib/protection/offsite';
+import { clusterOr404 } from '../../cluster';
+
+export const metadata: Metadata = { title: 'Off-site copies · 异地副本' };
+
+interface Props {
+  params: Promise<{ clusterId: string }>;
+  searchParams: Promise<{ source?: string }>;
+}
+
+export default async function OffsitePage({ params, searchParams }: Props) {
+  const { access } = await pageUser('viewer', params);
+  const { id } = await clusterOr404((await params).clusterId);
+  const [t, view, states, targets] = await Promise.all([
+    getT(),
+    offsiteView(id, access, (await searchParams).source),
+    offsiteStates(id),
+    listTargetNames(),
+  ]);
+  return (
+    <>
+      <RefreshOnRun clusterId={id} />
+      {states.length > 0 ? <PolicyStates states={states} targets={targets} /> : null}
+      <CopiesPanel clusterId={id} view={view} targets={targets} mayOperate={can(access, 'operator', id)} />
+      {can(access, 'administrator') ? (
+        <Link className={`${buttonClass()} self-start`} href="/settings/offsite">
+          {t({ en: 'Manage off-site targets', zh: '管理异地存储目标' })}
+        </Link>
+      ) : null}
+    </>
+  );
+}

@@ -1,0 +1,20 @@
+'use server';
+
+import { z } from 'zod';
+import { defineAction } from '@/lib/auth/action';
+import { scanTarget } from '@/lib/offsite/copies';
+import { testTarget } from '@/lib/offsite/open-store';
+import { TargetInput } from '@/lib/offsite/schemas';
+import { deleteTarget, saveTarget } from '@/lib/offsite/targets';
+import { asChange } from '../../change';
+
+const page = '/settings/offsite';
+const Id = z.object({ id: z.string() });
+
+export const saveOffsiteTargetAction = defineAction('administrator', TargetInput, asChange(saveTarget, page));
+
+export const testOffsiteTargetAction = defineAction('administrator', TargetInput, asChange(testTarget));
+
+export const scanOffsiteTargetAction = defineAction('administrator', Id, asChange(scanTarget, page));
+
+export const deleteOffsiteTargetAction = defineAction('administrator', Id, asChange(deleteTarget, page));

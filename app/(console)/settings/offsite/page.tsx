@@ -1,0 +1,42 @@
+import type { Metadata } from 'next';
+import { TargetsPanel } from '@/components/offsite/targets-panel';
+import { PageHeader } from '@/components/ui/panel';
+import { pageUser } from '@/lib/auth/session';
+import { listHosts } from '@/lib/hosts/queries';
+import { getT } from '@/lib/i18n/locale';
+import { listTargets } from '@/lib/offsite/targets';
+import {
+  deleteOffsiteTargetAction,
+  saveOffsiteTargetAction,
+  scanOffsiteTargetAction,
+  testOffsiteTargetAction,
+} from './actions';
+
+export const metadata: Metadata = { title: 'Off-site targets · 异地存储目标' };
+
+export default async function OffsiteTargetsPage() {
+  const { access } = await pageUser('administrator');
+  const [t, rows, hosts] = await Promise.all([getT(), listTargets(), listHosts(access)]);
+  return (
+    <>
+      <PageHeader
+        title={t({ en: 'Off-site targets', zh: '异地存储目标' })}
+        lead={t({
+          en: 'A target holds copies of your table backups, so that you can restore even if a cluster’s hosts are lost.',
+          zh: '目标用于保存库表备份的副本。即使集群的主机全部损毁，也能从中恢复。',
+        })}
+      />
+      <TargetsPanel
+        rows={rows}
+        hosts={hosts.map(({ id, name, address }) => ({
+          id,
+          name: name === address ? name : `${name} (${address})`,
+        }))}
+        save={saveOffsiteTargetAction}
+        test={testOffsiteTargetAction}
+        scan={scanOffsiteTargetAction}
+        remove={deleteOffsiteTargetAction}
+      />
+    </>
+  );
+}

@@ -1,0 +1,66 @@
+'use client';
+
+import { useState } from 'react';
+import { OperationDialog } from '@/components/operation/operation-dialog';
+import { Options, SelectField, TextField } from '@/components/ui/field';
+import { formatBytes } from '@/lib/format/units';
+import { useT } from '@/lib/i18n/client';
+import type { CopyRow, OffsiteView } from '@/lib/offsite/view';
+
+interface Props extends Pick<OffsiteView, 'dataNodes' | 'directory'> {
+  clusterId: string;
+  copy: CopyRow;
+  onClose: () => void;
+}
+
+export function FetchDialog({ clusterId, copy, dataNodes, onClose, ...suggested }: Props) {
+  const t = useT();
+  const [nodeAlias, setNodeAlias] = useState(dataNodes[0] ?? '');
+  const [directory, setDirectory] = useState(suggested.directory);
+  // Each review connects to the host, so it waits until the path has been typed.
+  const [reviewed, setReviewed] = useState(directory);
+  const size = formatBytes(copy.sizeBytes);
+  return (
+    <OperationDialog
+      kind="offsite-fetch"
+      input={{
+        clusterId,
+        sourceClusterId: copy.sourceClusterId,
+        copyId: copy.id,
+        nodeAlias,
+        directory: reviewed,
+      }}
+      aside={{ directory }}
+      title={t({ en: 'Fetch an off-site copy', zh: '取回异地副本' })}
+      verb={{ en: 'Fetch', zh: '取回' }}
+      onClose={onClose}
+      form={
+        <>
+          <p>
+            {t({
+              en: `Deck downloads ${size} to the host of a data node. The copy then appears under Restore points. No table changes until you restore from it.`,
+              zh: `Deck 将把 ${size} 数据下载到某个数据节点所在的主机，之后该副本会出现在“恢复点”中。在您从中恢复之前，任何表都不会改变。`,
+            })}
+          </p>
+          <div className="grid grid-cols-2 gap-3">
+            <SelectField
+              label={t({ en: 'Data node', zh: '数据节点' })}
+              value={nodeAlias}
+              onChange={(e) => setNodeAlias(e.target.value)}
+            >
+              <Options of={dataNodes} />
+            </SelectField>
+            <TextField
+              label={t({ en: 'Directory on its host', zh: '该节点主机上的目录' })}
+              mono
+              required
+              value={directory}
+              onChange={(e) => setDirectory(e.target.value)}
+              onBlur={() => setReviewed(directory)}
+            />
+          </div>
+        </>
+      }
+    />
+  );
+}

@@ -1,0 +1,15 @@
+export const offsiteKinds = {
+  'offsite-behind': {
+    name: { en: 'Off-site copy behind', zh: '异地副本滞后' },
+    explanation: {
+      en: 'A restore point is this many hours old, and the policy’s off-site target has neither it nor a newer one.',
+      zh: '某个恢复点已超过设定的小时数，而策略的异地存储目标中既没有它，也没有更新的恢复点。',
+    },
+    remedy: {
+      en: 'Open the cluster’s Backups › Off-site page to see why copying failed.',
+      zh: '请在集群的“备份 › 异地副本”页查看复制失败的原因。',
+    },
+    limit: { unit: { en: 'h', zh: '小时' }, min: 1, max: 720, step: 1 },
+    standard: { enabled: true, severity: 'warning', threshold: 12, forS: 0, clearS: 0 },
+  },
+} as const;

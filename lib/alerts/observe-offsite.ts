@@ -1,0 +1,16 @@
+import type { Observed, Rule, Scene } from './types';
+
+export function observeOffsite({ facts: { offsite = [] }, now }: Scene, { threshold }: Rule): Observed[] {
+  return offsite.map(({ policyName, behindSince = now }) => {
+    const hours = Math.floor((now - behindSince) / 3_600_000);
+    return {
+      subject: policyName,
+      state: hours >= (threshold ?? 1) ? 'bad' : 'good',
+      message: {
+        en: `Policy ${policyName} has a restore point from ${hours} h ago that has not been copied off site.`,
+        zh: `策略 ${policyName} 在 ${hours} 小时前生成的恢复点尚未复制到异地。`,
+      },
+      seen: '',
+    };
+  });
+}

@@ -1,0 +1,229 @@
+import { execFileSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { freePort } from '@/e2e/support/free-port';
+import { db } from '@/lib/db/client';
+import type { Policy } from '@/lib/restore-points/store';
+import { sha256 } from '@/lib/sha256';
+import type { HostConnection } from '@/lib/ssh/types';
+import { localHost } from '@/lib/testing/local-host';
+import { writePoint } from '@/lib/testing/restore-point-files';
+import { withDatabase } from '@/lib/testing/runs/with-database';
+import { seaweedFs } from '@/lib/testing/seaweedfs';
+import { connectAs } from '@/lib/testing/ssh/sandbox';
+import { scanTarget } from './copies';
+import { downloadPoint } from './download';
+import { HostStore } from './host-store';
+import { fileListPath, manifestPath, objectPath } from './layout';
+import { testTarget } from './open-store';
+import { pruneCopies } from './prune';
+import { readCopy, readLocalPoint } from './read-copy';
+import { expiryFor } from './retention';
+import { S3Client } from './s3-client';
+import { S3Store } from './s3-store';
+import { type Store, writeWhole } from './store';
+import { listTargets, saveTarget } from './targets';
+import { uploadPoint } from './upload';
+
+const anna = { userName: 'anna' };
+const { signal } = new AbortController();
+const scratch = mkdtempSync(`${tmpdir()}/deck-offsite-`);
+const newDir = () => mkdtempSync(`${scratch}/`);
+const local = (dir: string) => new HostStore(localHost(), dir, signal);
+let s3: Awaited<ReturnType<typeof seaweedFs>>;
+let conn: HostConnection;
+let count = 0;
+
+withDatabase();
+beforeAll(async () => {
+  [s3, conn] = await Promise.all([seaweedFs(), connectAs(0)]);
+}, 700_000);
+afterAll(async () => {
+  await conn.exec('rm -rf /tmp/offsite-*', { timeoutMs: 20_000 });
+  conn.close();
+  await s3.close();
+  rmSync(scratch, { recursive: true });
+});
+
+const location = (prefix: string) => ({
+  ...{ kind: 's3' as const, endpoint: s3.endpoint, bucket: s3.bucket, accessKey: s3.accessKey },
+  ...{ region: 'us-east-1', pathStyle: true, prefix },
+});
+const bucket = (prefix: string) => new S3Store(new S3Client(location(prefix), s3.secretKey, signal), prefix);
+const stores = {
+  S3: () => bucket(`a/${count++}`),
+  'a host': () => new HostStore(conn, `/tmp/offsite-${count++}`, signal),
+};
+
+type Written = ReturnType<typeof writePoint>;
+async function upload({ dir, manifestSha256 }: Written, store: Store, verifyAll = false) {
+  const point = await readLocalPoint(local(dir), manifestSha256);
+  return uploadPoint(local(dir), point, store, { verifyAll, onProgress: () => {} });
+}
+async function expectFetched(point: Written, store: Store, dir = newDir()) {
+  await downloadPoint(store, await readCopy(store, await store.list('points'), point), local(dir), () => {});
+  expect(execFileSync('diff', ['-r', point.dir, dir], { encoding: 'utf8' })).toBe('');
+}
+
+describe.each(Object.entries(stores))('with %s', (_name, newStore) => {
+  test('a copy comes back whole, shares unchanged files, and outlives the copy that brought them', async () => {
+    const store = newStore();
+    const shared = {
+      'data/a/big': randomBytes(17 * 2 ** 20 + 1),
+      "data/a/表 $(x) 'q' \\n": 'odd',
+      'data/a/empty': '',
+      'data/a/twin': 'odd',
+    };
+    const first = writePoint(newDir(), 1, { ...shared, 'data/a/day': 'one' });
+    const second = writePoint(newDir(), 2, { ...shared, 'data/a/day': 'other' });
+    expect(await upload(first, store)).toEqual({ sentBytes: 17 * 2 ** 20 + 7, repairedFiles: 0 });
+    expect(await upload(second, store)).toEqual({ sentBytes: 5, repairedFiles: 0 });
+    await writeWhole(store, 'files/p1/notes.txt', Buffer.from('not from Deck'));
+    expect(await pruneCopies(store, 'p1', (ids) => ids.slice(0, 1))).toEqual({
+      kept: [second.pointId],
+      removed: [first.pointId],
+      freedBytes: 3,
+    });
+    expect([...(await store.list('points')).keys()].sort()).toEqual([
+      fileListPath(second),
+      manifestPath(second),
+    ]);
+    await expectFetched(second, store);
+  });
+
+  test('a damaged source leaves no manifest, and the repeat sends only what is missing', async () => {
+    const store = newStore();
+    const point = writePoint(newDir(), 1, { 'data/a/1': 'first', 'data/a/2': 'second' });
+    await writeWhole(store, objectPath('p1', sha256('first')), Buffer.from('first'));
+    writeFileSync(`${point.dir}/data/a/2`, 'SECOND');
+    await expect(upload(point, store)).rejects.toThrow('RESTORE-POINT-DAMAGED');
+    rmSync(`${point.dir}/data/a/2`);
+    await expect(upload(point, store)).rejects.toThrow('RESTORE-POINT-DAMAGED');
+    expect([...(await store.list('points')).keys()]).toEqual([fileListPath(point)]);
+    writeFileSync(`${point.dir}/data/a/2`, 'second');
+    expect(await upload(point, store)).toMatchObject({ sentBytes: 6 });
+  });
+
+  test('a damaged or missing file in the target fails a fetch, and verifying repairs it', async () => {
+    const [store, dir] = [newStore(), newDir()];
+    const point = writePoint(newDir(), 1, { 'data/a/1': 'first', 'data/a/2': 'second' });
+    await upload(point, store);
+    await store.remove([objectPath('p1', sha256('first'))]);
+    await expect(expectFetched(point, store, dir)).rejects.toThrow('RESTORE-POINT-DAMAGED');
+    await writeWhole(store, objectPath('p1', sha256('second')), Buffer.from('SECOND'));
+    await upload(point, store);
+    await expect(expectFetched(point, store, dir)).rejects.toThrow('RESTORE-POINT-DAMAGED');
+    expect(await upload(point, store, true)).toEqual({ sentBytes: 6, repairedFiles: 1 });
+    await expectFetched(point, store, dir);
+  });
+});
+
+test('a listing of over 1,000 objects is read to its end, and unfinished uploads are aborted', async () => {
+  const store = bucket('many');
+  const files = Array.from({ length: 1001 }, (_, at) => ({
+    path: `files/p1/${at}`,
+    bytes: 0,
+    sha256: sha256(''),
+  }));
+  await store.write(files, store.read([]));
+  expect((await store.list('files')).size).toBe(1001);
+  await s3.send('many/files/p1/big?uploads', { method: 'POST' });
+  const uploads = async () => (await s3.send('?uploads')).text();
+  expect(await uploads()).toContain('p1/big');
+  await store.abortUploads('files/p1');
+  expect(await uploads()).not.toContain('p1/big');
+});
+
+test('retention deletes no file while a kept copy cannot be read', async () => {
+  const store = bucket('unreadable');
+  const [old, kept] = [1, 2].map((day) => writePoint(newDir(), day, { 'data/a/1': 'same' })) as [
+    Written,
+    Written,
+  ];
+  for (const point of [old, kept]) await upload(point, store);
+  await writeWhole(store, fileListPath(kept), Buffer.alloc(0));
+  expect(await pruneCopies(store, 'p1', () => [old.pointId])).toMatchObject({ unreadable: kept.pointId });
+  expect((await store.list('files')).size).toBe(1);
+});
+
+test('an empty Deck finds complete copies, reports bad ones, and expires them by the policy', async () => {
+  const store = bucket('scan');
+  const points = [1, 2, 3, 4, 5].map((day) => writePoint(newDir(), day, { 'data/a/1': 'x' }));
+  for (const point of points) await upload(point, store);
+  const [first, second, incomplete, moved, broken] = points as [Written, Written, Written, Written, Written];
+  await store.remove([manifestPath(incomplete)]);
+  await writeWhole(store, manifestPath(moved), readFileSync(`${first.dir}/manifest.json`));
+  await writeWhole(store, manifestPath(broken), Buffer.from('{'));
+  const id = await saveTarget(
+    { name: 'scan', location: { ...location('/scan/'), ...s3.readOnly }, ...s3.readOnly },
+    anna,
+  );
+  expect(await scanTarget({ id }, anna)).toMatchObject({
+    found: 2,
+    unreadable: [{ path: manifestPath(broken) }, { path: manifestPath(moved) }],
+  });
+  const policy = {
+    id: 'p1',
+    clusterId: 'c',
+    keepDaily: 1,
+    keepWeekly: 0,
+    keepMonthly: 0,
+    timeZone: 'UTC',
+  } as Policy;
+  expect((await expiryFor(policy, id, new Date()))(points.map(({ pointId }) => pointId))).toEqual([
+    first.pointId,
+  ]);
+  await store.remove([manifestPath(second)]);
+  expect(await scanTarget({ id }, anna)).toMatchObject({ found: 1 });
+});
+
+test.each([
+  ['data/../../etc/x'],
+  ['/etc/x'],
+  ['data//x'],
+  ['data/./x'],
+  ['data/x\r'],
+  ['manifest.json'],
+  ['data/x', 'data/x'],
+])('a file list that names %j is rejected', async (...paths) => {
+  const store = local(newDir());
+  const point = writePoint(newDir(), 1, {});
+  const list = paths.map((path) => `${sha256('')}\t0\t${path}\n`).join('');
+  const files = { count: paths.length, bytes: 0, sha256: sha256(list) };
+  await writeWhole(store, fileListPath(point), Buffer.from(list));
+  await writeWhole(store, manifestPath(point), Buffer.from(JSON.stringify({ ...point.manifest, files })));
+  await expect(readCopy(store, await store.list('points'), point)).rejects.toThrow('RESTORE-POINT-DAMAGED');
+});
+
+test('the test says what is wrong, and a saved key works for its own endpoint only', async () => {
+  const good = { name: 'vault', location: location('t'), secretKey: s3.secretKey };
+  const closed = { ...good.location, endpoint: `http://127.0.0.1:${await freePort()}` };
+  await expect(testTarget({ ...good, secretKey: 'wrong' }, anna)).rejects.toThrow('OFFSITE-DENIED');
+  await expect(testTarget({ ...good, location: closed }, anna)).rejects.toThrow('OFFSITE-UNREACHABLE');
+  for (const wrong of [{ prefix: '../x' }, { bucket: 'a/b' }, { endpoint: `${s3.endpoint}/backups` }])
+    await expect(testTarget({ ...good, location: { ...good.location, ...wrong } }, anna)).rejects.toThrow(
+      'OFFSITE-LOCATION',
+    );
+  const saved = { ...good, id: await saveTarget(good, anna), secretKey: '' };
+  await testTarget(saved, anna);
+  for (const verb of [testTarget, saveTarget])
+    await expect(verb({ ...saved, location: closed }, anna)).rejects.toThrow('OFFSITE-KEY');
+  const stored = [await db().offsiteTarget.findMany(), await db().auditEntry.findMany(), await listTargets()];
+  expect(JSON.stringify(stored)).not.toContain(s3.secretKey);
+});
+
+test('the script in the manual rebuilds a restore point without Deck', async () => {
+  const [target, out] = [newDir(), newDir()];
+  const point = writePoint(newDir(), 1, { 'data/a b/表': 'rows', 'settings.bin': 'users' });
+  await upload(point, local(target));
+  for (const page of ['docs/offsite-backups.md', 'docs/offsite-backups.zh.md']) {
+    const script = /```sh\n(set -e[^`]+)```/.exec(readFileSync(page, 'utf8'))?.[1] ?? 'false';
+    execFileSync('sh', ['-c', script], {
+      env: { ...process.env, TARGET: target, POLICY: 'p1', POINT: point.pointId, OUT: out },
+    });
+    expect(execFileSync('diff', ['-r', point.dir, out], { encoding: 'utf8' })).toBe('');
+    rmSync(out, { recursive: true });
+  }
+});

@@ -1,0 +1,41 @@
+import { z } from 'zod';
+
+const Text = z.string().trim();
+
+/** The values are checked when they are saved, so that each mistake gets its own explanation. */
+const S3Location = z.object({
+  kind: z.literal('s3'),
+  endpoint: Text.max(300),
+  region: Text.max(60),
+  bucket: Text.max(63),
+  prefix: Text.max(200),
+  /** Puts the bucket in the path instead of the host name. */
+  pathStyle: z.boolean(),
+  accessKey: Text.max(200),
+});
+export type S3Location = z.infer<typeof S3Location>;
+
+const HostLocation = z.object({ kind: z.literal('host'), hostId: Text.max(64), directory: Text.max(300) });
+
+export const Location = z.discriminatedUnion('kind', [S3Location, HostLocation]);
+export type Location = z.infer<typeof Location>;
+
+export const TargetInput = z.object({
+  /** Omit it for a new target. */
+  id: z.string().max(64).optional(),
+  name: Text.min(1).max(60),
+  location: Location,
+  /** Omit it, or leave it empty, to keep the saved key. */
+  secretKey: Text.max(300).optional(),
+});
+export type TargetInput = z.infer<typeof TargetInput>;
+
+/** A target without its secret. */
+export interface TargetRow {
+  id: string;
+  name: string;
+  location: Location;
+  /** The location in one line. */
+  address: string;
+  copies: number;
+}

@@ -1,0 +1,114 @@
+import 'server-only';
+import { z } from 'zod';
+import { db } from '@/lib/db/client';
+import { isAppError } from '@/lib/errors';
+import { formatBytes } from '@/lib/format/units';
+import { recordCopy } from '@/lib/offsite/copies';
+import { HostStore } from '@/lib/offsite/host-store';
+import { filesDir } from '@/lib/offsite/layout';
+import { withStore } from '@/lib/offsite/open-store';
+import { pruneCopies } from '@/lib/offsite/prune';
+import { readLocalPoint } from '@/lib/offsite/read-copy';
+import { expiryFor } from '@/lib/offsite/retention';
+import { targetById } from '@/lib/offsite/targets';
+import { uploadPoint } from '@/lib/offsite/upload';
+import { PointId } from '@/lib/restore-points/manifest';
+import { getPoint, policiesOf } from '@/lib/restore-points/store';
+import type { Action } from '@/lib/runs/action';
+import { auditStep, TargetArgs } from './shared';
+
+const UploadArgs = z.object({
+  target: TargetArgs,
+  pointId: PointId,
+  hostId: z.string(),
+  verifyAll: z.boolean(),
+});
+
+export const uploadCopy: Action<z.infer<typeof UploadArgs>> = {
+  name: 'offsite-upload',
+  args: UploadArgs,
+  describe: ({ pointId }) => ({
+    commands: [
+      `# Deck sends the files of ${pointId} that the target lacks, reads them back, and then writes the manifest`,
+    ],
+  }),
+  async apply(ctx, { target: { id: targetId }, pointId, hostId, verifyAll }) {
+    const [target, row] = [await targetById(targetId), await getPoint(ctx.clusterId, pointId)];
+    const local = new HostStore(await ctx.connect(hostId), row.path, ctx.signal);
+    const point = await readLocalPoint(local, row.manifestSha256);
+    const onProgress = (done: number, total: number): void => ctx.progress(done, total, 'bytes');
+    const { sentBytes, repairedFiles } = await withStore(target, ctx, (store) =>
+      uploadPoint(local, point, store, { verifyAll, onProgress }),
+    );
+    await db().$transaction(async (tx) => {
+      await recordCopy(tx, targetId, point);
+      await auditStep(tx, ctx, 'offsite-copy.create', { point: pointId, target: target.name });
+    });
+    const [sent, size] = [formatBytes(sentBytes), formatBytes(row.sizeBytes)];
+    ctx.log({
+      en: `The copy in ${target.name} is verified. Deck sent ${sent} of ${size}.`,
+      zh: `${target.name} 中的副本已通过校验。共 ${size}，本次发送 ${sent}。`,
+    });
+    if (repairedFiles > 0)
+      ctx.log(
+        {
+          en: `Damaged files replaced in the target: ${repairedFiles}.`,
+          zh: `已替换目标中 ${repairedFiles} 个损坏的文件。`,
+        },
+        'err',
+      );
+  },
+};
+
+const PruneArgs = z.object({ target: TargetArgs, policyId: z.string(), pointId: PointId });
+
+export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
+  name: 'offsite-prune',
+  args: PruneArgs,
+  describe: () => ({
+    commands: [
+      '# Deck deletes the copies that the policy no longer keeps, and the files that only they need',
+    ],
+  }),
+  async apply(ctx, { target: { id: targetId }, policyId, pointId }) {
+    const policy = (await policiesOf(ctx.clusterId)).find(({ id }) => id === policyId);
+    if (!policy) return;
+    const target = await targetById(targetId);
+    const expiredOf = await expiryFor(policy, targetId, new Date());
+    try {
+      const { kept, removed, freedBytes, unreadable } = await withStore(target, ctx, async (store) => {
+        const pruned = await pruneCopies(store, policyId, (ids) =>
+          expiredOf(ids).filter((id) => id !== pointId),
+        );
+        await store.abortUploads?.(filesDir(policyId)).catch(() => undefined);
+        return pruned;
+      });
+      await db().$transaction(async (tx) => {
+        await tx.offsiteCopy.deleteMany({ where: { targetId, policyId, pointId: { notIn: kept } } });
+        for (const point of removed)
+          await auditStep(tx, ctx, 'offsite-copy.delete', { point, target: target.name });
+      });
+      ctx.log({
+        en: `Copies kept: ${kept.length}. Copies deleted: ${removed.length}. Space freed: ${formatBytes(freedBytes)}.`,
+        zh: `保留 ${kept.length} 个副本，删除 ${removed.length} 个，释放 ${formatBytes(freedBytes)}。`,
+      });
+      if (unreadable) {
+        const en = `Deck freed no space because it cannot read copy ${unreadable}. Verify that copy, or delete its manifest.`;
+        ctx.log(
+          { en, zh: `无法读取副本 ${unreadable}，因此未释放空间。请校验该副本，或删除其清单文件。` },
+          'err',
+        );
+      }
+    } catch (error) {
+      // Keys that may not delete are a common protection against ransomware, and the copy itself has succeeded.
+      if (!isAppError(error) || error.code !== 'OFFSITE-DENIED') throw error;
+      ctx.log(
+        {
+          en: 'The keys do not allow deleting, so expired copies stay.',
+          zh: '该密钥没有删除权限，过期副本未被删除。',
+        },
+        'err',
+      );
+    }
+  },
+};

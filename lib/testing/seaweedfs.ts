@@ -1,0 +1,94 @@
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { AwsClient } from 'aws4fetch';
+import { freePort } from '@/e2e/support/free-port';
+
+const CACHE = path.resolve('node_modules/.cache/seaweedfs');
+const isOnPath = (program: string): boolean => spawnSync('sh', ['-c', `command -v ${program}`]).status === 0;
+
+/** Returns the `weed` program. If it is not on the PATH, it is installed from conda-forge once. */
+function weed(): string {
+  if (isOnPath('weed')) return 'weed';
+  const installed = path.join(CACHE, 'bin/weed');
+  if (existsSync(installed)) return installed;
+  if (!isOnPath('micromamba'))
+    throw new Error(
+      'The off-site tests need SeaweedFS. Put `weed` on the PATH, or install micromamba so that the tests can fetch it from conda-forge.',
+    );
+  execFileSync(
+    'micromamba',
+    ['create', '-y', '-p', CACHE, '--override-channels', '-c', 'conda-forge', 'seaweedfs'],
+    { timeout: 600_000 },
+  );
+  return installed;
+}
+
+/** Starts a real S3 server on loopback, with one bucket and keys that it checks. `readOnly` are keys that may only list and read. */
+export async function seaweedFs() {
+  const program = weed();
+  const dir = mkdtempSync(path.join(tmpdir(), 'deck-seaweedfs-'));
+  const keys = { accessKey: 'deck-test', secretKey: 'Planted/s3+secret-41c7' };
+  const readOnly = { accessKey: 'deck-reader', secretKey: 'reader-secret' };
+  const identities = [
+    { name: 'deck', credentials: [keys], actions: ['Admin', 'Read', 'Write', 'List'] },
+    { name: 'reader', credentials: [readOnly], actions: ['Read', 'List'] },
+  ];
+  writeFileSync(`${dir}/s3.json`, JSON.stringify({ identities }));
+  const port = await freePort();
+  const args = [
+    'server',
+    `-dir=${dir}`,
+    '-ip=127.0.0.1',
+    '-ip.bind=127.0.0.1',
+    '-master.telemetry=false',
+    '-master.raftHashicorp',
+  ];
+  args.push(
+    '-s3',
+    `-s3.config=${dir}/s3.json`,
+    `-s3.port=${port}`,
+    '-s3.ip.bind=127.0.0.1',
+    '-s3.port.iceberg=0',
+  );
+  args.push('-master.volumeSizeLimitMB=64', '-volume.max=30', '-volume.minFreeSpace=0');
+  args.push(
+    `-filer.localSocket=${dir}/filer.sock`,
+    `-s3.localSocket=${dir}/s3.sock`,
+    `-s3.port.grpc=${await freePort()}`,
+  );
+  for (const part of ['master', 'volume', 'filer'])
+    args.push(`-${part}.port=${await freePort()}`, `-${part}.port.grpc=${await freePort()}`);
+  const log = openSync(`${dir}/log`, 'w');
+  const child = spawn(program, args, { cwd: dir, stdio: ['ignore', log, log] });
+  const close = async (): Promise<void> => {
+    if (child.kill('SIGKILL')) await once(child, 'exit');
+    rmSync(dir, { recursive: true, force: true });
+  };
+  const [endpoint, bucket] = [`http://127.0.0.1:${port}`, 'backups'];
+  const client = new AwsClient({
+    accessKeyId: keys.accessKey,
+    secretAccessKey: keys.secretKey,
+    service: 's3',
+    retries: 0,
+  });
+  /** Sends a request to the bucket without Deck's code. */
+  const send = (key: string, init: RequestInit = {}): Promise<Response> =>
+    client.fetch(`${endpoint}/${bucket}/${key}`, { ...init, signal: AbortSignal.timeout(30_000) });
+  const isReady = async (): Promise<boolean> => {
+    await send('', { method: 'PUT' });
+    return (await send('ready', { method: 'PUT', body: 'yes' })).ok;
+  };
+  for (let tries = 0; !(await isReady().catch(() => false)); tries++) {
+    if (tries > 450 || child.exitCode !== null) {
+      const said = readFileSync(`${dir}/log`, 'utf8').slice(-3000);
+      await close();
+      throw new Error(`SeaweedFS did not start:\n${said}`);
+    }
+    await sleep(200);
+  }
+  return { endpoint, bucket, ...keys, readOnly, send, close };
+}
