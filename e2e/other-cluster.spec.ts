@@ -169,6 +169,13 @@ function questions({ documents, licenceId, packageId }: Known) {
       operation('begin', 'delete-backup', noBackup),
       operation('begin', 'table-backup', { policyId: 'none' }),
       operation('begin', 'delete-restore-point', { pointId: 'none' }),
+      operation('begin', 'offsite-copy', { pointId: 'none', targetId: 'none' }),
+      operation('begin', 'offsite-fetch', {
+        sourceClusterId: solo.id,
+        copyId: 'none',
+        nodeAlias: 'datanode1',
+        directory: '/opt/none',
+      }),
       ['saveBackupPolicyAction', { policy: {} }],
       ['findRestorePointsAction', { nodeAlias: 'datanode1', directory: '/none' }],
       ['deleteBackupPolicyAction', { policyId: 'none' }],

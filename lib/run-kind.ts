@@ -16,6 +16,8 @@ export type RunKind =
   | 'licence'
   | 'backup'
   | 'scheduled-backup'
+  | 'offsite-copy'
+  | 'offsite-fetch'
   | 'verify-backup'
   | 'delete-backup'
   | 'restore'

@@ -1,4 +1,6 @@
 import { toResponse } from '@/lib/http';
+import { protectionMetricsText } from '@/lib/protection/metrics';
+import { offsiteMetricsText } from '@/lib/protection/offsite';
 import { replicaMetricsText } from '@/lib/replicas/metrics';
 import { isMetricsToken } from '@/lib/settings/metrics-token';
 import { ownMetricsText } from '@/lib/status/own-metrics';
@@ -24,6 +26,8 @@ export async function GET(request: Request): Promise<Response> {
       await forwardingMetricsText(),
       await metricsText(),
       await replicaMetricsText(),
+      await protectionMetricsText(),
+      await offsiteMetricsText(),
     ];
     return new Response(parts.join(''), {
       headers: { 'Content-Type': metricsType, 'Cache-Control': 'no-store' },

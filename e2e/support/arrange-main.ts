@@ -77,7 +77,8 @@ const largePackage = (version: string) =>
   execFileSync('bash', [need('SH'), 'package', version, '--pad', '35'], { encoding: 'utf8' }).trim();
 
 async function addPackage(scenario: Input, actor: Actor): Promise<string> {
-  const version = need('VERSION');
+  const version = scenario.version ?? need('VERSION');
+  if (scenario.version) execFileSync('bash', [need('SH'), 'package', version]);
   if (scenario.package === 'download') {
     await saveDownloadBase(need('DOWNLOADS'), actor);
     return registerDownload({ version, arch: 'x86_64' }, actor);

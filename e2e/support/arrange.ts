@@ -26,6 +26,8 @@ export interface Scenario {
   hosts?: string[] | true;
   /** `upload`: the default package in Deck's store; `large`: one that takes its time to be sent; `download`: a version that the hosts fetch from the sandbox's server. */
   package?: 'upload' | 'large' | 'download';
+  /** The version of an uploaded package, if the test needs another one than the sandbox's default. */
+  version?: string;
   /** Name of a licence file of the sandbox without `.lic`. */
   licence?: 'community' | 'enterprise' | 'expired' | 'too-small' | 'expiring-soon';
   /** A draft on all these hosts with package and licence chosen, with settings that fit them. */

@@ -4,6 +4,7 @@ import { db } from '@/lib/db/client';
 import { forNodes } from '@/lib/hosts/node-address';
 import { HostFacts } from '@/lib/hosts/probe/facts-schema';
 import { scheduleState } from '@/lib/operations/backup/schedule-state';
+import { offsiteStates } from '@/lib/protection/offsite';
 import { protectionOf } from '@/lib/protection/state';
 import { storedReplicaReport } from '@/lib/replicas/check';
 import type { DriftItem } from '@/lib/revisions/types';
@@ -39,6 +40,7 @@ export async function readFacts(clusterId: string, now: number): Promise<Facts |
     ...(expires && day.test(expires) ? { licenceExpires: expires } : {}),
     connections: await connectionProblems(clusterId),
     backups: await scheduleState(clusterId),
+    offsite: await offsiteStates(clusterId),
     protection: await protectionOf(clusterId),
     replicas: await storedReplicaReport(clusterId),
     ...(failedJobs && { failedJobs }),

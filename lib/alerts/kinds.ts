@@ -1,6 +1,7 @@
 import { replicaAlertKind } from '@/lib/replicas/alert';
 import type { Text } from '@/lib/text';
 import { connectionKinds } from './kinds-connections';
+import { offsiteKinds } from './kinds-offsite';
 import { protectionKinds } from './kinds-protection';
 import type { AlertKind, Rule } from './types';
 
@@ -263,6 +264,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   },
   ...connectionKinds,
   ...protectionKinds,
+  ...offsiteKinds,
 };
 
 /** Returns the rule that Deck brings for a kind. */

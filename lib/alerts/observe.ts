@@ -16,6 +16,7 @@ import { observeConnections } from './observe-connections';
 import { observeJobs } from './observe-jobs';
 import { observeLogLines } from './observe-log-lines';
 import { observeDisk, observeDown, observeHosts, observeMemory, observeRestarts } from './observe-nodes';
+import { observeOffsite } from './observe-offsite';
 import { observeProtection } from './observe-protection';
 import { observeEndedRun, observeFailedRun } from './observe-runs';
 import type { AlertKind, Observation, Observed, Rule, Scene } from './types';
@@ -41,6 +42,7 @@ const observers: Record<AlertKind, (scene: Scene, rule: Rule) => Iterable<Observ
   'restore-drill-failed': observeProtection,
   'restore-drill-overdue': observeProtection,
   'database-unprotected': observeProtection,
+  'offsite-behind': observeOffsite,
   'run-failed': observeFailedRun,
   'run-ended': observeEndedRun,
   'job-failed': observeJobs,
@@ -71,6 +73,7 @@ const named: AlertKind[] = [
 /** Returns whether this kind is event-based and its events were read, so that silence means the alert is over. */
 const isEvent = (kind: AlertKind, { failedJobs, logHits, protection, connections }: Scene['facts']) =>
   (kind === 'job-failed' && failedJobs) ||
+  kind === 'offsite-behind' ||
   (kind === 'log-line' && logHits) ||
   (kind in protectionKinds && protection) ||
   (kind in connectionKinds && connections);

@@ -1,5 +1,6 @@
 import type { ConnectionProblem } from '@/lib/clusters/connection-problems';
 import type { ScheduleState } from '@/lib/operations/backup/types';
+import type { OffsiteState } from '@/lib/protection/offsite';
 import type { Protection } from '@/lib/protection/state';
 import type { ReplicaReport } from '@/lib/replicas/types';
 import type { RunStatus } from '@/lib/runs/view';
@@ -31,6 +32,7 @@ export const alertKinds = [
   'restore-drill-failed',
   'restore-drill-overdue',
   'database-unprotected',
+  'offsite-behind',
   'run-failed',
   'run-ended',
   'job-failed',
@@ -98,6 +100,7 @@ export interface Facts {
   backups: ScheduleState;
   protection?: Protection;
   replicas?: ReplicaReport | undefined;
+  offsite?: OffsiteState[];
   failedJobs?: FailedJob[];
   /** Absent while a run is under way. */
   lastRun?: EndedRun;

@@ -111,6 +111,23 @@ const sentences = {
   'log-pattern.create': { en: 'Watch logs for “{name}”', zh: '在日志中监控“{name}”' },
   'log-pattern.delete': { en: 'Stop watching logs for “{name}”', zh: '不再在日志中监控“{name}”' },
   'log-pattern.update': { en: 'Change log pattern “{name}”', zh: '修改日志监控内容“{name}”' },
+  'offsite-copy.create': {
+    en: 'Copy restore point {point} to {target}',
+    zh: '将恢复点 {point} 复制到 {target}',
+  },
+  'offsite-copy.delete': {
+    en: 'Delete restore point {point} from {target}',
+    zh: '从 {target} 删除恢复点 {point}',
+  },
+  'offsite-copy.fetch': {
+    en: 'Fetch restore point {point} from {target}',
+    zh: '从 {target} 取回恢复点 {point}',
+  },
+  'offsite-target.create': { en: 'Add off-site target {name}', zh: '添加异地存储目标 {name}' },
+  'offsite-target.delete': { en: 'Remove off-site target {name}', zh: '删除异地存储目标 {name}' },
+  'offsite-target.scan': { en: 'Scan off-site target {name}', zh: '扫描异地存储目标 {name}' },
+  'offsite-target.test': { en: 'Test off-site target {name}', zh: '测试异地存储目标 {name}' },
+  'offsite-target.update': { en: 'Change off-site target {name}', zh: '修改异地存储目标 {name}' },
   'package.delete': { en: 'Delete package {name}', zh: '删除安装包 {name}' },
   'package.register-download': { en: 'Add package {name} for download', zh: '登记供下载的安装包 {name}' },
   'package.register-image': { en: 'Add image {name}', zh: '登记镜像 {name}' },

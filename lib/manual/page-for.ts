@@ -1,5 +1,6 @@
 /** The manual page of each console page. The first pattern that matches wins. */
 const PAGES: [pattern: RegExp, page: string][] = [
+  [/\/(backups|settings)\/offsite/, 'offsite-backups'],
   [/^\/clusters\/take-over/, 'take-over'],
   [/^\/(clusters\/new|packages)/, 'getting-started'],
   [/^\/clusters\/[^/]+\/config\/setup/, 'scaling'],

@@ -55,6 +55,8 @@ import { recordSetup } from './nodes/record-setup';
 import { removeNodes } from './nodes/remove-nodes';
 import { makeRoom, recallFiles, replaceFiles } from './nodes/replace-files';
 import { saveRowsAction } from './nodes/save-rows';
+import { pruneTarget, uploadCopy } from './offsite/copy-actions';
+import { downloadCopy } from './offsite/fetch-action';
 import { replicaActions } from './replicas/actions';
 import { disableUnit, enableUnit, installUnit, removeUnit } from './services/units';
 import { tableBackupActions } from './table-backup/actions';
@@ -151,6 +153,9 @@ export const allActions: readonly Action<unknown>[] = [
   updateLicences,
   verifyLicences,
   recordLicence,
+  uploadCopy,
+  pruneTarget,
+  downloadCopy,
   takeBackup,
   recordBackup,
   copyBackup,

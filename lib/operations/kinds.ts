@@ -7,6 +7,8 @@ import { licence } from './licence/operation';
 import { finalizeMoves } from './nodes/finalize';
 import { nodes } from './nodes/operation';
 import { restoreReplicas } from './nodes/replicas';
+import { offsiteCopy } from './offsite/copy';
+import { offsiteFetch } from './offsite/fetch';
 import { operate } from './operate/operation';
 import type { Operation } from './operation';
 import { rebalance } from './replicas/rebalance';
@@ -38,6 +40,8 @@ export const operations = {
   rebalance,
   licence,
   backup: backup('manual'),
+  'offsite-copy': offsiteCopy,
+  'offsite-fetch': offsiteFetch,
   'verify-backup': verify,
   'delete-backup': remove,
   restore,

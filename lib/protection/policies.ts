@@ -60,6 +60,8 @@ export async function savePolicy(
   };
   try {
     return await db().$transaction(async (tx) => {
+      if (data.offsiteTargetId && !(await tx.offsiteTarget.count({ where: { id: data.offsiteTargetId } })))
+        throw invalid({ offsiteTargetId: { en: 'This target no longer exists.', zh: '该目标已不存在。' } });
       const { id } = before
         ? await tx.backupPolicy.update({ where: { id: before.id }, data })
         : await tx.backupPolicy.create({ data: { ...data, clusterId, createdBy: actor.userName } });

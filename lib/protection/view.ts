@@ -2,6 +2,7 @@ import 'server-only';
 import { resolveCluster } from '@/lib/clusters/resolve-cluster';
 import type { DatabaseEntry } from '@/lib/dolphindb/catalogue';
 import { within } from '@/lib/dolphindb/deadline';
+import { listTargetNames } from '@/lib/offsite/targets';
 import { dataNodesOf } from '@/lib/operations/table-backup/inventory';
 import { type DatabaseProtection, isOverdue } from './assess';
 import { knownDatabases, refreshDatabases } from './known-databases';
@@ -97,7 +98,7 @@ export async function protectionView(clusterId: string): Promise<ProtectionView>
     choices: {
       ...destinations,
       databases: known?.databases ?? [],
-      offsiteTargets: [],
+      offsiteTargets: await listTargetNames(),
     },
     checkedAt: protection.checkedAt,
     current,

@@ -10,6 +10,7 @@ export default async function BackupsLayout({ children, params }: ClusterLayoutP
     tab('tables', t({ en: 'Protection', zh: '保护状态' })),
     tab('points', t({ en: 'Restore points', zh: '恢复点' })),
     tab('drills', t({ en: 'Drills', zh: '恢复演练' })),
+    tab('offsite', t({ en: 'Off-site', zh: '异地副本' })),
     { href: base, label: t({ en: 'Metadata', zh: '元数据' }) },
   ];
   return (
