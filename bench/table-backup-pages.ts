@@ -53,7 +53,7 @@ async function storeLargeCluster() {
   });
   await db().cluster.update({
     where: { id: clusterId },
-    data: typedPassword(clusterId, '123456', '127.1.2.0/24'),
+    data: typedPassword(clusterId, '123456', spec.hosts.map(({ address }) => address).join(', ')),
   });
   for (const [position, { id: hostId }] of hosts.entries()) {
     await db().host.update({ where: { id: hostId }, data: { nodeAddress: `127.1.2.${position + 1}` } });
@@ -112,6 +112,7 @@ function batching(): Promise<number> {
 export async function benchLargeCluster(dataDir: string): Promise<void> {
   const { spec, clusterId } = await storeLargeCluster();
   const simulation = await startSimulation(spec, {
+    isHealthy: true,
     more: (_, request) => answers.find(([asked]) => request.includes(asked))?.[1],
   });
   const deck = await benchDeck(dataDir);
@@ -120,12 +121,15 @@ export async function benchLargeCluster(dataDir: string): Promise<void> {
     args: ['--no-sandbox', '--disable-gpu'],
   });
   try {
-    const page = await browser.newPage({ baseURL: deck.url, extraHTTPHeaders: { cookie: deck.cookie } });
+    const page = await browser.newPage({ baseURL: deck.url, locale: 'en-GB' });
+    const [name = '', value = ''] = deck.cookie.split(/=(.*)/s);
+    await page.context().addCookies([{ name, value, url: deck.url }]);
     const open = (path: string, text: string) => async () => {
       await page.goto(`/clusters/${clusterId}/${path}`);
       await page.getByText(text).first().waitFor();
     };
     const protection = open('backups/tables', 'dfs://db19');
+    page.setDefaultTimeout(15_000);
     const review = async () => {
       await page.getByRole('button', { name: 'Back up now…' }).click();
       await page.getByRole('button', { name: 'Start backup', disabled: false }).waitFor();
@@ -140,6 +144,9 @@ export async function benchLargeCluster(dataDir: string): Promise<void> {
     console.log(`  the slower page takes ${(pages / baseline).toFixed(1)} times the baseline`);
     console.log(verdict('planning, s', planning, { atMost: 2 }));
     console.log(verdict('pages, s', pages, { atMost: 2 }));
+  } catch (error) {
+    console.error(await browser.contexts()[0]?.pages()[0]?.innerText('body'), deck.log().slice(-2000));
+    throw error;
   } finally {
     await browser.close();
     simulation.end();

@@ -1,4 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
+import { changeGuard } from '@/lib/change-control/guard';
 import { db } from '@/lib/db/client';
 import { withHost } from '@/lib/hosts/check-hosts';
 import { startDueBackups } from '@/lib/protection/backups';
@@ -8,6 +9,7 @@ import { protectionOf } from '@/lib/protection/state';
 import { readManifest, verifyFiles } from '@/lib/restore-points/files';
 import { backupDirOf } from '@/lib/restore-points/layout';
 import { getPolicy, type Point, pointsOf } from '@/lib/restore-points/store';
+import { registerGuard } from '@/lib/runs/guards';
 import { resumeRun } from '@/lib/runs/resume';
 import { id as clusterId, withDeployed } from '@/lib/testing/configured';
 import { askNode } from '@/lib/testing/data';
@@ -226,6 +228,7 @@ test('a Deck that has lost its records finds the restore points on the host', as
 test('a scheduled backup waits for a freeze, and is rejected only once', async () => {
   await db().backupPolicy.updateMany({ data: { nextBackupAt: null } });
   await db().backupPolicy.update({ where: { id: policyId }, data: { nextBackupAt: new Date(0) } });
+  registerGuard(changeGuard);
   const windows = [{ days: [1, 2, 3, 4, 5, 6, 7], from: '00:00', to: '00:00' }];
   const rules = { approval: false, lockDirect: false, timeZone: 'UTC', windows, exceptions: [] };
   await db().changePolicy.create({ data: { clusterId, rules } });
