@@ -105,7 +105,7 @@ export async function benchFleet(): Promise<void> {
   try {
     if (process.env.BENCH_STAY || process.env.BENCH_RUN) return await stay(deck.url, ids[0] as string);
     console.log(`\n${CLUSTERS} clusters of 100 nodes on ${database}, ${SECONDS} s each`);
-    await wait(15_000);
+    await wait(10_000 + CLUSTERS * 200);
     await measureLoad('nobody watches', deck.pid);
     for (const id of ids.slice(0, TABS)) {
       const tab = new Tab(deck, id);

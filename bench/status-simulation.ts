@@ -138,6 +138,7 @@ export async function startSimulation(
     getClusterPerf: () => perf(nodes, isHealthy),
     getNodeAlias: ({ alias }) => string(alias),
     getHomeDir: () => string('/opt/dolphindb/server/clusterDemo/data'),
+    getConfig: () => string('false'),
     getActiveMaster: () => string('controller1'),
     version: () => string('2.00.11.3 simulated'),
   };

@@ -23,13 +23,16 @@ interface KnownCluster {
 const state = () =>
   singleton('session-policies', () => ({
     readAt: Number.NEGATIVE_INFINITY,
-    clusters: Promise.resolve<KnownCluster[]>([]),
+    /** By installation. */
+    clusters: new Map<string, Promise<KnownCluster[]>>(),
     /** Clusters that are being taken over. */
     found: new Set<ClusterSpec>(),
   }));
 
-async function readClusters(): Promise<KnownCluster[]> {
+/** Reads only the clusters that use an installation, if the address names one. */
+async function readClusters({ installation: at }: NodeAddress): Promise<KnownCluster[]> {
   const rows = await db().cluster.findMany({
+    where: at && { installations: { some: { hostId: at.hostId, dir: at.dir } } },
     // A draft may name the same ports and directories as a deployed cluster.
     orderBy: [{ deployedAt: { sort: 'desc', nulls: 'last' } }, { updatedAt: 'desc' }],
     select: {
@@ -46,13 +49,16 @@ async function readClusters(): Promise<KnownCluster[]> {
   });
 }
 
-function knownClusters(): Promise<KnownCluster[]> {
+function knownClusters(address: NodeAddress): Promise<KnownCluster[]> {
   const cache = state();
   if (performance.now() - cache.readAt > CACHE_MS) {
     cache.readAt = performance.now();
-    cache.clusters = readClusters();
+    cache.clusters.clear();
   }
-  return cache.clusters;
+  const key = `${address.installation?.hostId} ${address.installation?.dir}`;
+  const clusters = cache.clusters.get(key) ?? readClusters(address);
+  cache.clusters.set(key, clusters);
+  return clusters;
 }
 
 const nodeAt = ({ nodes }: ClusterSpec, { host, port }: NodeAddress): NodeSpec | undefined =>
@@ -97,7 +103,7 @@ function foundPolicy(spec: ClusterSpec | undefined, address: NodeAddress): NodeP
 }
 
 async function policyFor(address: NodeAddress): Promise<NodePolicy> {
-  const candidates = (await knownClusters()).filter((cluster) => owns(cluster, address));
+  const candidates = (await knownClusters(address)).filter((cluster) => owns(cluster, address));
   const cluster = candidates.find(({ spec }) => nodeAt(spec, address)) ?? candidates[0];
   if (cluster) return storedPolicy(cluster, address);
   const found = [...state().found].find((spec) => nodeAt(spec, address));

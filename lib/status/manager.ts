@@ -19,6 +19,10 @@ import { glanceOf, isNews } from './summary';
 /** Picks up changes that raised no event, such as those of another process. */
 const REFRESH_MS = 10_000;
 const NUDGE_MS = 200;
+/** A whole fleet that starts at once would make its own probes time out. */
+const START_MS_PER_NODE = 2;
+/** Each so many clusters add one interval between two refreshes. */
+const CLUSTERS_PER_REFRESH = 20;
 
 const hub = () => statusHub();
 
@@ -32,27 +36,35 @@ function glance(clusterId: string): void {
   events.emit('glances', [after], []);
 }
 
-function newPoller(cluster: WatchedCluster): ClusterPoller {
-  return new ClusterPoller(cluster, {
-    intervalMs: (watched) => 1000 * (watched ? statusSettings().watchedS : statusSettings().idleS),
-    changed: (status, before) => {
-      hub().events.emit('status', status, before);
-      glance(status.clusterId);
+function newPoller(cluster: WatchedCluster, delayMs: number): ClusterPoller {
+  return new ClusterPoller(
+    cluster,
+    {
+      intervalMs: (watched) => 1000 * (watched ? statusSettings().watchedS : statusSettings().idleS),
+      changed: (status, before) => {
+        hub().events.emit('status', status, before);
+        glance(status.clusterId);
+      },
+      confirmed: (status) => {
+        hub().events.emit('confirmed', status);
+        glance(status.clusterId);
+      },
     },
-    confirmed: (status) => {
-      hub().events.emit('confirmed', status);
-      glance(status.clusterId);
-    },
-  });
+    delayMs,
+  );
 }
 
 async function readClusters(): Promise<void> {
   const clusters = await watchedClusters();
   const { pollers, glances, events } = hub();
+  let delayMs = 0;
   for (const cluster of clusters) {
     const known = pollers.get(cluster.id);
     if (known) known.update(cluster);
-    else pollers.set(cluster.id, newPoller(cluster));
+    else {
+      pollers.set(cluster.id, newPoller(cluster, delayMs));
+      delayMs += cluster.nodes.length * START_MS_PER_NODE;
+    }
   }
   const present = new Set(clusters.map(({ id }) => id));
   const gone = [...pollers.keys()].filter((id) => !present.has(id));
@@ -130,8 +142,9 @@ export async function startStatus(): Promise<void> {
   await loadStatusSettings();
   await Promise.all([readClusters(), readRuns()]);
   hub().started = true;
+  let rounds = 0;
   const refresh = async () => {
-    await readClusters();
+    if (++rounds % Math.ceil((hub().pollers.size || 1) / CLUSTERS_PER_REFRESH) === 0) await readClusters();
     await readRuns();
   };
   const timer = setInterval(() => void quietly(refresh), REFRESH_MS).unref();

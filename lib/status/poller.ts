@@ -21,6 +21,7 @@ export interface PollerHooks {
 
 const FACTS_EVERY_MS = 10 * 60_000;
 const GUARD_MS = 100;
+const FIRST_PROBE_MS = 1000;
 
 const controllersOf = ({ places }: WatchedCluster): NodeArgs[] =>
   [...places.values()].filter(({ role }) => role === 'controller');
@@ -40,6 +41,7 @@ export class ClusterPoller {
   private facts: LeaderFacts = {};
   private factsOf = { site: '', at: 0 };
   private watchers = 0;
+  private hasLooked = false;
   private merging: NodeJS.Immediate | undefined;
   private readonly loops: Loop[];
   private readonly guard: NodeJS.Timeout;
@@ -47,10 +49,15 @@ export class ClusterPoller {
   constructor(
     private cluster: WatchedCluster,
     private readonly hooks: PollerHooks,
+    delayMs = 0,
   ) {
     this.link = new LeaderLink(controllersOf(cluster));
     const interval = () => hooks.intervalMs(this.watchers > 0);
-    this.loops = [new Loop(() => this.look(), interval), new Loop(() => this.probe(), interval)];
+    this.loops = [
+      new Loop(() => this.look(), interval, delayMs),
+      // Until the leader has answered, every node is a suspect and gets a connection that is not kept.
+      new Loop(() => this.probe(), interval, delayMs + FIRST_PROBE_MS),
+    ];
     this.guard = setInterval(() => {
       if (!this.link.alive) this.wake();
     }, GUARD_MS).unref();
@@ -109,6 +116,8 @@ export class ClusterPoller {
     const inspect = await link.look();
     if (link !== this.link) return;
     this.take(inspect);
+    if (!this.hasLooked) this.loops[1]?.wake();
+    this.hasLooked = true;
     this.processes.expire(inspect.source !== 'none');
     if (inspect.source === 'none')
       void this.processes.round(this.cluster.nodes, this.cluster.places, () => this.soon());

@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import type { Duplex } from 'node:stream';
 import pMap from 'p-map';
 import type { PortSeen } from './decide';
@@ -7,7 +8,8 @@ const PROBE_MS = 800;
 /** Connections that are being made at one time; a silent host holds its places for at most PROBE_MS. */
 const PARALLEL = 128;
 
-const HOLD_MS = 60_000;
+/** Probes are renewed at random times within this range, so that a fleet's are not all due at once. */
+const HOLD_MS = { least: 60_000, most: 300_000 };
 
 const ACCEPTS: Inspection = { result: 'accepts' };
 const ACCEPTS_THROUGH_SSH: Inspection = { result: 'accepts', throughSsh: true };
@@ -15,7 +17,7 @@ const ACCEPTS_THROUGH_SSH: Inspection = { result: 'accepts', throughSsh: true };
 interface Held extends Address {
   stream: Duplex;
   /** As `performance.now()`. */
-  since: number;
+  until: number;
 }
 
 export interface NamedAddress extends Address {
@@ -23,7 +25,7 @@ export interface NamedAddress extends Address {
 }
 
 /**
- * Watches the ports of a cluster's nodes. DolphinDB logs every new connection, so the probe of a healthy node stays open and is renewed once a minute:
+ * Watches the ports of a cluster's nodes. DolphinDB logs every new connection, so the probe of a healthy node stays open and is renewed every few minutes:
  * it closes the moment the process exits. A node that the leader does not report online is probed in every round.
  */
 export class PortWatch {
@@ -70,10 +72,7 @@ export class PortWatch {
   private isOpen({ alias, host, port }: NamedAddress): boolean {
     const held = this.held.get(alias);
     return (
-      held?.host === host &&
-      held.port === port &&
-      !held.stream.destroyed &&
-      performance.now() - held.since < HOLD_MS
+      held?.host === host && held.port === port && !held.stream.destroyed && performance.now() < held.until
     );
   }
 
@@ -84,7 +83,13 @@ export class PortWatch {
       const end = () => stream.destroy();
       stream.on('error', end).on('end', end).resume();
       if (isSuspect || this.closed) end();
-      else this.held.set(alias, { stream, host, port, since: performance.now() });
+      else
+        this.held.set(alias, {
+          stream,
+          host,
+          port,
+          until: performance.now() + randomInt(HOLD_MS.least, HOLD_MS.most),
+        });
     });
   }
 

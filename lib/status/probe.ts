@@ -14,6 +14,7 @@ const REFUSALS = new Set(['ECONNREFUSED', 'ECONNRESET']);
 
 /** SSH connections that have to be made first take longer than a port. */
 const DETOUR_MS = 4000;
+const KEEP_ALIVE_MS = 10_000;
 
 /** The result of one port probe. */
 export type Inspection = Pick<PortSeen, 'result' | 'why' | 'throughSsh'>;
@@ -52,11 +53,12 @@ function straight(
     const socket = new Socket();
     const end = (result: PortSeen['result']) => {
       clearTimeout(timer);
-      if (result === 'accepts') keep(socket.setKeepAlive(true, 1000).unref());
+      if (result === 'accepts') keep(socket.setKeepAlive(true, KEEP_ALIVE_MS).unref());
       else socket.destroy();
       resolve(result);
     };
-    const timer = setTimeout(() => end('silent'), timeoutMs);
+    // When Deck is busy, timers run before the network is read. The second look keeps that from counting as silence.
+    const timer = setTimeout(() => setImmediate(() => socket.connecting && end('silent')), timeoutMs);
     socket.once('connect', () => end('accepts'));
     socket.on('error', (error: NodeJS.ErrnoException) =>
       end(REFUSALS.has(error.code ?? '') ? 'refuses' : 'silent'),
