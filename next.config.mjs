@@ -41,8 +41,8 @@ const config = {
     // Deck never writes into its installation.
     isrFlushToDisk: false,
     optimizePackageImports: ['lucide-react'],
-    // Deck is built once for each version, by whoever starts it: only developers gain from a cache.
-    turbopackFileSystemCacheForBuild: process.env.DECK_BUILD_CACHE === '1',
+    // Deck is built once for each version, by whoever starts it: a cache would be written and never read.
+    turbopackFileSystemCacheForBuild: false,
     // Server code that is not minified needs no maps to be read in a stack trace.
     turbopackMinify: { server: false },
     turbopackSourceMaps: false,
