@@ -13,9 +13,8 @@ export class Loop {
   constructor(
     private readonly work: () => Promise<void>,
     private readonly intervalMs: () => number,
-    delayMs = 0,
   ) {
-    this.timer = setTimeout(() => this.turn(), delayMs);
+    this.timer = setTimeout(() => this.turn(), 0);
   }
 
   /** Begins at once, or as soon as the present turn has ended. */

@@ -12,6 +12,7 @@ import { onShutdown } from '@/lib/shutdown';
 import { startHistory } from './history';
 import { type AlertCounts, statusHub } from './hub';
 import { type WatchedCluster, watchedClusters } from './inventory';
+import { whenIdle } from './pace';
 import { ClusterPoller } from './poller';
 import { closeProcessConnections } from './process-facts';
 import { glanceOf, isNews } from './summary';
@@ -19,8 +20,8 @@ import { glanceOf, isNews } from './summary';
 /** Picks up changes that raised no event, such as those of another process. */
 const REFRESH_MS = 10_000;
 const NUDGE_MS = 200;
-/** A whole fleet that starts at once would make its own probes time out. */
-const START_MS_PER_NODE = 2;
+/** From this many clusters on, background polls take turns. */
+const FLEET = 8;
 /** Each so many clusters add one interval between two refreshes. */
 const CLUSTERS_PER_REFRESH = 20;
 
@@ -36,35 +37,28 @@ function glance(clusterId: string): void {
   events.emit('glances', [after], []);
 }
 
-function newPoller(cluster: WatchedCluster, delayMs: number): ClusterPoller {
-  return new ClusterPoller(
-    cluster,
-    {
-      intervalMs: (watched) => 1000 * (watched ? statusSettings().watchedS : statusSettings().idleS),
-      changed: (status, before) => {
-        hub().events.emit('status', status, before);
-        glance(status.clusterId);
-      },
-      confirmed: (status) => {
-        hub().events.emit('confirmed', status);
-        glance(status.clusterId);
-      },
+function newPoller(cluster: WatchedCluster): ClusterPoller {
+  return new ClusterPoller(cluster, {
+    intervalMs: (watched) => 1000 * (watched ? statusSettings().watchedS : statusSettings().idleS),
+    nextTurn: () => (hub().pollers.size >= FLEET ? whenIdle() : undefined),
+    changed: (status, before) => {
+      hub().events.emit('status', status, before);
+      glance(status.clusterId);
     },
-    delayMs,
-  );
+    confirmed: (status) => {
+      hub().events.emit('confirmed', status);
+      glance(status.clusterId);
+    },
+  });
 }
 
 async function readClusters(): Promise<void> {
   const clusters = await watchedClusters();
   const { pollers, glances, events } = hub();
-  let delayMs = 0;
   for (const cluster of clusters) {
     const known = pollers.get(cluster.id);
     if (known) known.update(cluster);
-    else {
-      pollers.set(cluster.id, newPoller(cluster, delayMs));
-      delayMs += cluster.nodes.length * START_MS_PER_NODE;
-    }
+    else pollers.set(cluster.id, newPoller(cluster));
   }
   const present = new Set(clusters.map(({ id }) => id));
   const gone = [...pollers.keys()].filter((id) => !present.has(id));

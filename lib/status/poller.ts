@@ -14,6 +14,8 @@ import type { ClusterStatus } from './types';
 export interface PollerHooks {
   /** Milliseconds between two looks, watched or not. */
   intervalMs: (watched: boolean) => number;
+  /** Resolves when a background poll may start. Undefined means at once. */
+  nextTurn?: () => Promise<void> | undefined;
   changed: (status: ClusterStatus, before: ClusterStatus | undefined) => void;
   /** After every answer of a controller, changed or not. */
   confirmed: (status: ClusterStatus) => void;
@@ -21,7 +23,6 @@ export interface PollerHooks {
 
 const FACTS_EVERY_MS = 10 * 60_000;
 const GUARD_MS = 100;
-const FIRST_PROBE_MS = 1000;
 
 const controllersOf = ({ places }: WatchedCluster): NodeArgs[] =>
   [...places.values()].filter(({ role }) => role === 'controller');
@@ -42,6 +43,9 @@ export class ClusterPoller {
   private factsOf = { site: '', at: 0 };
   private watchers = 0;
   private hasLooked = false;
+  private isStopped = false;
+  /** Ends the waits of `paced`. */
+  private readonly waits = new Set<() => void>();
   private merging: NodeJS.Immediate | undefined;
   private readonly loops: Loop[];
   private readonly guard: NodeJS.Timeout;
@@ -49,14 +53,13 @@ export class ClusterPoller {
   constructor(
     private cluster: WatchedCluster,
     private readonly hooks: PollerHooks,
-    delayMs = 0,
   ) {
     this.link = new LeaderLink(controllersOf(cluster));
     const interval = () => hooks.intervalMs(this.watchers > 0);
     this.loops = [
-      new Loop(() => this.look(), interval, delayMs),
+      new Loop(() => this.paced(() => this.look()), interval),
       // Until the leader has answered, every node is a suspect and gets a connection that is not kept.
-      new Loop(() => this.probe(), interval, delayMs + FIRST_PROBE_MS),
+      new Loop(() => (this.hasLooked ? this.paced(() => this.probe()) : Promise.resolve()), interval),
     ];
     this.guard = setInterval(() => {
       if (!this.link.alive) this.wake();
@@ -83,6 +86,7 @@ export class ClusterPoller {
   /** Registers a viewer. Returns a function that unregisters it. */
   watch(): () => void {
     this.watchers++;
+    for (const end of this.waits) end();
     this.wake();
     let done = false;
     return () => {
@@ -103,6 +107,7 @@ export class ClusterPoller {
   }
 
   stop(): void {
+    this.isStopped = true;
     clearInterval(this.guard);
     clearImmediate(this.merging);
     for (const loop of this.loops) loop.stop();
@@ -111,13 +116,25 @@ export class ClusterPoller {
     this.link.close();
   }
 
+  /** Polls of a cluster that nobody watches wait for their turn. A viewer ends the wait. */
+  private async paced(work: () => Promise<void>): Promise<void> {
+    const turn = this.watchers === 0 && this.hooks.nextTurn?.();
+    if (turn)
+      await new Promise<void>((resolve) => {
+        this.waits.add(resolve);
+        void turn.then(resolve).then(() => this.waits.delete(resolve));
+      });
+    if (!this.isStopped) await work();
+  }
+
   private async look(): Promise<void> {
     const { link } = this;
     const inspect = await link.look();
     if (link !== this.link) return;
-    this.take(inspect);
-    if (!this.hasLooked) this.loops[1]?.wake();
+    const isFirst = !this.hasLooked;
     this.hasLooked = true;
+    this.take(inspect);
+    if (isFirst) this.loops[1]?.wake();
     this.processes.expire(inspect.source !== 'none');
     if (inspect.source === 'none')
       void this.processes.round(this.cluster.nodes, this.cluster.places, () => this.soon());
