@@ -662,6 +662,45 @@ CREATE TABLE "RestorePoint" (
     CONSTRAINT "RestorePoint_pkey" PRIMARY KEY ("id")
 );
 
+CREATE TABLE "OffsiteTarget" (
+    "id" TEXT COLLATE "C" NOT NULL,
+    "name" TEXT COLLATE "C" NOT NULL,
+    "location" JSON NOT NULL,
+    "secretSealed" TEXT COLLATE "C",
+    "createdAt" TIMESTAMP(3) NOT NULL DEFAULT CURRENT_TIMESTAMP,
+
+    CONSTRAINT "OffsiteTarget_pkey" PRIMARY KEY ("id")
+);
+
+CREATE TABLE "OffsiteCopy" (
+    "id" TEXT COLLATE "C" NOT NULL,
+    "targetId" TEXT COLLATE "C" NOT NULL,
+    "policyId" TEXT COLLATE "C" NOT NULL,
+    "pointId" TEXT COLLATE "C" NOT NULL,
+    "policyName" TEXT COLLATE "C" NOT NULL,
+    "sourceClusterId" TEXT COLLATE "C" NOT NULL,
+    "sourceName" TEXT COLLATE "C" NOT NULL,
+    "serverVersion" TEXT COLLATE "C" NOT NULL,
+    "databases" JSON NOT NULL,
+    "hasSettings" BOOLEAN NOT NULL,
+    "manifestSha256" TEXT COLLATE "C" NOT NULL,
+    "sizeBytes" BIGINT NOT NULL,
+    "takenAt" TIMESTAMP(3) NOT NULL,
+
+    CONSTRAINT "OffsiteCopy_pkey" PRIMARY KEY ("id")
+);
+
+CREATE TABLE "OffsiteAttempt" (
+    "policyId" TEXT COLLATE "C" NOT NULL,
+    "targetId" TEXT COLLATE "C" NOT NULL,
+    "pointId" TEXT COLLATE "C" NOT NULL,
+    "runId" TEXT COLLATE "C",
+    "error" JSON,
+    "at" TIMESTAMP(3) NOT NULL,
+
+    CONSTRAINT "OffsiteAttempt_pkey" PRIMARY KEY ("policyId")
+);
+
 CREATE TABLE "RestoreDrill" (
     "id" TEXT COLLATE "C" NOT NULL,
     "clusterId" TEXT COLLATE "C" NOT NULL,
@@ -775,6 +814,12 @@ CREATE INDEX "RestorePoint_clusterId_takenAt_idx" ON "RestorePoint"("clusterId",
 
 CREATE INDEX "RestorePoint_policyId_takenAt_idx" ON "RestorePoint"("policyId", "takenAt");
 
+CREATE UNIQUE INDEX "OffsiteTarget_name_key" ON "OffsiteTarget"("name");
+
+CREATE INDEX "OffsiteCopy_sourceClusterId_takenAt_idx" ON "OffsiteCopy"("sourceClusterId", "takenAt");
+
+CREATE UNIQUE INDEX "OffsiteCopy_targetId_policyId_pointId_key" ON "OffsiteCopy"("targetId", "policyId", "pointId");
+
 CREATE INDEX "RestoreDrill_clusterId_startedAt_idx" ON "RestoreDrill"("clusterId", "startedAt");
 
 CREATE INDEX "Upgrade_clusterId_createdAt_idx" ON "Upgrade"("clusterId", "createdAt");
@@ -862,6 +907,8 @@ ALTER TABLE "BackupPolicy" ADD CONSTRAINT "BackupPolicy_clusterId_fkey" FOREIGN 
 ALTER TABLE "RestorePoint" ADD CONSTRAINT "RestorePoint_clusterId_fkey" FOREIGN KEY ("clusterId") REFERENCES "Cluster"("id") ON DELETE CASCADE ON UPDATE CASCADE DEFERRABLE;
 
 ALTER TABLE "RestorePoint" ADD CONSTRAINT "RestorePoint_policyId_fkey" FOREIGN KEY ("policyId") REFERENCES "BackupPolicy"("id") ON DELETE SET NULL ON UPDATE CASCADE DEFERRABLE;
+
+ALTER TABLE "OffsiteCopy" ADD CONSTRAINT "OffsiteCopy_targetId_fkey" FOREIGN KEY ("targetId") REFERENCES "OffsiteTarget"("id") ON DELETE CASCADE ON UPDATE CASCADE DEFERRABLE;
 
 ALTER TABLE "RestoreDrill" ADD CONSTRAINT "RestoreDrill_clusterId_fkey" FOREIGN KEY ("clusterId") REFERENCES "Cluster"("id") ON DELETE CASCADE ON UPDATE CASCADE DEFERRABLE;
 
