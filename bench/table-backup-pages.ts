@@ -145,7 +145,7 @@ export async function benchLargeCluster(dataDir: string): Promise<void> {
     console.log(verdict('planning, s', planning, { atMost: 2 }));
     console.log(verdict('pages, s', pages, { atMost: 2 }));
   } catch (error) {
-    console.error(await browser.contexts()[0]?.pages()[0]?.innerText('body'), deck.log().slice(-2000));
+    console.error(await browser.contexts()[0]?.pages()[0]?.textContent('body'), deck.log().slice(-2000));
     throw error;
   } finally {
     await browser.close();

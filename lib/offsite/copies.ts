@@ -52,18 +52,6 @@ export async function getCopy(id: string, sourceClusterId: string): Promise<Offs
   throw new AppError('NOT-FOUND', { en: 'This off-site copy does not exist.', zh: '该异地副本不存在。' });
 }
 
-/** Returns the names of the targets that hold each restore point of a cluster, by its id. */
-export async function copiedPoints(clusterId: string): Promise<Record<string, string[]>> {
-  const copies = await db().offsiteCopy.findMany({
-    where: { sourceClusterId: clusterId },
-    select: { pointId: true, target: { select: { name: true } } },
-    orderBy: { targetId: 'asc' },
-  });
-  const names: Record<string, string[]> = {};
-  for (const { pointId, target } of copies) names[pointId] = [...(names[pointId] ?? []), target.name];
-  return names;
-}
-
 export interface ScanResult {
   found: number;
   /** The first few copies that cannot be used. */

@@ -4,7 +4,7 @@ import { PointId } from '@/lib/restore-points/manifest';
 /*
  * TARGET/
  *   files/POLICY-ID/SHA-256                    each distinct file, once
- *   points/POLICY-ID/POINT-ID/files.tsv        written first and deleted last
+ *   points/POLICY-ID/POINT-ID/FILE_LIST        written first and deleted last
  *   points/POLICY-ID/POINT-ID/manifest.json    written last and deleted first; a copy without it is incomplete
  */
 

@@ -5,7 +5,7 @@ import { sha256 } from '@/lib/sha256';
  *   work/DATABASE/        written by the server, and overwritten by every backup
  *   points/POINT-ID/      a restore point; it appears by rename and never changes
  *     manifest.json
- *     files.tsv           SHA-256, size and path of each file below
+ *     FILE_LIST           SHA-256, size and path of each file below
  *     settings.bin        users, permissions and function views
  *     data/DATABASE/      the `backupDir` of one database
  */

@@ -53,7 +53,7 @@ export const Manifest = z.object({
   databases: z.array(Database),
   /** The output of `backupSettings`, if the restore point has it. */
   settingsFile: z.literal('settings.bin').nullable(),
-  /** Totals and hash of `files.tsv`. The list is a file of its own because it can have millions of lines. */
+  /** Totals and hash of the file list. It is a file of its own because it can have millions of lines. */
   files: z.object({
     count: Count,
     bytes: Count,
@@ -121,7 +121,7 @@ export function parseManifest(text: string): Manifest {
   throw damagedPoint(`manifest.json: ${issue?.path.join('.')}: ${issue?.message}`);
 }
 
-/** One line of `files.tsv`. The path is relative to the restore point. */
+/** One line of the file list. The path is relative to the restore point. */
 export interface PointFile {
   sha256: string;
   bytes: number;

@@ -19,6 +19,8 @@ const CONTEXTS = {
   'Cluster.nextPasswordSealed': 'cluster:7:consolePassword',
   'AlertChannel.secretSealed': 'alert-channel:7',
   'ChangeRequest.payloadSealed': 'change-request:7:payload',
+  'SyslogReceiver.clientKeySealed': 'syslog-receiver:7:clientKey',
+  'OffsiteTarget.secretSealed': 'offsite-target:7',
   'NodeLaunch.recordSealed': 'launch:c:h:agent1',
 };
 
@@ -56,8 +58,12 @@ test('a new encrypted column, or a new user of the key, has to be made known to 
     'hosts/credentials.ts',
     'installations/launch/store.ts',
     'installations/sessions/fix-login.ts',
+    'offsite/targets.ts',
+    // In memory only.
+    'query/own-account.ts',
     'secrets/seal.ts',
     'secrets/sealed-values.ts',
     'sign-in/secrets.ts',
+    'syslog/receiver.ts',
   ]);
 });

@@ -1,3 +1,4 @@
+import { performance } from 'node:perf_hooks';
 import { singleton } from '@/lib/singleton';
 
 const TICK_MS = 20;

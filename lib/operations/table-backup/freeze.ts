@@ -50,7 +50,7 @@ sed 's/^\\\\//' "$t.sums" | cut -c1-64 | paste - "$t.sizes" >> "$t.tsv"
 awk -F '\\t' ${quote(BY_CHUNK)} "$t.tsv" > "$t.chunks"`;
 
 export const freezeCommands = (args: DatabaseArgs): string[] => [
-  variables(args, 'PREVIOUS-RESTORE-POINT'),
+  variables(args, '<previous restore point>'),
   compareScript,
   copyScript,
 ];
