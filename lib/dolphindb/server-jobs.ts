@@ -21,8 +21,9 @@ const options = { urgent: true, timeoutMs: 30_000 };
 /** Returns a text, or a list of texts, as a literal for a script. */
 export function literal(value: string | readonly string[]): string {
   if (typeof value !== 'string') return `[${value.map(literal).join(', ')}]`;
-  if (/\p{Cc}/u.test(value)) throw new Error('control character in a script argument');
-  return `"${value.replace(/["\\]/g, '\\$&')}"`;
+  const escaped = value.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n');
+  if (/\p{Cc}/u.test(escaped)) throw new Error('control character in a script argument');
+  return `"${escaped}"`;
 }
 
 // The description identifies the job, so Deck finds it after a restart without having stored its id.
