@@ -65,7 +65,7 @@ export function SilenceForm({
       <TextField
         label={t({ en: 'Subject', zh: '对象' })}
         help={t({
-          en: 'Enter a node alias or host address exactly as alerts show it. Leave empty for all subjects.',
+          en: 'Enter a node alias or host address exactly as alerts show it. Leave empty to silence all nodes and hosts.',
           zh: '填写告警中显示的节点别名或主机地址。留空表示所有对象。',
         })}
         mono

@@ -29,7 +29,12 @@ function Result({ added, known, unreadable, more }: FoundPoints) {
         })}
       </p>
       {more ? (
-        <p>{t({ en: 'There are more. Search again to add them.', zh: '还有更多恢复点，请再次查找。' })}</p>
+        <p>
+          {t({
+            en: 'The directory holds more restore points. Search again to add them.',
+            zh: '还有更多恢复点，请再次查找。',
+          })}
+        </p>
       ) : null}
       {unreadable.map((path) => (
         <p key={path} className="break-all">

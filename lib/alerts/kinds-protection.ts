@@ -20,7 +20,7 @@ export const protectionKinds = {
   'table-backup-overdue': {
     name: { en: 'Table backup overdue', zh: '库表备份逾期' },
     explanation: {
-      en: 'A database still has no new restore point this many hours after its scheduled backup time.',
+      en: 'A database’s scheduled backup is late by at least the number of hours set in this rule.',
       zh: '计划备份时间已过去设定的小时数，数据库仍没有新的恢复点。',
     },
     remedy: {
@@ -45,7 +45,7 @@ export const protectionKinds = {
   'restore-drill-overdue': {
     name: { en: 'Restore drill overdue', zh: '恢复演练逾期' },
     explanation: {
-      en: 'A database still has not passed a restore drill this many hours after the scheduled time.',
+      en: 'A database’s scheduled restore drill is late by at least the number of hours set in this rule.',
       zh: '计划演练时间已过去设定的小时数，数据库仍未通过恢复演练。',
     },
     remedy: { en: 'Run a drill from the cluster’s Backups tab.', zh: '请在集群的“备份”页发起演练。' },

@@ -46,7 +46,7 @@ export const selfApproval = (): AppError =>
 
 export const planChanged = (): AppError =>
   new AppError('CHANGE-PLAN-CHANGED', {
-    en: 'The plan is no longer the one that was requested, because the cluster has changed.',
+    en: 'The cluster has changed since this request was made, so the plan is no longer the same.',
     zh: '集群已发生变化，当前计划与申请时的计划不一致。',
     remedy: { en: 'Start the operation again to review the new plan.', zh: '请重新发起操作并检查新的计划。' },
   });

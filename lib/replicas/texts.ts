@@ -54,7 +54,7 @@ export const problemTexts: Record<ProblemKind, { name: Text; explanation: Text }
   stuck: {
     name: { en: 'Stuck chunk', zh: 'chunk 状态停滞' },
     explanation: {
-      en: 'A transaction or recovery on these chunks has not finished, so writes to them can fail. If a new report does not help, restart the data nodes that hold them.',
+      en: 'A transaction or recovery on these chunks has not finished, so writes to them can fail. If the repair below does not help, restart the data nodes that hold them.',
       zh: '这些 chunk 上的事务或恢复迟迟未结束，写入可能失败。若重新汇报无效，请重启其所在的数据节点。',
     },
   },

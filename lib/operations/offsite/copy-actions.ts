@@ -104,7 +104,7 @@ export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
       if (!isAppError(error) || error.code !== 'OFFSITE-DENIED') throw error;
       ctx.log(
         {
-          en: 'The keys do not allow deleting, so expired copies stay.',
+          en: 'The access key is not allowed to delete files, so expired copies were not removed.',
           zh: '该密钥没有删除权限，过期副本未被删除。',
         },
         'err',

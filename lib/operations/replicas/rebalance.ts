@@ -50,7 +50,10 @@ function pinnedFindings({ pinned: { unhealthy, written, 'read-only': readOnly } 
       finding.warning('REBALANCE-UNHEALTHY', {
         en: `Deck will not move ${counted(unhealthy, 'partition')} with a missing or bad replica`,
         zh: `${unhealthy} 个分区缺少副本或存在异常副本，不会迁移`,
-        remedy: { en: 'Repair the replicas first, to include them.', zh: '如需一并迁移，请先修复副本。' },
+        remedy: {
+          en: 'To move those partitions too, repair their replicas first.',
+          zh: '如需一并迁移，请先修复副本。',
+        },
       }),
     );
   const busyCount = (written ?? 0) + (readOnly ?? 0);
@@ -79,10 +82,10 @@ function outcomeFindings(facts: Planned): Finding[] {
     return room - Math.max(0, after - before) < (Math.max(...facts.after) - after) / 2;
   });
   const details = {
-    en: `No safe plan brings the data nodes within a factor of ${BALANCED} of each other`,
+    en: `Deck found no safe way to even out the data. The fullest node would still hold more than ${BALANCED} times as much as the emptiest`,
     zh: `没有安全的迁移方案能使各数据节点的数据量之比不超过 ${BALANCED}`,
     why: {
-      en: 'Deck never splits a partition, fills a disk, or brings two replicas of a chunk onto one host or into one zone.',
+      en: 'Deck never splits a partition or fills a disk. It also keeps the replicas of a chunk on different hosts and in different zones.',
       zh: 'Deck 不会拆分分区、写满磁盘，也不会把同一 chunk 的两个副本迁到同一主机或同一 zone。',
     },
     ...(full.length > 0 && { seen: full.map(({ alias }) => `${alias}: not enough disk space`).join('\n') }),

@@ -132,7 +132,7 @@ function validate(it: Repair): Finding[] {
   if (targets.length === 0)
     return [
       finding.error('REPAIR-UNSUITABLE', {
-        en: 'This repair does not apply to these chunks. Their problem has changed, or the repair has no replica to keep or no node to copy to',
+        en: 'This repair does not apply to these chunks. Either their problem has changed, or there is no good replica to keep, or no node can take a copy',
         zh: '此修复不适用于这些 chunk：其问题已发生变化，或没有可保留的副本、可用的目标节点',
         remedy: {
           en: 'Choose “Check now” on the Replicas page, and check the free disk space of the data nodes.',

@@ -67,7 +67,7 @@ export async function discover(config: Oidc): Promise<Provider> {
     });
   if (withoutSuffix(metadata.issuer) !== withoutSuffix(config.issuer))
     throw new AppError('OIDC-DISCOVERY', {
-      en: `The provider calls itself ${show(metadata.issuer)}. Enter that address as the issuer.`,
+      en: `The provider reports its issuer as ${show(metadata.issuer)}. Enter that address in the issuer field.`,
       zh: `身份提供方声明的 Issuer 是 ${show(metadata.issuer)}，请填写该地址。`,
     });
   return { config, metadata };
