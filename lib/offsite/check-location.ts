@@ -9,6 +9,9 @@ export const directoryRule: Text = {
   zh: '请填写独立目录的绝对路径，不含空格和非 ASCII 字符，例如 /data/backups。',
 };
 
+/** As for an installation, but hidden directories such as `.deck` are allowed. */
+export const isBackupDirectory = (path: string): boolean => canBeOwn(path.replace(/\/\.(?=\w)/g, '/_'));
+
 function demand(condition: unknown, text: Text): asserts condition {
   if (!condition) throw new AppError('OFFSITE-LOCATION', text);
 }
@@ -17,7 +20,7 @@ function demand(condition: unknown, text: Text): asserts condition {
 export function checkLocation(location: Location): Location {
   if (location.kind === 'host') {
     const directory = location.directory.replace(/\/+$/, '');
-    demand(canBeOwn(directory), directoryRule);
+    demand(isBackupDirectory(directory), directoryRule);
     return { ...location, directory };
   }
   const address = location.endpoint.includes('://') ? location.endpoint : `https://${location.endpoint}`;

@@ -64,7 +64,9 @@ export async function offsiteView(
     orderBy: { takenAt: 'desc' },
   });
   const { installations, installDir } = await resolveCluster(clusterId);
-  const nodes = installations.flatMap((installation) => installation.nodes);
+  const nodes = installations
+    .flatMap((installation) => installation.nodes)
+    .filter(({ role }) => role === 'datanode');
   return {
     sources,
     sourceId,
@@ -81,7 +83,8 @@ export async function offsiteView(
       takenAt: takenAt.toISOString(),
       policyName: policy?.name ?? '',
     })),
-    dataNodes: nodes.filter(({ role }) => role === 'datanode').map(({ alias }) => alias),
-    directory: points[0]?.policy?.directory ?? `${installDir.replace(/\/+$/, '')}/table-backups`,
+    dataNodes: nodes.map(({ alias }) => alias),
+    // Upgrades and node changes leave `.deck` alone.
+    directory: points[0]?.policy?.directory ?? `${nodes[0]?.dir ?? installDir}/.deck/table-backups`,
   };
 }

@@ -1,10 +1,9 @@
 import 'server-only';
 import { z } from 'zod';
-import { canBeOwn } from '@/lib/clusters/layout';
 import type { NodeArgs } from '@/lib/clusters/node';
 import type { OffsiteCopy } from '@/lib/db/generated/client';
 import { finding } from '@/lib/make-finding';
-import { directoryRule } from '@/lib/offsite/check-location';
+import { directoryRule, isBackupDirectory } from '@/lib/offsite/check-location';
 import { getCopy } from '@/lib/offsite/copies';
 import { type Target, targetById } from '@/lib/offsite/targets';
 import { pointId } from '@/lib/restore-points/layout';
@@ -59,7 +58,8 @@ export const offsiteFetch: Operation<z.infer<typeof Input>, Facts> = {
           zh: '请选择本集群的一个数据节点。',
         }),
       ];
-    if (!canBeOwn(trimmed(input.directory))) return [finding.error('OFFSITE-DIRECTORY', directoryRule)];
+    if (!isBackupDirectory(trimmed(input.directory)))
+      return [finding.error('OFFSITE-DIRECTORY', directoryRule)];
     const mount = finding.warning('OFFSITE-MOUNT', {
       en: 'The node runs in a container. You can restore only if this directory is mounted there under the same path.',
       zh: '该节点运行在容器中。只有该目录以相同路径挂载到容器内，才能从中恢复。',
