@@ -213,7 +213,10 @@ test('a directory user requests an upgrade during a freeze, a second user approv
         ['started as requested', 'dana'],
       ] as const)
         await expect(
-          page.getByRole('row').filter({ hasText: what }).getByRole('cell', { name: who, exact: true }),
+          page
+            .getByRole('row')
+            .filter({ hasText: what })
+            .getByRole('cell', { name: new RegExp(`^${who}`) }),
         ).toBeVisible();
       const forwarded = () =>
         new Set(syslog.messages().map(({ entry }) => `${entry.userName} ${entry.action}`));

@@ -109,8 +109,13 @@ export function storedReview({ input }: Intent, { review, plan }: Subject, estim
       name,
       typeof value === 'string' ? value : JSON.stringify(value),
     ]);
+  // The remedy of such a finding asks for a confirmation, which the requester has given.
+  const why = { en: 'The requester confirmed this.', zh: '申请人已确认此项。' };
+  const findings = review.findings.map((each) =>
+    each.accept ? { ...each, why: each.why ?? why, remedy: undefined } : each,
+  );
   return {
-    findings: review.findings,
+    findings,
     stages: review.stages,
     diffs,
     meaning,
