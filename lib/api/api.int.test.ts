@@ -219,3 +219,22 @@ test('restore points are listed with their sizes, and pinned only through their 
   const { items } = await call(secret, `GET /clusters/${clusterId}/restore-points`);
   expect(items).toMatchObject([{ id: 'point-1', databases: [{ tables: [{ rows: 5e9 }] }] }]);
 });
+
+test('off-site copies of other clusters are hidden from a limited token', async () => {
+  const target = { id: 'vault', name: 'vault', location: {} };
+  const { id: targetId } = await db().offsiteTarget.create({ data: target });
+  const copy = { targetId, policyId: 'p', policyName: 'daily', sourceName: 'a', serverVersion: '3.00.2' };
+  const contents = {
+    databases: [],
+    hasSettings: false,
+    manifestSha256: '',
+    sizeBytes: 7e11,
+    takenAt: new Date(),
+  };
+  for (const id of [clusterId, 'lost'])
+    await db().offsiteCopy.create({ data: { ...copy, ...contents, pointId: id, sourceClusterId: id } });
+  const [all, limited] = [await newToken('viewer', null, 'a'), await newToken('viewer', [clusterId], 'b')];
+  expect((await call(all.secret, 'GET /offsite-copies')).items).toHaveLength(2);
+  const { items } = await call(limited.secret, 'GET /offsite-copies');
+  expect(items).toMatchObject([{ sourceClusterId: clusterId, sizeBytes: 7e11 }]);
+});

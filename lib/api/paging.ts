@@ -60,7 +60,7 @@ export const textCursor = (paging: Paging): string | undefined => keyIn(paging, 
 export const numberCursor = (paging: Paging): number | undefined => keyIn(paging, z.int32());
 
 /** Returns the Prisma filter for the rows after the cursor of a list sorted by `[field, id]`, newest first. */
-export function olderThanCursor(paging: Paging, field: 'createdAt' | 'raisedAt' | 'startedAt'): object {
+export function olderThanCursor(paging: Paging, field: `${string}At`): object {
   const key = keyIn(paging, z.tuple([z.iso.datetime(), z.string()]));
   if (!key) return {};
   const at = new Date(key[0]);

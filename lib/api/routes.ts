@@ -5,6 +5,7 @@ import { backupRoutes } from './routes/backups';
 import { clusterRoutes } from './routes/clusters';
 import { configRoutes } from './routes/config';
 import { inventoryRoutes } from './routes/inventory';
+import { offsiteRoutes } from './routes/offsite';
 import { operationRoutes } from './routes/operations';
 import { replicaRoutes } from './routes/replicas';
 import { requestRoutes } from './routes/requests';
@@ -23,6 +24,7 @@ export const apiRoutes: readonly ApiRoute[] = [
   ...requestRoutes,
   ...backupRoutes,
   ...tableBackupRoutes,
+  ...offsiteRoutes,
   ...inventoryRoutes,
   ...alertRoutes,
   ...auditRoutes,

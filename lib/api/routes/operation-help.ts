@@ -45,8 +45,14 @@ export const operationHelp: Record<string, [summary: string, input?: string]> = 
     `${point} \`database\`, \`table\` and \`partitions\` narrow what is restored. Without \`newDatabase\` or \`newTable\`, the restore replaces the current data. \`sourceClusterId\` names another cluster that has the restore point.`,
   ],
   'restore-drill': ['Test a restore point in a scratch database', point],
-  'offsite-copy': ['Copy a restore point off-site', point],
-  'offsite-fetch': ['Download an off-site copy as a restore point'],
+  'offsite-copy': [
+    'Copy a restore point off-site',
+    `${point} \`targetId\` is the \`offsiteTargetId\` of a backup policy.`,
+  ],
+  'offsite-fetch': [
+    'Download an off-site copy as a restore point',
+    '`copyId` is an id from `/offsite-copies`.',
+  ],
   'services-install': ['Install systemd services', hosts],
   'services-enable': ['Enable systemd services', hosts],
   'services-disable': ['Disable systemd services', hosts],

@@ -25,6 +25,7 @@ const Policy = z.object({
   keepDaily: z.number(),
   keepWeekly: z.number(),
   keepMonthly: z.number(),
+  offsiteTargetId: z.string().nullable(),
   lastRunId: z.string().nullable(),
 });
 
