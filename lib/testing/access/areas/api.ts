@@ -19,7 +19,7 @@ export default {
         '/alerts',
         '/audit',
       ),
-      ...get('/requests'),
+      ...get('/requests', '/offsite-copies'),
     ],
     'viewer on cluster': [
       ...get(`${cluster}/requests/{requestId}`),
