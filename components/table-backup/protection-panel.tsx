@@ -71,7 +71,8 @@ export function ProtectionPanel({
       };
   return (
     <Panel title={t({ en: 'Databases', zh: '数据库' })} actions={stale || undefined}>
-      {databases.length === 0 ? (
+      {/* Without the cluster's own list, every database of a restore point would look dropped. */}
+      {databases.length === 0 || !checkedAt ? (
         <EmptyState title={t(none)} />
       ) : (
         <Table
