@@ -58,13 +58,14 @@ function checked(alias: string): string {
 /** The replicas column lists `alias:version:corrupted:…` with commas between; a comma in front makes every alias start after one. */
 const holds = (alias: string) => `like("," + replicas, "%,${checked(alias)}:%")`;
 
-/** True for a replica that is neither corrupted nor stale. During a write, the controller may be one version ahead. */
-function isCurrent(alias: string): string {
+/** The version of a node's replica. Null for a corrupted replica and for none. */
+function versionOn(alias: string): string {
   const own = `regexReplace("," + replicas, "^.*,${checked(alias).replaceAll('.', '[.]')}:", "")`;
-  // Empty, and so null, for a corrupted replica and for none.
-  const version = `int(regexReplace(${own}, "^,.*|^[0-9]+:(1|true).*|:.*", ""))`;
-  return `(${version} >= version - iif(${WRITTEN}, 1, 0))`;
+  return `int(regexReplace(${own}, "^,.*|^[0-9]+:(1|true).*|:.*", ""))`;
 }
+
+/** True for a replica that is neither corrupted nor stale. During a write, the controller may be one version ahead. */
+const isCurrent = (alias: string): string => `(${versionOn(alias)} >= version - iif(${WRITTEN}, 1, 0))`;
 
 const anyOf = (conditions: string[]) => `(${conditions.join(' || ') || 'false'})`;
 const holdsAny = (aliases: string[]) => anyOf(aliases.map(holds));
@@ -72,8 +73,7 @@ const currentOnAny = (aliases: string[]) => anyOf(aliases.map(isCurrent));
 
 /** Returns the condition for chunks that are not complete, have a replica that is corrupted or of another version, or are in fewer groups than a placement asks for. */
 export function isSuspect(placements: { copies: number; groups: { alias: string }[][] }[]): string {
-  const odd = ({ alias }: { alias: string }) =>
-    `(${holds(alias)} and not like("," + replicas, "%,${checked(alias)}:" + string(version) + ":0%"))`;
+  const odd = ({ alias }: { alias: string }) => `(${holds(alias)} and not (${versionOn(alias)} == version))`;
   const short = placements.map(({ copies, groups }) => {
     const held = groups.map((group) => `iif(${holdsAny(group.map(({ alias }) => alias))}, 1, 0)`);
     return `(permission != "READ_ONLY" and (${held.join(' + ') || 0}) < ${copies})`;

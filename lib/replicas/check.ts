@@ -59,13 +59,18 @@ async function measureNodes(storage: Storage, stopped: string[]): Promise<NodeSh
   });
 }
 
-async function inspect(storage: Storage, before: ReplicaReport, compare: boolean): Promise<ReplicaReport> {
+async function inspect(storage: Storage, before: ReplicaReport, full: boolean): Promise<ReplicaReport> {
   const { chunks, stopped, listed } = await onStorageLeader(storage, async (session) => ({
     chunks: await countChunks(session),
     stopped: await stoppedNodes(session, storage),
     listed: await suspectChunks(session, storage.placements, MOST_SUSPECTS + 1),
   }));
   const local = await onDataNodes(storage, stopped, (session) => unsettledChunks(session, MOST_SUSPECTS + 1));
+  const aliases = storage.dataNodes.map(({ alias }) => alias);
+  const offline = aliases.filter((alias) => !local.has(alias));
+  const isBack = before.offline.length > 0 && offline.length === 0;
+  const hasOtherNodes = aliases.join() !== before.nodes.map(({ alias }) => alias).join();
+  const compare = full || isBack || hasOtherNodes || Date.now() - (before.comparedAt ?? 0) > COMPARE_EVERY_MS;
   const earlier = [...before.problems, ...before.watched];
   const suspects = new Set([...earlier.map(({ id }) => id), ...listed, ...[...local.values()].flat()]);
   const read = async (ids: string[], all: boolean) => {
@@ -87,7 +92,7 @@ async function inspect(storage: Storage, before: ReplicaReport, compare: boolean
     checkedAt: now,
     comparedAt: compare ? now : before.comparedAt,
     chunks,
-    offline: storage.dataNodes.map(({ alias }) => alias).filter((alias) => !local.has(alias)),
+    offline,
     nodes: compare ? await measureNodes(storage, stopped) : before.nodes,
     ...confirm(first, second, earlier, now),
   };
@@ -96,9 +101,8 @@ async function inspect(storage: Storage, before: ReplicaReport, compare: boolean
 async function checkAndStore(clusterId: string, full: boolean): Promise<ReplicaReport> {
   const storage = storageOf(await resolveCluster(clusterId));
   const before = (await storedReplicaReport(clusterId)) ?? unchecked;
-  const compare = full || Date.now() - (before.comparedAt ?? 0) > COMPARE_EVERY_MS;
   const report = await requireFeature(clusterId, 'replicaHealth')
-    .then(() => inspect(storage, before, compare))
+    .then(() => inspect(storage, before, full))
     .catch((error: unknown): ReplicaReport => ({ ...before, failure: toAppError(error).text }));
   // A few problems are cheap to follow closely, so that their alert is raised and cleared soon.
   const count = problemCount(report);
@@ -113,7 +117,7 @@ const checks = () =>
 
 /**
  * Checks a cluster's replicas and stores the report. Checks of one cluster take turns. A `full` check compares every replica and measures the nodes; the
- * others do so once a day. A cluster that does not respond gives a report with `failure`. Throws NOT-FOUND.
+ * others do so once a day, and when the running data nodes have changed. A cluster that does not respond gives a report with `failure`. Throws NOT-FOUND.
  */
 export async function checkReplicas(clusterId: string, { full }: { full: boolean }): Promise<ReplicaReport> {
   const { inTurn, pending } = checks();
