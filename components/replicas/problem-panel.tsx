@@ -54,7 +54,7 @@ export function ProblemPanel({ kind, total, problems, checkedAt, onRepair }: Pro
               <li key={choice.repair} className="flex items-center gap-3">
                 <Button
                   small
-                  className="w-52 shrink-0"
+                  className="w-56 shrink-0"
                   kind={
                     isDestructive(choice.repair)
                       ? 'danger'

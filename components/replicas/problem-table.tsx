@@ -18,7 +18,7 @@ const tones: Partial<Record<Replica['state'], Tone>> = {
   offline: 'stopped',
 };
 
-function ReplicaLine({ replica, isKept }: { replica: Replica; isKept: boolean }) {
+function ReplicaLine({ replica }: { replica: Replica }) {
   const t = useT();
   const { alias, state, version, rows } = replica;
   return (
@@ -29,7 +29,6 @@ function ReplicaLine({ replica, isKept }: { replica: Replica; isKept: boolean })
         {t({ en: `version ${version}`, zh: `版本 ${version}` })}
         {rows === undefined ? null : t({ en: `, ${counted(rows, 'row')}`, zh: `，${rows} 行` })}
       </span>
-      {isKept ? <strong>{t({ en: 'source of the repair', zh: '以此为准' })}</strong> : null}
     </li>
   );
 }
@@ -64,9 +63,14 @@ export function ProblemTable({
               {replicas.length === 0 ? t({ en: 'none', zh: '无' }) : null}
               <ul>
                 {replicas.map((replica) => (
-                  <ReplicaLine key={replica.alias} replica={replica} isKept={replica.alias === keep} />
+                  <ReplicaLine key={replica.alias} replica={replica} />
                 ))}
               </ul>
+              {keep ? (
+                <strong>
+                  {t({ en: `Deck keeps the replica on ${keep}.`, zh: `以 ${keep} 上的副本为准。` })}
+                </strong>
+              ) : null}
             </Td>
           </tr>
         ))}

@@ -33,13 +33,15 @@ function RebalancePlan({ nodes, routes, batches }: RebalanceShown) {
   return (
     <>
       <Table label={t({ en: 'Data before and after', zh: '再平衡前后的数据量' })} heads={nodeHeads.map(t)}>
-        {nodes.map(({ alias, before, after }) => (
-          <tr key={alias}>
-            <Td className="w-1/5">{alias}</Td>
-            <SizeBar label={alias} bytes={before} most={most} />
-            <SizeBar label={alias} bytes={after} most={most} />
-          </tr>
-        ))}
+        {nodes
+          .toSorted((a, b) => a.alias.localeCompare(b.alias, 'en', { numeric: true }))
+          .map(({ alias, before, after }) => (
+            <tr key={alias}>
+              <Td className="w-1/5">{alias}</Td>
+              <SizeBar label={alias} bytes={before} most={most} />
+              <SizeBar label={alias} bytes={after} most={most} />
+            </tr>
+          ))}
       </Table>
       {routes.length > 0 ? (
         <>
