@@ -118,7 +118,7 @@ export async function benchReplicas(): Promise<void> {
   const { clusterId } = await storeCluster(spec, { name: 'large', deployedAt: new Date() });
   await db().cluster.update({
     where: { id: clusterId },
-    data: typedPassword(clusterId, '123456', '127.1.1.0/24'),
+    data: typedPassword(clusterId, '123456', spec.hosts.map(({ address }) => address).join(', ')),
   });
   const prepare = (corrupted: boolean) =>
     new Map(spec.nodes.map(({ alias }) => [alias, answersOf(alias, corrupted)]));
@@ -127,17 +127,23 @@ export async function benchReplicas(): Promise<void> {
     isHealthy: true,
     more: ({ alias }, request) => answers.get(alias)?.find(([asked]) => request.includes(asked))?.[1],
   });
+  const browser = await chromium.launch({
+    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell',
+    args: ['--no-sandbox', '--disable-gpu'],
+  });
   const deck = await benchDeck(dataDir);
-  const browser = await chromium.launch();
   try {
-    const page = await browser.newPage({ baseURL: deck.url, extraHTTPHeaders: { cookie: deck.cookie } });
+    const page = await browser.newPage({ baseURL: deck.url });
+    const [name = '', value = ''] = deck.cookie.split(/=(.*)/s);
+    await page.context().addCookies([{ name, value, url: deck.url }]);
     const check = async () => {
       const answer = await page.request.post(`/api/clusters/${clusterId}/data/replicas`, {
         data: {},
         headers: { origin: deck.url },
         timeout: 120_000,
       });
-      if ((await answer.json()).failure || !answer.ok()) throw new Error(await answer.text());
+      const { failure, offline } = await answer.json();
+      if (!answer.ok() || failure || offline.length > 0) throw new Error(await answer.text());
     };
     const open = (text: string) => async () => {
       await page.goto(`/clusters/${clusterId}/data/replicas`);
