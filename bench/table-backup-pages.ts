@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { chromium } from '@playwright/test';
 import { typedPassword } from '@/lib/clusters/console-account';
@@ -41,11 +42,15 @@ const answers = Object.entries({
   'top=-1': sums(Math.round((PARTITIONS * 2) / 3)),
 }).map(([asked, value]) => [asked, okAnswer('1', value)] as const);
 
-/** The sandbox's hosts keep their SSH service, and their nodes move to the loopback device. */
+/** An address of this process, in the sandbox's own network. Deck would reach a loopback address through SSH. */
+const nodeAddress = (at: number): string =>
+  `${process.env.SANDBOX_HOSTS?.split('.', 3).join('.')}.${at + 11}`;
+
+/** The sandbox's hosts keep their SSH service, and this process plays their nodes. */
 async function storeLargeCluster() {
   const hosts = await db().host.findMany({ orderBy: { address: 'asc' } });
   const spec = defaultHaSpec(
-    hosts.map((_, at) => ({ name: `h${at + 1}`, address: `127.1.2.${at + 1}` })),
+    hosts.map((_, at) => ({ name: `h${at + 1}`, address: nodeAddress(at) })),
     { basePort: 19_000, computeNodesPerHost: 0 },
   );
   const { id: clusterId } = await db().cluster.create({
@@ -56,7 +61,8 @@ async function storeLargeCluster() {
     data: typedPassword(clusterId, '123456', spec.hosts.map(({ address }) => address).join(', ')),
   });
   for (const [position, { id: hostId }] of hosts.entries()) {
-    await db().host.update({ where: { id: hostId }, data: { nodeAddress: `127.1.2.${position + 1}` } });
+    execFileSync('ip', ['address', 'add', `${nodeAddress(position)}/32`, 'dev', 'lo']);
+    await db().host.update({ where: { id: hostId }, data: { nodeAddress: nodeAddress(position) } });
     await db().clusterHost.create({ data: { clusterId, hostId, position } });
   }
   await storeLayout(db(), clusterId);
