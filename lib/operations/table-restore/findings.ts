@@ -109,8 +109,8 @@ function replacementFinding({ input, facts }: RestoreCase): Finding | undefined 
   const fate = input.discardReplaced
     ? { en: 'Rows written since the backup will be lost permanently.', zh: '备份之后写入的数据将永久丢失。' }
     : {
-        en: 'Deck keeps the current data under the name shown above.',
-        zh: '现有数据将以上方所示的表名保留。',
+        en: 'Deck keeps the current data as a separate table. The run’s log gives its name.',
+        zh: '现有数据将保留为单独的表，表名见任务日志。',
       };
   return finding.warning('RESTORE-REPLACES', {
     en: `This replaces ${what.en}. ${fate.en}`,

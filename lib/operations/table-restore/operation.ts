@@ -55,7 +55,8 @@ export const tableRestore: Operation<RestoreInput, RestoreFacts, RestorePreview>
       bytes: total(target.table.partitions, 'bytes'),
       replaces: target.exists,
       liveRows: target.liveRows,
-      keptAs: it.input.discardReplaced ? undefined : keptName(it, target),
+      // The name ends with the time at which the run starts.
+      keptAs: !it.input.discardReplaced && keptName(it, target) ? `${target.to.name}_before_…` : undefined,
     })),
   }),
 };
