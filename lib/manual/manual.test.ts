@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { manualPageFor } from './page-for';
 import pages from './pages.json';
@@ -33,4 +33,14 @@ test('only pages and pictures of the manual can be read', async () => {
   expect(await readManual('codes', 'zh')).toContain('## RUN-ACTIVE');
   for (const reading of [() => readManual('../README', 'en'), () => readScreenshot('../../package.json')])
     await expect(reading()).rejects.toMatchObject({ code: 'NOT-FOUND' });
+});
+
+test('bold text is rendered on every page, also next to Chinese punctuation', () => {
+  expect(renderManual('点击**回退…**并确认')).toContain('点击<strong>回退…</strong>并确认');
+  for (const name of readdirSync('docs').filter(
+    (file) => file.endsWith('.md') && !file.startsWith('codes'),
+  )) {
+    const html = renderManual(readFileSync(`docs/${name}`, 'utf8'));
+    expect(html.replace(/<code[\s\S]*?<\/code>/g, '').match(/.*\*\*.*/)?.[0], name).toBeUndefined();
+  }
 });

@@ -1,5 +1,5 @@
 import GithubSlugger from 'github-slugger';
-import { Marked, type Tokens } from 'marked';
+import { Marked, type TokenizerExtension, type Tokens } from 'marked';
 import pages from './pages.json';
 
 const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
@@ -14,10 +14,21 @@ function addressOf(href: string): string | undefined {
   return pages.includes(page) ? `/manual/${page}${anchor}` : undefined;
 }
 
+/** CommonMark does not end bold text between punctuation and a letter. Chinese has no space there. */
+const bold: TokenizerExtension = {
+  name: 'bold',
+  level: 'inline',
+  tokenizer(source) {
+    const [raw, text] = /^\*\*([^*\s`](?:[^*\n`]*[^*\s`])?)\*\*/.exec(source) ?? [];
+    return raw && text ? { type: 'strong', raw, text, tokens: this.lexer.inlineTokens(text) } : undefined;
+  },
+};
+
 /** Returns a page of the manual as HTML. Headings get the ids that they have on GitHub, and raw HTML is shown as text. */
 export function renderManual(markdown: string): string {
   const slugger = new GithubSlugger();
   const marked = new Marked({
+    extensions: [bold],
     renderer: {
       html: ({ text }: Tokens.HTML | Tokens.Tag) => (text.startsWith('<!--') ? '' : escapeHtml(text)),
       heading({ tokens, depth, text }) {
