@@ -60,7 +60,9 @@ function sentence(node, scopes, depth = 0) {
 function remedyIn(nodes, scopes) {
   for (const [node] of nodes.flatMap((each) => [...walk(each)]))
     if (node.type === 'Property' && keyOf(node) === 'remedy') return sentence(node.value, scopes);
-  return undefined;
+  // Some helpers take the message and the remedy as separate arguments.
+  const [, ...others] = nodes.map((each) => sentence(each, scopes)).filter(Boolean);
+  return others.at(-1);
 }
 
 /** Returns the expressions that hold the sentences of a code: the other arguments of its call, or its object. */

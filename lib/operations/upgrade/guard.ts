@@ -80,6 +80,10 @@ function over(): AppError {
   return new AppError('UPGRADE-OVER', {
     en: 'This run belongs to an upgrade that has been finalized, rolled back or closed.',
     zh: '该任务所属的升级已结束（已确认完成、已回退或已强制结束）。',
+    remedy: {
+      en: 'You can no longer resume this run. To change the version again, start a new upgrade on the Upgrade page.',
+      zh: '该任务无法再继续。如需再次更改版本，请在“升级”页发起新的升级。',
+    },
   });
 }
 

@@ -21,7 +21,10 @@ async function UpgradeLink({ clusterId }: { clusterId: string }) {
   const t = await getT();
   return (
     <Notice
-      title={t({ en: 'Choose the next step on the Upgrade page.', zh: '后续操作请在“升级”页面决定。' })}
+      title={t({
+        en: 'The Upgrade page shows the state of the upgrade and any next step.',
+        zh: '升级的状态和后续操作见“升级”页面。',
+      })}
       action={
         <Link className={buttonClass('primary', true)} href={`/clusters/${clusterId}/upgrade`}>
           {t({ en: 'Go to the upgrade', zh: '前往升级页面' })}

@@ -114,8 +114,8 @@ function backups({ lastBackup, now }: UpgradeFacts): Finding[] {
     hours === null
       ? { en: 'Deck has not backed up this cluster yet', zh: 'Deck 尚未备份过该集群' }
       : {
-          en: `The last backup is ${hours < 48 ? counted(hours, 'hour') : `${Math.floor(hours / 24)} days`} old`,
-          zh: `最近一次备份在 ${hours < 48 ? `${hours} 小时` : `${Math.floor(hours / 24)} 天`}前`,
+          en: `The last backup is ${hours < 1 ? 'less than an hour' : hours < 48 ? counted(hours, 'hour') : `${Math.floor(hours / 24)} days`} old`,
+          zh: `最近一次备份在${hours < 1 ? '不到' : ''} ${hours < 48 ? `${Math.max(1, hours)} 小时` : `${Math.floor(hours / 24)} 天`}前`,
         };
   return [
     finding.info('V-UPG-05', {
