@@ -74,7 +74,7 @@ function Expansions({ rows }: { rows: Expansion[] }) {
   return (
     <div className="border-line border-t p-4">
       <h3 className="mb-1 font-medium">
-        {t({ en: 'Lines with a qualifier, and the nodes they match', zh: '限定行及其展开结果' })}
+        {t({ en: 'Settings for specific nodes, and the nodes that they apply to', zh: '限定行及其展开结果' })}
       </h3>
       <ul className="flex flex-col gap-2 text-[13px]">
         {rows.map((row) => (
