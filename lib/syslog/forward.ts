@@ -24,7 +24,7 @@ export async function forwardBatch(timeoutMs?: number): Promise<Result> {
   const entries = [...watched.filter(({ outcome }) => outcome !== 'begun'), ...fresh];
   if (entries.length === 0) return 'idle';
   // An administrator may have rewound the cursor or chosen another server in the meantime.
-  const where = { id: row.id, sentId: row.sentId, host: row.host, port: row.port };
+  const where = { id: row.id, sentId: row.sentId, address: row.host, port: row.port };
   try {
     await sendFrames(receiverOf(row), entries.map(syslogFrame), timeoutMs);
   } catch (error) {

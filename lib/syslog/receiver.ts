@@ -13,10 +13,15 @@ import { failureOf, type Receiver, sendFrames } from './transport';
 const id = 'audit';
 const KEY_CONTEXT = `syslog-receiver:${id}:clientKey`;
 
-export const storedReceiver = (): Promise<SyslogReceiver | null> =>
-  db().syslogReceiver.findUnique({ where: { id } });
+/** The field is `address` in the schema, where `host` names a relation. */
+type Stored = Omit<SyslogReceiver, 'address'> & { host: string };
 
-type Connection = Pick<SyslogReceiver, 'host' | 'port' | 'tls' | 'ca' | 'clientCert' | 'clientKeySealed'>;
+export async function storedReceiver(): Promise<Stored | null> {
+  const row = await db().syslogReceiver.findUnique({ where: { id } });
+  return row && { ...row, host: row.address };
+}
+
+type Connection = Pick<Stored, 'host' | 'port' | 'tls' | 'ca' | 'clientCert' | 'clientKeySealed'>;
 
 /** Returns the address with the decrypted client key. Throws SECRET-UNREADABLE. */
 export function receiverOf({ host, port, tls, ca, clientCert, clientKeySealed }: Connection): Receiver {
@@ -68,7 +73,8 @@ export async function saveReceiver(input: ReceiverInput, actor: Actor): Promise<
       ...audited(connection),
       details: { enabled, tls, sendHistory },
     });
-    const data = { ...connection, enabled, lastError: null, ...(sendHistory && { sentId: 0 }) };
+    const { host: address, ...rest } = connection;
+    const data = { ...rest, address, enabled, lastError: null, ...(sendHistory && { sentId: 0 }) };
     await tx.syslogReceiver.upsert({
       where: { id },
       create: { id, sentId: entryId - 1, unfinished: [], ...data },
