@@ -44,7 +44,12 @@ test('an old HA cluster is deployed and then checked, and all that it lacks is e
     ({ differences, unread }) => differences.some(({ expected }) => !expected) || unread?.startsWith('DDB'),
   );
   expect(surprises).toEqual([]);
-  expect(await inState('disabled')).toEqual(['highAvailability']);
+  expect(await inState('disabled')).toEqual([
+    'replicaRepair',
+    'highAvailability',
+    'tableBackup',
+    'tableRestore',
+  ]);
   expect(await inState('unchecked')).toEqual([]);
 });
 
@@ -69,7 +74,16 @@ test('a removed function or a renamed column disables its features, and a functi
     rename: { 'getRecentJobs.endTime': 'finishTime' },
   });
   await checkCompatibility(id);
-  expect(await inState('disabled')).toEqual(['highAvailability', 'data', 'work', 'changeAccounts']);
+  expect(await inState('disabled')).toEqual([
+    'replicaHealth',
+    'replicaRepair',
+    'highAvailability',
+    'tableBackup',
+    'tableRestore',
+    'data',
+    'work',
+    'changeAccounts',
+  ]);
   await expect(createGroup({ clusterId: id, name: 'staff', members: [] }, admin)).rejects.toMatchObject({
     code: 'COMPAT-DISABLED',
     text: { en: expect.stringContaining('no function createGroup') },
