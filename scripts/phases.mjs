@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 
 /** A file that mocks a module needs a process of its own. */
 const mocks = (file) => /^vi\.mock\(/m.test(readFileSync(file, 'utf8'));
+const needsS3 = (file) => /\bseaweedFs\(/.test(readFileSync(file, 'utf8'));
 const node = process.execPath;
 const hosts = (count) => ['bash', 'e2e/sandbox/sandbox.sh', 'with', String(count), '--'];
 const sandbox = hosts(3);
@@ -89,6 +90,7 @@ function partsOf({ suite, has, part = suite, ...rest }, all) {
     ...rest,
     ...each,
     only: [part],
+    needs: [...rest.needs, ...(each.files.some(needsS3) ? ['seaweedfs'] : [])],
     name: `${suite} ${at + 1}`,
   }));
 }
@@ -108,6 +110,13 @@ export function phases(files) {
       command: () => step('client'),
     },
     { name: 'debian', only: ['unit', 'integration', 'e2e'], command: () => step('debian') },
+    // `npm ci` would delete it, so it comes afterwards.
+    {
+      name: 'seaweedfs',
+      only: ['integration', 'e2e'],
+      needs: ['packages'],
+      command: () => step('seaweedfs'),
+    },
     { name: 'build', only: ['e2e'], needs: ['client'], command: () => step('build') },
     {
       name: 'verify',

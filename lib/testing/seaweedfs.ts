@@ -1,35 +1,17 @@
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { AwsClient } from 'aws4fetch';
 import { freePort } from '@/e2e/support/free-port';
-
-const CACHE = path.resolve('node_modules/.cache/seaweedfs');
-const isOnPath = (program: string): boolean => spawnSync('sh', ['-c', `command -v ${program}`]).status === 0;
-
-/** Returns the `weed` program. If it is not on the PATH, it is installed from conda-forge once. */
-function weed(): string {
-  if (isOnPath('weed')) return 'weed';
-  const installed = path.join(CACHE, 'bin/weed');
-  if (existsSync(installed)) return installed;
-  if (!isOnPath('micromamba'))
-    throw new Error(
-      'The off-site tests need SeaweedFS. Put `weed` on the PATH, or install micromamba so that the tests can fetch it from conda-forge.',
-    );
-  execFileSync(
-    'micromamba',
-    ['create', '-y', '-p', CACHE, '--override-channels', '-c', 'conda-forge', 'seaweedfs'],
-    { timeout: 600_000 },
-  );
-  return installed;
-}
+import { findWeed } from '@/scripts/seaweedfs.mjs';
 
 /** Starts a real S3 server on loopback, with one bucket and keys that it checks. `readOnly` are keys that may only list and read. */
 export async function seaweedFs() {
-  const program = weed();
+  const program = findWeed();
+  if (!program) throw new Error('SeaweedFS is missing. Run: node scripts/step.mjs seaweedfs');
   const dir = mkdtempSync(path.join(tmpdir(), 'deck-seaweedfs-'));
   const keys = { accessKey: 'deck-test', secretKey: 'Planted/s3+secret-41c7' };
   const readOnly = { accessKey: 'deck-reader', secretKey: 'reader-secret' };
