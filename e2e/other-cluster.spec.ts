@@ -102,6 +102,21 @@ function questions({ documents, licenceId, packageId }: Known) {
   const upgrade = { packageId, method: 'own' };
   const noUpgrade = { upgradeId: 'none' };
   const noBackup = { id: 'none' };
+  const policy = {
+    name: 'nightly',
+    enabled: true,
+    selection: [],
+    includeSettings: true,
+    nodeAlias: 'datanode1',
+    directory: `${solo.installDir}/table-backups`,
+    cron: '',
+    timeZone: 'UTC',
+    keepDaily: 7,
+    keepWeekly: 0,
+    keepMonthly: 0,
+    drillCron: '',
+    offsiteTargetId: '',
+  };
   return {
     /** Needs the nodes: refused before anything begins. */
     refused: [
@@ -176,7 +191,7 @@ function questions({ documents, licenceId, packageId }: Known) {
         nodeAlias: 'datanode1',
         directory: '/opt/none',
       }),
-      ['saveBackupPolicyAction', { policy: {} }],
+      ['saveBackupPolicyAction', { policy }],
       ['findRestorePointsAction', { nodeAlias: 'datanode1', directory: '/none' }],
       ['deleteBackupPolicyAction', { policyId: 'none' }],
       ['pinRestorePointAction', { pointId: 'none', pinned: true }],
