@@ -58,7 +58,15 @@ beforeAll(async () => {
   dailyBackupState().lastAt = new Date(1000);
   Object.assign(globalThis, { deckCertificate: { expires: new Date(1000) } });
   await db().syslogReceiver.create({
-    data: { id: 'audit', enabled: true, address: '127.0.0.1', port: 1, tls: false, sentId: 0, unfinished: [] },
+    data: {
+      id: 'audit',
+      enabled: true,
+      address: '127.0.0.1',
+      port: 1,
+      tls: false,
+      sentId: 0,
+      unfinished: [],
+    },
   });
   await neglectBackups();
   await db().replicaCheck.create({

@@ -15,11 +15,11 @@ const secretHelp: Partial<Record<ChannelDraft['preset'], Text>> = {
     zh: '可选：请求头 X-Deck-Signature 将携带时间戳与正文的 HMAC-SHA256 签名。',
   },
   dingtalk: {
-    en: 'Optional: the robot’s signing key (SEC…). If the robot uses a keyword instead, set the keyword to “DolphinDB Deck”.',
+    en: 'Optional: the DingTalk robot’s signing key, which starts with SEC. If the robot is secured with a keyword instead, set that keyword to “DolphinDB Deck”.',
     zh: '可选：机器人的加签密钥（SEC…）。若机器人使用自定义关键词，请设为“DolphinDB Deck”。',
   },
   feishu: {
-    en: 'Optional: the robot’s signing key. If the robot uses a keyword instead, set the keyword to “DolphinDB Deck”.',
+    en: 'Optional: the Feishu robot’s signing key. If the robot is secured with a keyword instead, set that keyword to “DolphinDB Deck”.',
     zh: '可选：机器人的签名校验密钥。若机器人使用自定义关键词，请设为“DolphinDB Deck”。',
   },
 };

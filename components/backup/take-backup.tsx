@@ -15,7 +15,7 @@ const modes: { mode: Mode; text: Text; help: Text }[] = [
     mode: 'running',
     text: { en: 'While the cluster runs', zh: '集群运行时备份' },
     help: {
-      en: 'No downtime, but each node is copied at a slightly different time. Appending to a file during the copy is safe. If a file changes in any other way, Deck copies it again. The backup fails if the file keeps changing.',
+      en: 'No downtime, but each node is copied at a slightly different time. If a file changes during the copy, Deck copies it again, unless data was only appended. The backup fails if the file keeps changing.',
       zh: '复制期间仅在末尾追加的文件照常保留；有其他变化则重新复制，始终变化则中止。每个节点自身一致，但各节点不是同一时刻。',
     },
   },
@@ -31,7 +31,7 @@ const modes: { mode: Mode; text: Text; help: Text }[] = [
     mode: 'stopped',
     text: { en: 'The cluster is already stopped', zh: '集群已停止' },
     help: {
-      en: 'All nodes are consistent with each other. The backup fails if a node is running. Deck starts nothing afterwards.',
+      en: 'All nodes are consistent with each other. The backup fails if a node is running. The cluster stays stopped afterwards.',
       zh: '各部分相互一致。有节点运行时拒绝执行；不会启动任何节点。',
     },
   },

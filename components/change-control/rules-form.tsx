@@ -105,13 +105,13 @@ export function RulesForm({ clusterId, initial, zones, save }: Props) {
       <h3 className="mt-2 font-semibold">{t({ en: 'Direct changes', zh: '直接变更' })}</h3>
       <p className="text-muted">
         {t({
-          en: 'Some actions take effect without a run: account changes, closing sessions, host fixes, and Query scripts that use the cluster’s administrator account.',
+          en: 'Some actions take effect without a run: account changes, closing sessions, fixes from a host’s preflight checks, and Query scripts that use the cluster’s administrator account.',
           zh: '部分操作不经任务直接生效：修改账户、关闭会话、修复主机，以及以集群管理员账户执行的查询脚本。',
         })}
       </p>
       <CheckboxField checked={rules.lockDirect} onChange={(lockDirect) => set({ lockDirect })}>
         {t({
-          en: 'Block these actions during a freeze, and whenever second approval is on',
+          en: 'Block these actions during a freeze, and whenever runs need a second user’s approval',
           zh: '在冻结期内或启用双人审批时阻止这些操作',
         })}
       </CheckboxField>

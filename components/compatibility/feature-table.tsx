@@ -44,7 +44,10 @@ export function FeatureTable({ report, t }: { report: CompatibilityReport; t: (t
                 <p className="text-[13px] text-muted">
                   {more > 0 ? t({ en: `${more} more below. `, zh: `另有 ${more} 项，见下表。` }) : null}
                   {reasons.length > 0 && expected
-                    ? t({ en: 'This is normal for this version.', zh: '对该版本属于正常情况。' })
+                    ? t({
+                        en: 'These differences are normal for this DolphinDB version.',
+                        zh: '对该版本属于正常情况。',
+                      })
                     : null}
                 </p>
               </Td>

@@ -13,7 +13,7 @@ type Translate = (text: Text) => string;
 function confirmation({ listed, columns, unread }: FunctionResult): Text {
   const found = listed
     ? { en: 'Name and argument count', zh: '函数名、参数个数' }
-    : { en: 'Name only (defs() does not list it)', zh: '仅函数名（defs() 未列出）' };
+    : { en: 'Name only (defs() does not list this function)', zh: '仅函数名（defs() 未列出）' };
   if (columns) return { en: `${found.en}, result columns`, zh: `${found.zh}、返回列` };
   if (unread === 'NO-SAMPLE')
     return {

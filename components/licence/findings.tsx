@@ -25,7 +25,7 @@ export function Findings({ data, onAgain }: Props) {
         <Notice
           kind="warning"
           title={t({
-            en: 'The last replacement did not finish.',
+            en: 'The last licence replacement did not finish.',
             zh: '上一次更换未完成。',
           })}
           action={

@@ -84,7 +84,7 @@ function Clocks({ logs }: { logs: NodeLog[] }) {
         <p key={host}>
           {aheadMs > 0
             ? t({
-                en: `${host} is ${seconds(aheadMs)} s ahead of Deck.`,
+                en: `The clock on ${host} is ${seconds(aheadMs)} s ahead of Deck’s clock.`,
                 zh: `${host} 比 Deck 快 ${seconds(aheadMs)} 秒。`,
               })
             : t({

@@ -119,7 +119,7 @@ function ScanNotice({ name, found, unreadable }: ScanResult & { name: string }) 
   const next =
     found > 0
       ? {
-          en: 'To restore from one, open a cluster and go to Backups › Off-site.',
+          en: 'To restore from a copy, open a cluster and go to Backups › Off-site.',
           zh: '如需恢复，请打开某个集群的“备份 › 异地副本”。',
         }
       : {

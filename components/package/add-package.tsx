@@ -43,7 +43,7 @@ export function AddPackage({ base, register, done }: Props) {
           value={version}
           onChange={(e) => setVersion(e.target.value)}
           help={t({
-            en: 'With a variant: 2.00.11.3_ABI or 2.00.11.3_JIT.',
+            en: 'For an ABI or JIT build, add the suffix: 2.00.11.3_ABI or 2.00.11.3_JIT.',
             zh: '带变体：2.00.11.3_ABI 或 2.00.11.3_JIT。',
           })}
         />

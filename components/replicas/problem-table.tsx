@@ -68,7 +68,10 @@ export function ProblemTable({
               </ul>
               {keep ? (
                 <strong>
-                  {t({ en: `Deck keeps the replica on ${keep}.`, zh: `以 ${keep} 上的副本为准。` })}
+                  {t({
+                    en: `A repair treats the replica on ${keep} as the correct one.`,
+                    zh: `以 ${keep} 上的副本为准。`,
+                  })}
                 </strong>
               ) : null}
             </Td>

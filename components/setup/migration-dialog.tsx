@@ -92,7 +92,7 @@ function TooFewHosts() {
         </Link>
       }
     >
-      {t({ en: 'Not enough hosts are ready for this.', zh: '可用的主机不足。' })}
+      {t({ en: 'Not enough hosts are ready for this change.', zh: '可用的主机不足。' })}
     </Notice>
   );
 }

@@ -38,7 +38,7 @@ function ofControllers({ spec, claims }: SetupView): Migration {
     return {
       title: { en: `Spread over ${count} servers`, zh: `扩展到 ${count} 台服务器` },
       about: {
-        en: 'Each controller gets its own server, so the cluster survives the loss of one. Nodes move with their data and keep their paths.',
+        en: 'Each controller gets its own server, so the cluster survives the loss of one server. Nodes move with their data and keep their paths.',
         zh: '每个控制节点独占一台服务器，伪高可用集群升级为高可用集群。节点连同数据一起迁移，路径不变。',
       },
       counts: [crowded],

@@ -100,7 +100,7 @@ export function LdapForm(props: ProviderProps<LdapConfig>) {
               <TextField
                 label={t({ en: 'Group base DN', zh: '用户组 Base DN' })}
                 help={t({
-                  en: 'Leave it empty to read each user’s memberOf attribute. Nested groups count either way.',
+                  en: 'Leave it empty to find groups through each user’s memberOf attribute. Nested groups count whether or not you fill in this field.',
                   zh: '留空则读取用户的 memberOf 属性。两种方式都支持嵌套组。',
                 })}
                 mono

@@ -67,7 +67,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     text: { en: 'rollback failed', zh: '回退失败' },
     tone: 'failed',
     lead: {
-      en: 'The rollback stopped before it was complete. The backup is unchanged, so you can continue the rollback. If you kept the current metadata and the nodes do not start, the old version may be unable to read it. Roll back again with that box cleared. If nothing helps, an administrator can close the upgrade without rollback.',
+      en: 'The rollback stopped before it was complete. The backup is unchanged, so you can continue the rollback. If you kept the current metadata and the nodes do not start, the old version may be unable to read that metadata. In that case, roll back again and clear “Keep the current metadata”. If nothing helps, an administrator can close the upgrade without rollback.',
       zh: '回退未完成即中止。备份未受影响，请继续回退。如果保留了当前元数据且节点无法启动，旧版本可能无法读取该元数据，请取消勾选后再次回退。若仍无法继续，管理员可强制结束该升级。',
     },
   },

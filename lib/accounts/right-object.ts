@@ -14,7 +14,7 @@ export function objectOf({ how, right, object }: Pick<RightChange, 'how' | 'righ
       en: `You can deny ${right} only for all databases at once.`,
       zh: `${right} 只能对全部数据库禁止。`,
       remedy: {
-        en: 'Enter * for all databases, or revoke the permission on the prefix instead of denying it.',
+        en: 'Enter * for all databases. For only the databases with this prefix, revoke the permission instead of denying it.',
         zh: '请填写 *，或改为撤销该前缀。',
       },
     });

@@ -7,7 +7,7 @@ export const connectionKinds = {
       zh: '集群或其主机拒绝了已保存的密码或密钥。Deck 已停止使用该凭据，依赖它的检查和告警随之暂停。',
     },
     remedy: {
-      en: 'On the Connections page, enter the new password or try again.',
+      en: 'On the Connections page, enter the new password, or choose “Try again” to retry the stored password or key.',
       zh: '请在“连接”页输入新密码或重试。',
     },
     standard: { enabled: true, severity: 'critical', threshold: null, forS: 0, clearS: 0 },

@@ -179,7 +179,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'config-drift': {
     name: { en: 'Configuration drift', zh: '配置漂移' },
     explanation: {
-      en: 'The configuration was changed outside Deck. Deck’s copy no longer matches the Raft group or the files on the hosts.',
+      en: 'The configuration was changed outside Deck. Deck’s copy no longer matches the configuration in the controllers’ Raft group or the files on the hosts.',
       zh: '配置在 Deck 之外被修改，Deck 记录、Raft 组与主机文件不一致。',
     },
     remedy: {
@@ -255,7 +255,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
       zh: '节点日志中出现下方列出的内容。确认后解除，或在该时长内不再出现则解除。Deck 每分钟读取新增日志。',
     },
     remedy: {
-      en: 'Open the log at this line. Acknowledge the alert when you have dealt with it.',
+      en: 'Open the node’s log at the matching line. Acknowledge the alert when you have dealt with the cause.',
       zh: '请打开日志中的该行，处理完毕后确认告警。',
     },
     limit: { unit: hours, min: 1, max: 168, step: 1 },

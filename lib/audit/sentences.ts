@@ -61,14 +61,14 @@ const sentences = {
   'cluster.script': { en: 'Run a script on {node}', zh: '在 {node} 上执行脚本' },
   'cluster.take-over': { en: 'Take over cluster {name}', zh: '接管集群 {name}' },
   'cluster.own-accounts-off': {
-    en: 'Let Query use Deck’s account on {name}',
+    en: 'Let queries on {name} run under Deck’s DolphinDB account',
     zh: '允许 {name} 的查询使用 Deck 的账户',
   },
   'cluster.own-accounts-on': {
-    en: 'Require own DolphinDB accounts for Query on {name}',
+    en: 'Require users to query {name} with their own DolphinDB accounts',
     zh: '要求 {name} 的查询使用个人 DolphinDB 账户',
   },
-  'cluster.query-login': { en: 'Log in to {name} for Query', zh: '登录 {name} 以执行查询' },
+  'cluster.query-login': { en: 'Log in to {name} to run queries', zh: '登录 {name} 以执行查询' },
   'cluster.update-draft': { en: 'Change draft {name}', zh: '修改草稿 {name}' },
   'config.apply': { en: 'Apply configuration revision {revision}', zh: '应用配置修订 {revision}' },
   'config.discard': { en: 'Discard configuration revision {revision}', zh: '放弃配置修订 {revision}' },

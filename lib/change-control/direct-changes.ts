@@ -16,7 +16,7 @@ async function beforeChange(clusterId: string): Promise<void> {
   const rules = await rulesOf(clusterId);
   if (rules.unlockedUntil || !locksDirectChanges(rules)) return;
   throw new AppError('CHANGE-LOCKED', {
-    en: 'Deck blocks this action during a freeze or while second approval is on, because the action has no plan that could be reviewed.',
+    en: 'Deck blocks this action during a freeze or while changes need a second user’s approval. The action changes the cluster directly, with no plan to review.',
     zh: '该操作可能绕过任务审核直接修改集群，已被变更管控阻止。',
     remedy: {
       en: 'An administrator can unlock direct changes for an hour. The setting is on the cluster’s Runs tab, under Change control.',

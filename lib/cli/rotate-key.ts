@@ -31,7 +31,7 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
     ...(retried > 0
       ? [
           {
-            en: `At its next start, Deck will retry each rejected login once (${retried} in total).`,
+            en: `At its next start, Deck will retry each stored login that a host or cluster had rejected (${retried} in total). It retries each login once.`,
             zh: `下次启动时，Deck 会对 ${retried} 个曾被拒绝的登录各重试一次。`,
           },
         ]

@@ -11,7 +11,7 @@ import type { CompatibilityReport } from './report';
 const NEVER_BLOCKED = ['deploy', 'start', 'stop', 'restore', 'upgrade-rollback'];
 
 const remedy: Text = {
-  en: 'See Upgrade › Compatibility. If the server has changed, run the check again there.',
+  en: 'See Upgrade › Compatibility. If the DolphinDB server has changed since the last compatibility check, run the check again there.',
   zh: '详见“升级 › 兼容性”。如服务器已有变化，请在该页重新检查。',
 };
 

@@ -34,7 +34,10 @@ const SETTINGS_BACKUP: Since = ['2.00.12.2', '3.00.0.2'];
 
 const fromConfig: Text = { en: 'Deck reads the value with getConfig.', zh: '改用 getConfig 读取该值。' };
 const byRestart: Text = { en: 'The setting takes effect after a restart.', zh: '该参数在重启后生效。' };
-const ownSetter: Text = { en: 'Deck calls each setting’s own function.', zh: '改用各参数专用的设置函数。' };
+const ownSetter: Text = {
+  en: 'Deck changes each setting with the DolphinDB function for that setting.',
+  zh: '改用各参数专用的设置函数。',
+};
 const overSsh: Text = { en: 'Deck reads the log over SSH.', zh: '改为通过 SSH 读取日志。' };
 const noCatalogs: Text = { en: 'There are no catalog permissions.', zh: '没有 catalog 级权限。' };
 
@@ -65,7 +68,10 @@ const table = {
   },
   isDataNodeInitialized: {
     ...dataNode(0),
-    fallback: { en: 'Deck relies on the leader’s node list.', zh: '以 leader 的节点列表为准。' },
+    fallback: {
+      en: 'Deck reads the node’s state from the leader’s node list.',
+      zh: '以 leader 的节点列表为准。',
+    },
   },
   defs: { args: [0], columns: { name: 'text' }, optional: any('syntax minParamCount maxParamCount') },
   funcByName: anyNode(1),

@@ -64,7 +64,7 @@ export function inPlaceNote(
         zh: '升级后，目录名中的版本号将与实际版本不符，该目录中也不再是旧版本。',
       },
       remedy: {
-        en: 'Roll back on the Upgrade page. Do not switch the link by hand while Deck manages the cluster.',
+        en: 'To return to the old version, roll back on the Upgrade page. Do not switch a symbolic link to the installation by hand while Deck manages the cluster.',
         zh: '如需回退，请在“升级”页操作。Deck 管理该集群期间，请勿手工切换链接。',
       },
     }),

@@ -106,7 +106,7 @@ function memory(
           zh: `授权许可每节点上限 ${limit} GB 的 85%`,
         }
       : {
-          en: `85% of what is left of ${gb} GB on ${host} after ${taken} GB for controllers and the agent, divided by ${counted(count, 'node')}`,
+          en: `85% of each node’s share of the memory on ${host}: ${gb} GB, minus ${taken} GB for controllers and the agent, divided by ${counted(count, 'node')}`,
           zh: `${host} 的内存 ${gb} GB，扣除控制节点和代理节点 ${taken} GB，由 ${count} 个节点均分后取 85%`,
         };
   const suggestions: Suggestion[] = [

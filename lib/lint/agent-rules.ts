@@ -131,7 +131,7 @@ function* rowFindings(agent: OwnCfg, rows: AgentRows): Iterable<Finding> {
   if (siteOf(row) === own) return;
   yield finding.error('V-AGT-05', {
     ...locationIn(location),
-    en: `localSite is ${own} here but ${siteOf(row)} in cluster.nodes (line ${row.line})`,
+    en: `localSite is ${own} in this file but ${siteOf(row)} in cluster.nodes (line ${row.line})`,
     zh: `此处 localSite 为 ${own}，而 cluster.nodes 第 ${row.line} 行为 ${siteOf(row)}`,
     ...aliasOf(agent),
   });
@@ -158,7 +158,7 @@ function* outdated({ controllers, agents }: Model): Iterable<Finding> {
     if (!former) continue;
     yield finding.error('V-AGT-07', {
       ...locationIn(locationOf(own, 'localSite')),
-      en: `localSite is ${siteOf(site)} but every agent still has ${siteOf(former)}: update controllerSite and sites in all agent.cfg`,
+      en: `localSite is ${siteOf(site)}, but every agent still refers to this controller as ${siteOf(former)}. Update controllerSite and sites in every agent.cfg`,
       zh: `localSite 为 ${siteOf(site)}，但所有代理节点仍为 ${siteOf(former)}：须更新全部 agent.cfg 的 controllerSite 和 sites`,
       ...aboutNode(site),
     });

@@ -113,7 +113,7 @@ function* names(tree: ConfigFile[], { files = {} }: Files): Iterable<Finding> {
     if (file)
       yield finding.info('V-FIL-19', {
         ...inFile(file),
-        en: `Deck read this file as ${USUAL[file.kind]} because of its content. The start command must name this file`,
+        en: `Deck read this file as ${USUAL[file.kind]} because of its content. DolphinDB uses this file only if the node’s start command names it`,
         zh: `已根据内容按 ${USUAL[file.kind]} 读取；启动命令中须指定此文件`,
       });
     else if (dirs.has(dirOf(path)))

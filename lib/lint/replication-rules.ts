@@ -130,7 +130,7 @@ function* equalOnAll(controllers: readonly OwnCfg[]): Iterable<Finding> {
           : { en: shown(key, text(own, key)), zh: shown(key, text(own, key)) };
       const location = locationOf(own, key);
       const [en, zh] = [
-        `${key} must be the same on all controllers: ${seen.en} here, ${expected === '' ? 'not set' : expected} on others`,
+        `${key} must be the same on all controllers: ${seen.en} in this file, ${expected === '' ? 'not set' : expected} on other controllers`,
         `所有控制节点的 ${key} 必须一致：此处为 ${seen.zh}，其他为 ${expected === '' ? '未设置' : expected}`,
       ];
       yield finding.error('V-REP-08', { ...locationIn(location), en, zh });

@@ -65,7 +65,7 @@ export const unreachable = (seen: string): AppError =>
     zh: '异地存储目标未正常响应。',
     seen,
     remedy: {
-      en: 'Check that it is running and that Deck can reach it. For a private certificate authority, set NODE_EXTRA_CA_CERTS.',
+      en: 'Check that the storage is running and that Deck can reach it. If the storage uses a private certificate authority, set the NODE_EXTRA_CA_CERTS environment variable for Deck.',
       zh: '请确认其正在运行且 Deck 可以访问。使用私有 CA 时，请设置 NODE_EXTRA_CA_CERTS。',
     },
   });

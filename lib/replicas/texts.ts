@@ -85,7 +85,7 @@ export const repairTexts: Record<RepairKind, { name: Text; effect: Text }> = {
   adopt: {
     name: { en: 'Keep the newest replica', zh: '以最新副本为准' },
     effect: {
-      en: 'The leader takes the version of the newest replica, which overwrites the other replicas. Rows that only the others have are lost.',
+      en: 'The leader adopts the version of the newest replica. That replica overwrites the others. Rows that only the other replicas have are lost.',
       zh: 'leader 将采用最新副本的版本，其他副本会被覆盖。仅存在于其他副本中的数据将丢失。',
     },
   },
@@ -99,7 +99,7 @@ export const repairTexts: Record<RepairKind, { name: Text; effect: Text }> = {
   forget: {
     name: { en: 'Remove from the metadata', zh: '从元数据中移除' },
     effect: {
-      en: 'The leader forgets these chunks. Queries then succeed without their rows, even if the files reappear.',
+      en: 'The leader deletes the metadata of these chunks. Queries then succeed but leave out the rows in these chunks, even if the files reappear.',
       zh: 'leader 将删除这些 chunk 的元数据。此后查询可以执行，但不包含其中的数据，即使文件重新出现也是如此。',
     },
   },

@@ -27,7 +27,7 @@ function userFindings(
   if (source === 'own')
     return [
       finding.error('LAUNCH-USER', {
-        en: `${node.alias} must run as ${user}, but Deck works as ${login.user} on ${node.address}.`,
+        en: `${node.alias} must run as ${user}, but Deck runs commands as ${login.user} on ${node.address}.`,
         zh: `${node.alias} 须以用户 ${user} 运行，而 Deck 在 ${node.address} 上使用的用户是 ${login.user}。`,
         ...about(node),
         remedy,

@@ -31,7 +31,7 @@ function checkShared({ ca, mappings }: { ca: string; mappings: Mapping[] }): voi
     zh: 'CA 证书中包含私钥，请只粘贴证书。',
   });
   for (const { group, clusterIds } of mappings) {
-    check(group, { en: 'Enter a group in every row of the roles.', zh: '请为每一行角色填写用户组。' });
+    check(group, { en: 'Enter a group in every row that assigns a role.', zh: '请为每一行角色填写用户组。' });
     check(clusterIds?.length !== 0, {
       en: `Select at least one cluster for ${show(group)}.`,
       zh: `请为 ${show(group)} 至少选择一个集群。`,

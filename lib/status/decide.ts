@@ -186,7 +186,7 @@ export function decide(all: Evidence): Decision {
   if (row?.state === 2) {
     return because(
       'paused',
-      'DolphinDB reports the node’s state as 2, which its own console shows as paused.',
+      'DolphinDB reports the node’s state as 2. DolphinDB’s own web console shows that state as paused.',
       '服务器报告的状态为 2。',
     );
   }

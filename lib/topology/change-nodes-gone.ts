@@ -27,7 +27,7 @@ export function goneFindings(
         ...about,
         rule: 'SETUP-HOST-UNSEEN',
         message: {
-          en: `Deck cannot confirm that ${host} is lost. The host is not responding, but no leader is available to report the state of ${names.en}`,
+          en: `Deck cannot confirm that ${host} is permanently lost. The host is not responding, and there is no leader to report the state of ${names.en}`,
           zh: `${host} 对 Deck 无响应，且没有 leader 可确认 ${names.zh} 是否仍在运行，无法认定主机已失效`,
         },
       };
@@ -57,7 +57,7 @@ export function goneFindings(
       accept: 'read' as const,
       rule: 'SETUP-HOST-GONE',
       message: {
-        en: `Deck will not change anything on ${host}. If that host comes back, do not start ${names.en} there, because these nodes are still configured for this cluster`,
+        en: `Deck will not change anything on ${host}. If that host comes back, do not start ${names.en} there. The config files on that host still point to this cluster`,
         zh: `Deck 不会在 ${host} 上执行任何操作。其进程的配置仍指向本集群，若该主机恢复，请勿在其上启动 ${names.zh}`,
       },
       why: {

@@ -105,7 +105,7 @@ export function changeWay(spec: ClusterSpec, nodeChange: NodeChange): { way: Cha
   const compute = of(removed, 'computenode');
   if (compute.length > 0) {
     reasons.push({
-      en: `Deck stops ${namesOf(compute)} first. The removal then takes effect immediately.`,
+      en: `Deck stops ${namesOf(compute)} first. The removal from the cluster then takes effect immediately.`,
       zh: `${namesOf(compute)}：先停止，再在线移除，立即生效。`,
     });
   }

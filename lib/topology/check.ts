@@ -111,7 +111,7 @@ function* recordProblems(
     if (!isSettingName(name) || (dot !== -1 && !isQualifier(key.slice(0, dot)))) yield notName(where, key);
     else if (rendered.includes(key))
       yield report(where, {
-        en: 'this parameter is generated from the topology and cannot be set here',
+        en: 'Deck generates this parameter from the cluster’s hosts and nodes, so you cannot set it yourself',
         zh: '由拓扑生成，不能在此设置',
       });
     else if (!isValue(value)) yield notValue(where, value);

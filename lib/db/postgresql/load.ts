@@ -42,7 +42,7 @@ export function loadIntoPostgresql(url: string, file: string, options: LoadOptio
     if (tables.length > 0 && (await client.query('SELECT FROM "User" LIMIT 1')).rowCount) {
       if (!options.beforeReplacing)
         throw new AppError('DATABASE-NOT-EMPTY', {
-          en: `${describeUrl(url)} already holds Deck’s data. Name an empty database, or add --force to replace the data.`,
+          en: `${describeUrl(url)} already holds Deck’s data. Specify an empty database, or add --force to replace the data.`,
           zh: `${describeUrl(url)} 中已有 Deck 的数据。请指定一个空数据库，或加 --force 替换这些数据。`,
         });
       await options.beforeReplacing();

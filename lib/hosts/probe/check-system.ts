@@ -172,7 +172,7 @@ function rightsAdvice(
   return {
     message,
     remedy: {
-      en: 'You can ignore this if the installation directory and limits are already set up. Otherwise, use a credential with sudo.',
+      en: 'You can ignore this if the installation directory and the user’s resource limits (ulimit) are already set up. Otherwise, use a credential with sudo.',
       zh: '若目录和系统限制已准备好，则无需处理；否则请使用具有 sudo 权限的凭据。',
     },
   };

@@ -113,7 +113,7 @@ export function engineFindings(facts: EngineFacts): Finding[] {
     zh: '请启动：systemctl enable --now docker',
   };
   const give = {
-    en: 'Create the file. Use systemd-machine-id-setup for /etc/machine-id, or timedatectl set-timezone for /etc/localtime.',
+    en: 'Create the missing file on the host. Use systemd-machine-id-setup for /etc/machine-id, or timedatectl set-timezone for /etc/localtime.',
     zh: '请创建该文件：systemd-machine-id-setup 生成 /etc/machine-id，timedatectl set-timezone 生成 /etc/localtime。',
   };
   return [

@@ -67,7 +67,7 @@ function checked<T>(schema: z.ZodType<T>, value: unknown): T {
   const result = schema.safeParse(value);
   if (result.success) return result.data;
   throw new AppError('HOST-FIX-ARGS', {
-    en: 'This fix cannot be applied with these values.',
+    en: 'This fix cannot be applied, because a value passed to it is not valid.',
     zh: '该修复操作不适用于当前参数。',
     seen: quote(String(value)),
   });

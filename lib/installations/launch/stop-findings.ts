@@ -60,11 +60,11 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
   if (siblings.length > 0)
     return blocker(
       {
-        en: `That program also runs ${namesIn(siblings)}, so the nodes cannot be stopped separately.`,
+        en: `That supervisord program also runs ${namesIn(siblings)}, so the nodes cannot be stopped separately.`,
         zh: `该程序还运行着 ${namesIn(siblings)}，无法单独停止。`,
       },
       {
-        en: 'Give each controller and agent its own [program] section.',
+        en: 'Give each controller and agent its own [program] section in the supervisord configuration.',
         zh: '请为每个控制节点和代理节点单独配置 [program]。',
       },
     );
@@ -74,7 +74,7 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
   if (hit.length > 0)
     return blocker(
       {
-        en: `With stopasgroup=true, stopping that program also stops ${namesIn(hit)}.`,
+        en: `With stopasgroup=true, stopping that supervisord program also stops ${namesIn(hit)}.`,
         zh: `由于 stopasgroup=true，停止它会同时停止 ${namesIn(hit)}。`,
       },
       { en: 'Stop or restart those nodes together with this node.', zh: '请将这些节点与其一并停止或重启。' },

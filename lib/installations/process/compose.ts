@@ -35,7 +35,7 @@ export async function stopService(ctx: HostContext, node: NodeArgs, running: Ser
     await ctx.conn.exec(`: > ${quote(heldAgent(node.dir))}`, options);
     await terminate(ctx, [running]);
     return ctx.log({
-      en: `kill -s TERM ${running.pid}; its container keeps running for the other nodes in it`,
+      en: `kill -s TERM ${running.pid}; the agent’s container keeps running for the other nodes in it`,
       zh: `kill -s TERM ${running.pid}；其容器保留，供仍在其中运行的节点使用`,
     });
   }

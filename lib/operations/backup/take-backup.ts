@@ -199,7 +199,7 @@ export const takeBackup = hostAction<TakeBackupArgs>({
               zh: `${key}：${path} 的 ${entries.length} 项`,
             }
           : {
-              en: `${key}: ${path} does not exist (nothing was written yet)`,
+              en: `${key}: ${path} does not exist (DolphinDB has not written any data there yet)`,
               zh: `${key}：${path} 不存在（尚未写入数据）`,
             },
       );

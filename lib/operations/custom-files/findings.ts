@@ -19,7 +19,7 @@ function copiedFinding(host: string, surveys: Survey[]): Finding[] {
   if (lines.length === 0) return [];
   const message = surveys.some(({ isUncompared }) => isUncompared)
     ? {
-        en: `Deck will copy these files to ${host} if they differ from the downloaded package`,
+        en: `Deck will copy each of these files to ${host} if it differs from the same file in the downloaded package`,
         zh: `以下文件中与下载的安装包不同的部分将复制到 ${host}`,
       }
     : {

@@ -33,7 +33,7 @@ export function onlineObstacles(loaded: LicenceTerms, candidate: LicenceTerms): 
     const [before, after] = [of(loaded), of(candidate)];
     if (limitOf(after) < limitOf(before))
       found.push({
-        en: `Lower limit on ${what.en}: ${before ?? '∞'} → ${after}`,
+        en: `The new licence lowers the limit on ${what.en}: ${before ?? '∞'} → ${after}`,
         zh: `${what.zh}变小：${before ?? '∞'} → ${after}`,
       });
   }

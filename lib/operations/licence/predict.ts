@@ -88,7 +88,7 @@ function tooLittleMemory(candidate: LicenceTerms, nodes: PredictedNode[]): Findi
     zh: `授权许可每节点仅允许 ${allowed} GB 内存，低于 ${first.alias}${short.length > 1 ? ` 等 ${short.length} 个节点` : ''}的 maxMemSize=${first.memoryGb}。`,
   };
   const remedy = {
-    en: 'Use a larger licence, or lower maxMemSize first.',
+    en: 'Use a licence that allows more memory, or lower maxMemSize first.',
     zh: '请使用内存上限更大的授权许可，或先调低 maxMemSize。',
   };
   return [finding.error('LICENCE-MEMORY', { ...text, remedy })];

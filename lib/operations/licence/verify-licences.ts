@@ -55,7 +55,7 @@ export const verifyLicences: Action<VerifyLicenceArgs> = {
     if (files.length + odd.length === 0) {
       const [nodes, copies] = [args.nodes.length, args.installations.length];
       ctx.log({
-        en: `${nodes} nodes, ${copies} files: licence until ${args.terms.expiration}`,
+        en: `${nodes} nodes and ${copies} licence files have the new licence, valid until ${args.terms.expiration}`,
         zh: `${nodes} 个节点、${copies} 个文件：授权许可有效期至 ${args.terms.expiration}`,
       });
       return;

@@ -57,7 +57,7 @@ function left(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
   const controllers = of('controller');
   if (controllers.length > 0 && !nodeChange.ha)
     said.push({
-      en: `Do not start ${namesOf(controllers)} again from the files left behind.`,
+      en: `Do not start ${namesOf(controllers)} again from the files that remain on the hosts.`,
       zh: `请勿再用主机上保留的文件启动 ${namesOf(controllers)}。`,
     });
   const after = changedSpec(spec, nodeChange).hosts;
@@ -104,7 +104,7 @@ export function returnConsequences({ add }: NodeChange): Text[] {
 
 /** Returns what happens to removed compute nodes on a server without `removeNode`. */
 export const stillListed = (aliases: string[]): Text => ({
-  en: `This DolphinDB version lists ${aliases.join(', ')} as stopped until the controllers restart.`,
+  en: `This DolphinDB version still lists ${aliases.join(', ')} as stopped after the removal, until the controllers restart.`,
   zh: `该版本的 DolphinDB 在控制节点重启前仍会将 ${aliases.join('、')} 显示为已停止。`,
 });
 

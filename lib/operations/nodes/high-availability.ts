@@ -113,7 +113,7 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
     ...(version === undefined
       ? [
           finding.warning('SETUP-HA-VERSION', {
-            en: 'The servers run version 2.00.12.8, 2.00.13.5, 3.00.1.4 or later.',
+            en: 'I confirm that the servers run version 2.00.12.8, 2.00.13.5, 3.00.1.4 or later.',
             zh: '服务器版本为 2.00.12.8、2.00.13.5、3.00.1.4 或更高版本。',
             accept: 'answer',
           }),
@@ -124,7 +124,7 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
       ? []
       : [
           finding.warning('SETUP-HA-REHEARSAL', {
-            en: 'I have tested this change on a copy of the cluster. (If you have not, run the rehearsal here first.)',
+            en: 'I have tested this change on a copy of the cluster. (To test it, run a rehearsal first.)',
             zh: '已在本集群的副本上演练过。（也可先在此处演练。）',
             accept: 'answer',
           }),
@@ -136,7 +136,7 @@ function goingBack({ written }: NonNullable<HaFacts['back']>): Finding[] {
   if (!written)
     return [
       finding.warning('SETUP-HA-WRITTEN', {
-        en: 'No data has been written since high availability was enabled. The previous controller would not recognise such data.',
+        en: 'I confirm that no data has been written since high availability was enabled. The previous controller would not recognise such data.',
         zh: '启用高可用后没有写入过数据（原控制节点无法识别这些数据）。',
         accept: 'answer',
       }),

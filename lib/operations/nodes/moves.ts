@@ -155,7 +155,7 @@ async function weighOne(asked: Move): Promise<Weighed> {
     findings: [
       ...deep.map((path) =>
         finding.error('SETUP-MOVE-MOUNT', {
-          en: `${path} is a mount point deep inside a data directory of ${alias}. Mount that file system at a directory named in the configuration instead`,
+          en: `${path} is a mount point nested inside a data directory of ${alias}. Mount that file system directly at a directory that the node’s configuration names instead`,
           zh: `${path} 挂载在 ${alias} 数据目录的深层子目录中，请将其挂载到配置所指定的目录`,
           alias,
           seen: path,

@@ -80,7 +80,7 @@ function validate({ facts, input }: It): Finding[] {
     ...(also.length > 0
       ? [
           finding.error('SETUP-MOVE-ALONE', {
-            en: `You can only revert all of the moved nodes together. Remove ${also.join(', ')} in a separate change afterwards`,
+            en: `You cannot remove other nodes in a change that moves nodes, because a move can only be reverted as a whole. Remove ${also.join(', ')} in a separate change afterwards`,
             zh: `迁移只能整体撤回：请在迁移完成后另行移除 ${also.join('、')}`,
           }),
         ]

@@ -93,7 +93,7 @@ export async function replicaFindings(
     return [
       lost.count > 0
         ? finding.error('SETUP-DATA-LOST', {
-            en: `The server is permanently lost. I accept losing ${counted(lost.count, 'chunk')} whose last replica was on ${dead.join(', ')}.`,
+            en: `I confirm that the server cannot be recovered. I accept losing ${counted(lost.count, 'chunk')} whose last replica was on ${dead.join(', ')}.`,
             zh: `该服务器无法恢复，确认放弃最后一个副本位于 ${dead.join('、')} 的 ${lost.count} 个 chunk。`,
             accept: 'answer',
             seen: lost.examples.join(', '),

@@ -83,7 +83,7 @@ function lossFindings(it: Repair, targets: Target[]): Finding[] {
         en: 'This repair can lose data, so Deck must save every replica first. Deck cannot locate the files of nodes that run in containers or use relative volume paths',
         zh: '此修复可能丢失数据，须先保存所有副本。Deck 无法定位容器中或使用相对卷路径的节点的文件',
         remedy: {
-          en: 'Copy the replicas aside yourself. Then call the functions listed on the manual’s Replicas page.',
+          en: 'Back up the replicas’ files yourself. Then call the functions listed on the Replicas page of Deck’s manual.',
           zh: '请自行备份副本文件，再执行手册“副本”页列出的函数。',
         },
       }),

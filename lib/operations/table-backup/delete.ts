@@ -127,7 +127,7 @@ function validate(name: string, { point, hostKnown, inUse, isOnlyOne }: Facts): 
     accept: 'answer',
   });
   const gone = finding.info('RESTORE-POINT-NO-HOST', {
-    en: `Its host has been removed from Deck. Delete ${point.path} there yourself.`,
+    en: `The host that holds this restore point has been removed from Deck. Delete ${point.path} on that host yourself.`,
     zh: `其所在主机已从 Deck 移除，请自行删除该主机上的 ${point.path}。`,
   });
   const typed = finding.warning('RESTORE-POINT-DELETE', {

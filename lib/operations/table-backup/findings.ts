@@ -96,7 +96,7 @@ function diskFindings({ policy, node, disk, previous }: BackupFacts, server: Ser
     ];
   }
   const shared = finding.info('TABLE-BACKUP-SAME-DISK', {
-    en: `${dir} is on the same disk as ${node.alias}, so one disk failure can destroy both. Use another disk or an off-site copy.`,
+    en: `${dir} is on the same disk as ${node.alias}, so one disk failure can destroy both the node and its backups. Use another disk or an off-site copy.`,
     zh: `${dir} 与 ${node.alias} 位于同一块磁盘，磁盘故障时两者会同时丢失。建议改用其他磁盘或配置异地副本。`,
   });
   return disk.holdsNode && !policy.offsiteTargetId ? [shared] : [];

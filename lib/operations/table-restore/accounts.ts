@@ -103,7 +103,7 @@ export const restoreUsers: Action<SettingsArgs> = {
     ctx.log(
       added.length === 0
         ? {
-            en: 'The cluster already had all users of the restore point.',
+            en: 'Every user in the restore point already exists in the cluster.',
             zh: '集群已包含恢复点中的全部用户。',
           }
         : {

@@ -21,7 +21,7 @@ function inputProblem({ input, facts }: RestoreCase): Finding | undefined {
   const { database, table, partitions, newDatabase, newTable } = input;
   if (((table || newDatabase) && !database) || ((partitions || newTable) && !table))
     return finding.error('RESTORE-SELECTION', {
-      en: 'Choose a database before you choose a table or rename it. Choose a table before you choose partitions or rename it.',
+      en: 'Choose a database before you choose a table or enter a new database name. Choose a table before you choose partitions or enter a new table name.',
       zh: '选择表或重命名数据库前，请先选择数据库；选择分区或重命名表前，请先选择表。',
     });
   if (newDatabase && (!DATABASE_NAME.test(newDatabase) || isDrillDatabase(newDatabase)))
@@ -136,7 +136,7 @@ function settingsFinding({ input, facts }: RestoreCase): Finding | undefined {
       zh: '无法恢复用户和权限。恢复点中须包含这些内容，且集群版本须为 DolphinDB 2.00.12.2、3.00.0.2 或更高。',
     });
   return finding.info('RESTORE-SETTINGS', {
-    en: 'Deck adds missing users with their permissions and their passwords from the backup. This includes users who were deleted since. Existing users stay unchanged.',
+    en: 'Deck adds missing users with their permissions and their passwords from the backup. This includes users who were deleted after the backup. Existing users stay unchanged.',
     zh: 'Deck 将添加缺少的用户及其权限，密码为备份时的密码，其中包括备份后已删除的用户。已有用户保持不变。',
   });
 }

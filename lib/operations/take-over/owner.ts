@@ -72,7 +72,7 @@ function heldServices({ installations }: FoundCluster): Finding[] {
     const path = holdPath(ownDirectory(at));
     if (host.files[path] === undefined) return [];
     const message = {
-      en: `Another Deck’s upgrade or restore was interrupted on ${host.name}. The services on that host cannot start nodes.`,
+      en: `An upgrade or restore run by another Deck installation was interrupted on ${host.name}. The systemd services on that host are still blocked from starting nodes.`,
       zh: `其他 Deck 在 ${host.name} 上的升级或恢复被中断，系统服务无法启动节点。`,
     };
     const remedy = {

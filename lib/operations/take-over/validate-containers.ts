@@ -33,7 +33,7 @@ function samePorts({ spec }: FoundCluster): Finding[] {
       zh: `${node.alias} 与 ${other.alias} 使用相同的端口 ${node.port}，仅靠容器内部地址区分。`,
     };
     const remedy = {
-      en: 'Give each node on the server its own port, then scan again.',
+      en: 'Give each node on this host its own port, then scan again.',
       zh: '请为同一服务器上的每个节点设置不同的端口，然后重新扫描。',
     };
     return [finding.error('TAKE-PORT', { ...message, host: node.host, alias: node.alias, remedy })];

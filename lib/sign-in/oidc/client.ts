@@ -113,7 +113,7 @@ function tokensIn({ status, json }: Reply): Tokens | undefined {
       zh: '身份提供方拒绝了 Deck 的客户端 ID 或客户端密钥。',
       seen,
       remedy: {
-        en: 'Copy both from the provider again. The client must be allowed to use the authorization code and refresh token grants.',
+        en: 'Copy the client ID and secret from the provider again. The client must be allowed to use the authorization code and refresh token grants.',
         zh: '请从身份提供方重新复制这两项，并确认该客户端可以使用授权码和刷新令牌模式。',
       },
     });

@@ -48,7 +48,7 @@ function testOffers(provider: Provider, { findings }: TestReport): void {
   if (claims && !claims.some((claim) => claim === groupsClaim || groupsClaim.startsWith(`${claim}.`)))
     findings.push(
       finding.warning('OIDC-GROUPS', {
-        en: `The provider does not list the claim ${show(groupsClaim)}. Make sure that it sends this claim to Deck.`,
+        en: `The provider does not list ${show(groupsClaim)} as a supported claim. Make sure that the provider sends this claim to Deck.`,
         zh: `身份提供方未列出声明 ${show(groupsClaim)}。请确认它会向 Deck 发送该声明。`,
         seen: claims.join(', '),
       }),
@@ -56,7 +56,7 @@ function testOffers(provider: Provider, { findings }: TestReport): void {
   if (!scopesOf(provider).includes('offline_access') || grants?.includes('refresh_token') === false)
     findings.push(
       finding.warning('OIDC-REFRESH', {
-        en: 'The provider may not issue a long-lived refresh token. Without one, Deck cannot notice that a user was removed until their session ends.',
+        en: 'The provider might not issue a long-lived refresh token. Without one, Deck cannot notice that the provider removed a user until that user’s session ends.',
         zh: 'Deck 可能无法获得长期有效的刷新令牌。没有刷新令牌时，Deck 在会话结束前无法发现用户已被移除。',
         remedy: {
           en: 'Allow the offline_access scope and the refresh token grant for this client.',

@@ -27,7 +27,7 @@ export async function saveTwoFactorPolicy(value: TwoFactorPolicy, actor: Actor):
     const ids = without.filter(({ source }) => covers(value, source)).map(({ id }) => id);
     if (ids.some((id) => id === actor.userId))
       throw new AppError('TWO-FACTOR-SELF', {
-        en: 'Set up two-factor sign-in for yourself before you require it.',
+        en: 'Set up two-factor sign-in for yourself before you require it for other users.',
         zh: '请先为自己设置双重认证，再要求其他用户使用。',
       });
     const data = { value, updatedBy: actor.userName };

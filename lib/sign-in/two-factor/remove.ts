@@ -26,7 +26,7 @@ export async function turnOffTwoFactor(id: string, code: string, actor: Actor): 
 export async function resetTwoFactor(id: string, actor: Actor): Promise<void> {
   if (id === actor.userId)
     throw new AppError('TWO-FACTOR-SELF', {
-      en: 'You cannot reset your own two-factor sign-in. Use a recovery code to replace your app, or ask another administrator.',
+      en: 'You cannot reset your own two-factor sign-in. Use a recovery code to set up a new authenticator app, or ask another administrator.',
       zh: '不能重置自己的双重认证。请使用恢复码更换身份验证器，或由其他管理员操作。',
     });
   await db().$transaction(async (tx) => {

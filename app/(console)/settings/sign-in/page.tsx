@@ -28,7 +28,7 @@ export default async function SignInSettingsPage() {
       <PageHeader
         title={t({ en: 'Sign-in', zh: '登录方式' })}
         lead={t({
-          en: 'Let users sign in with their company accounts. Local users can always sign in, even when the directory is down.',
+          en: 'Let users sign in with their company accounts. Local users can always sign in, even when the company’s directory service is down.',
           zh: '让用户使用企业账户登录。即使目录服务不可用，本地用户也始终可以登录。',
         })}
       />

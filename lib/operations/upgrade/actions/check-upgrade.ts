@@ -23,7 +23,7 @@ async function requireOpenImage(ctx: HostContext, project: string): Promise<void
   const command = `cd ${quote(project)} && grep -qsE '[$][{]?IMAGE' ${names.join(' ')} && grep -q '^IMAGE=' .env`;
   if (await succeeds(ctx, command)) return;
   throw new AppError('UPGRADE-IMAGE-FIXED', {
-    en: `The project in ${project} on ${ctx.conn.address} does not take its image from .env.`,
+    en: `The Compose project in ${project} on ${ctx.conn.address} does not take its image name from .env.`,
     zh: `${ctx.conn.address} 上 ${project} 的项目未使用 .env 中的镜像。`,
     remedy: {
       en: 'In .env, set IMAGE to the current image. In each service, use “image: $IMAGE”.',

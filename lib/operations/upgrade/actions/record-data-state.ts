@@ -54,7 +54,7 @@ export const noteData: Action<NoteDataArgs> = {
       const { code } = toAppError(error);
       ctx.log(
         {
-          en: `${code}: could not record the data state; a rollback will compare files instead`,
+          en: `${code}: Deck could not record the current state of the databases. A rollback will compare files instead to detect new data`,
           zh: `${code}：未能记录，回退时将改为比对文件`,
         },
         'err',

@@ -102,7 +102,7 @@ function restarts({ restartInterval }: UpgradeFacts): Finding[] {
   if (!restartInterval) return [];
   return [
     finding.info('V-OPS-03', {
-      en: `The leader restarts stopped nodes after ${restartInterval} s. Deck stops the controllers as well as the other nodes, so the nodes stay down during the upgrade`,
+      en: `The leader normally restarts stopped nodes after ${restartInterval} s. Deck also stops the controllers, so the leader cannot restart nodes during the upgrade`,
       zh: `leader 会在 ${restartInterval} 秒后重新拉起节点；升级期间 Deck 会一并停止控制节点`,
     }),
   ];

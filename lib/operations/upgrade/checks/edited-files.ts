@@ -104,7 +104,7 @@ export function editFindings(all: EditedFiles[] = []): Finding[] {
     zh: '以下文件在安装后被修改过，Deck 会将修改合并到新版本中',
     seen: listed(edited),
     why: {
-      en: 'If your edits conflict with the new version, your module or dictionary stays unchanged. You must resolve a conflict in dolphindb.dos by hand; the run log says where.',
+      en: 'If your edits to a module or dictionary file conflict with the new version, Deck keeps your file unchanged. You must resolve a conflict in dolphindb.dos by hand. The run’s log says where.',
       zh: '发生冲突时，模块和词典保持原样；dolphindb.dos 的冲突需手动处理，详见任务日志。',
     },
   });

@@ -80,7 +80,7 @@ function plugins({ to, installations }: UpgradeFacts): Finding[] {
       }),
       ask(
         'PLUGINS',
-        `These plugins are available for version ${to.version}.`,
+        `I have checked that these plugins are available for version ${to.version}.`,
         `这些插件有 ${to.version} 对应的版本。`,
       ),
     ];

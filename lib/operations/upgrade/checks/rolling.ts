@@ -75,7 +75,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
     }),
     ask(
       'LEVEL',
-      `The release notes give compatibility level 4 or 5 for every version from ${from.version} to ${to.version}.`,
+      `I have checked that the release notes give compatibility level 4 or 5 for every version from ${from.version} to ${to.version}.`,
       `版本说明中 ${from.version} 至 ${to.version} 的各版本兼容性等级均为 4 或 5。`,
     ),
   ];
