@@ -96,7 +96,7 @@ function ReviewDialog({ row, offered, rows, accept, onClose }: ReviewProps) {
         ) : (
           <p>
             {t({
-              en: 'Someone may be intercepting the connection. Run this command in the home directory of the controller or agent. Accept the certificate only if the fingerprints match:',
+              en: 'Someone may be intercepting the connection. On the node’s host, run this command in the DolphinDB home directory of its controller or agent. Accept the certificate only if the command prints the new fingerprint:',
               zh: '连接可能被劫持。请在控制节点或代理节点的主目录下执行以下命令，指纹一致后再接受：',
             })}
             <code className="mt-1 block">openssl x509 -noout -fingerprint -sha256 -in keys/server.crt</code>

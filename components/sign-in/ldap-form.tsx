@@ -54,7 +54,7 @@ export function LdapForm(props: ProviderProps<LdapConfig>) {
               <TextField
                 label={t({ en: 'Bind DN', zh: '绑定 DN' })}
                 help={t({
-                  en: 'An account that may read users and groups. Leave it empty to search anonymously.',
+                  en: 'The account that Deck uses to look up users and groups. Leave it empty to look them up anonymously.',
                   zh: '有权读取用户和用户组的账户。留空则匿名查询。',
                 })}
                 placeholder="cn=deck,ou=services,dc=example,dc=com"

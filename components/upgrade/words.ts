@@ -54,7 +54,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     text: { en: 'closed without rollback', zh: '已强制结束' },
     tone: 'stopped',
     lead: {
-      en: 'The upgrade was closed. The hosts were left as they were at that moment.',
+      en: 'The upgrade was closed before it finished. Changes already made on the hosts were not undone.',
       zh: '升级已强制结束，各主机保持当时状态。',
     },
   },

@@ -105,7 +105,7 @@ async function restore(node: OnlineNode, set: Setter, previous: Setting): Promis
     if (!isDdbError(error)) throw error;
   }
   return {
-    en: `Deck could not confirm that the previous value was restored. Restart ${node.alias} to return to the configured value.`,
+    en: `Deck could not confirm that the previous value was restored. Restart ${node.alias} to reload the value from its configuration.`,
     zh: `无法确认已恢复原值。请重启 ${node.alias}，使其回到配置文件中的值。`,
   };
 }
