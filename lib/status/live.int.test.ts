@@ -87,8 +87,8 @@ test('the stream begins with its name, all clusters at a glance and the picture,
   expect(reader.of('snapshot')).toHaveLength(1);
   expect(reader.picture?.nodes.map(({ isLeader }) => isLeader)).toEqual([false, false, true]);
   await expect.poll(() => reader.of('glances').at(-1)?.changed[0]?.leader).toBe('c3');
+  await expect.poll(() => reader.of('beat').at(-1)?.intervalMs).toBe(1000);
   const beat = reader.of('beat').at(-1);
-  expect(beat?.intervalMs).toBe(1000);
   expect(beat?.at).toBeGreaterThan(began);
   expect(beat?.now).toBeGreaterThanOrEqual(beat?.at ?? Number.NaN);
   reader.stop.abort();

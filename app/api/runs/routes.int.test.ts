@@ -34,8 +34,8 @@ beforeEach(() => {
   session.requireUser.mockResolvedValue({
     id: 'u1',
     name: 'anna',
-    role: 'viewer',
-    access: { deck: 'viewer', clusters: {} },
+    role: 'operator',
+    access: { deck: 'operator', clusters: {} },
   });
 });
 

@@ -25,7 +25,7 @@ export default {
           state: 'pending',
           title: { en: name, zh: name },
         },
-        reviewed: { findings: [], stages: [], diffs: [], disruptive: true, estimateMs: 1000 },
+        reviewed: { findings: [], stages: [], diffs: [], parameters: [], disruptive: true, estimateMs: 1000 },
         requester: { userName: 'anna' },
         expiresAt: new Date(Date.now() + 3_600_000),
       },
