@@ -16,7 +16,8 @@ test('an export has exactly the filtered rows of all pages, and leaves a row of 
         { action: 'host.create', objectType: 'host', objectName: `=h${i}`, details: { credential: '=x' } },
       );
   });
-  await db().auditEntry.updateMany({ where: { id: { lte: 10 } }, data: { at: new Date('2020-01-01') } });
+  const firstTen = { objectName: { in: Array.from({ length: 10 }, (_, i) => `=h${i}`) } };
+  await db().auditEntry.updateMany({ where: firstTen, data: { at: new Date('2020-01-01') } });
   const filter = { text: 'anna', range: 'week' as const, zone: 'Asia/Shanghai' };
   let text = '';
   for await (const part of await auditCsv(filter, 'en', { userName: 'anna' })) text += part;
