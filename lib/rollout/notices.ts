@@ -21,7 +21,7 @@ function restartNotice({ restart, restartUnknown }: OperateFacts): Finding[] {
   const { seconds, level } = restart;
   return [
     ...notice(level === 'OFFLINE', 'OPERATE-INTERVAL', {
-      en: `Because datanodeRestartInterval is set, the leader restarts any stopped node after ${seconds} s (restart level OFFLINE). Set this parameter to 0 during maintenance.`,
+      en: `Because datanodeRestartInterval is set, the leader restarts a stopped node after ${seconds} s (restart level OFFLINE). Set this parameter to 0 during maintenance.`,
       zh: `datanodeRestartInterval 已生效（级别 OFFLINE）：节点停止 ${seconds} 秒后 leader 会自动重新启动它。维护期间请将其设为 0。`,
     }),
     ...notice(level !== 'OFFLINE', 'OPERATE-INTERVAL', {

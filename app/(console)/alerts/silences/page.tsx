@@ -11,12 +11,13 @@ const Scope = SilenceInput.pick({ rule: true, subject: true }).extend({
 
 export default async function SilencesPage({ searchParams }: { searchParams: Promise<unknown> }) {
   const { access } = await pageUser('viewer', 'any');
+  const scope = Scope.safeParse(await searchParams).data;
   return (
     <SilencesPanel
       rows={await listSilences(access)}
       clusters={await silenceableClusters(access)}
       maySilenceAll={can(access, 'operator')}
-      suggested={Scope.safeParse(await searchParams).data}
+      suggested={can(access, 'viewer', scope?.clusterId) ? scope : undefined}
       create={createSilenceAction}
       end={endSilenceAction}
     />
