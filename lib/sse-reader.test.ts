@@ -119,7 +119,7 @@ describe('a stream of events', () => {
     expect(Source.opened).toHaveLength(7);
   });
 
-  test('of somebody who is signed out leads to the sign-in page and knows the rollback', async () => {
+  test('redirects a signed-out user to the sign-in page with a return address', async () => {
     status = 401;
     open();
     await fail(1, 1000);

@@ -76,17 +76,17 @@ async function requeue(tx: Tx, { runId, actor, clearance, also }: ResumeInput): 
   const plan = run.plan as unknown as Plan;
   await guardQueue(tx, run.clusterId, plan);
   await clearPauseRequest(tx, runId);
-  const anew = await mustRecheck(tx, run, plan);
+  const startsOver = await mustRecheck(tx, run, plan);
   const next = {
     ...fresh,
     attempt: { increment: 1 },
-    ...(anew && { plan: json(from(plan, steadyNow().toISOString())) }),
+    ...(startsOver && { plan: json(from(plan, steadyNow().toISOString())) }),
   };
   if (!(await moveRun(tx, runId, 'queued', next))) throw notResumable();
   const { clusterId, status: resumedFrom } = run;
-  const remaining = anew ? plan : unfinished(run, plan);
+  const remaining = startsOver ? plan : unfinished(run, plan);
   await guardAdmission(tx, { clusterId, runId, plan: remaining, actor, resumedFrom, clearance });
-  const which = { runId, ...(anew && { from: ENDED }) };
+  const which = { runId, ...(startsOver && { from: ENDED }) };
   await moveSteps(tx, which, 'pending', { startedAt: null, endedAt: null, error: Prisma.DbNull });
   await auditRun(tx, runId, { action: 'run.resume' }, actor);
   await also?.(tx, runId);

@@ -138,7 +138,7 @@ export async function knownUsers(source: ProviderId): Promise<KnownUser[]> {
   return rows.map((row) => ({ ...row, name: row.user.name, groups: row.groupNames as string[] }));
 }
 
-/** Gives a user the roles that a check found, or ends their access. A sign-in since the check started wins. */
+/** Updates a user’s roles to those that a check found, or ends their access. A sign-in since the check started wins. */
 export async function applyCheck(
   source: ProviderId,
   mappings: Mapping[],

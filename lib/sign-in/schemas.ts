@@ -6,7 +6,7 @@ export type ProviderId = 'ldap' | 'oidc';
 const Line = z.string().trim().max(1000);
 const Certificates = z.string().trim().max(100_000);
 
-/** Gives the members of a group a role: on the listed clusters, or with null on Deck and all clusters. */
+/** Maps a group to a role: on the listed clusters, or with null on Deck and all clusters. */
 const Mapping = z.object({
   group: Line,
   role: z.enum(roles),

@@ -50,7 +50,7 @@ interface Scene {
   stub: { args: Record<string, unknown>; findings: Finding[] };
 }
 
-/** Gives each test a cluster whose `restart` operation has two in-memory steps, at 10:00 on that Monday. */
+/** Creates, for each test, a cluster whose `restart` operation has two in-memory steps, at 10:00 on that Monday. */
 export function withStubbedRestart() {
   const scene = {} as Scene;
   withEngine((given) => Object.assign(scene, given));

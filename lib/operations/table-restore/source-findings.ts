@@ -62,7 +62,7 @@ const badDirectory = finding.error('RESTORE-DIRECTORY', {
   zh: '临时目录必须是恢复点之外的绝对路径，且不能包含“..”、引号或反斜杠。',
 });
 
-/** Returns what stands against reading a restore point on this cluster. `bytes` is the most that will be restored at one time. */
+/** Returns the findings about reading a restore point on this cluster. `bytes` is the most that will be restored at one time. */
 export function sourceFindings(
   cluster: ResolvedCluster,
   { database }: SourceInput,

@@ -72,7 +72,7 @@ async function whenUnlocked(
   }
 }
 
-/** Gives verified tables their final names. A live table is renamed, never dropped. */
+/** Renames verified tables to their final names. A live table is renamed, never dropped. */
 export const swapTables: Action<SwapArgs> = {
   name: 'swap-restored-tables',
   args: SwapArgs,
