@@ -63,11 +63,11 @@ export function ConsoleRedirect({ clusterId, asked, https }: Props) {
             <p>
               {leads
                 ? t({
-                    en: `${node.alias} is the cluster’s leader.`,
+                    en: `${node.alias} is the cluster’s leader controller.`,
                     zh: `${node.alias} 是集群的 leader。`,
                   })
                 : t({
-                    en: `${node.alias} (${site(node)}) is not the leader. You can manage the cluster only from the console of the leader, ${leader.alias} at ${site(leader)}.`,
+                    en: `${node.alias} (${site(node)}) is not the leader controller. You can manage the cluster only from the console of the leader, ${leader.alias} at ${site(leader)}.`,
                     zh: `${node.alias}（${site(node)}）不是集群的 leader。当前 leader 为 ${leader.alias}（${site(leader)}），只有在其控制台中才能操作集群。`,
                   })}{' '}
               <span aria-live="polite">
@@ -97,7 +97,7 @@ export function ConsoleRedirect({ clusterId, asked, https }: Props) {
           <>
             <p>
               {t({
-                en: 'The cluster has no known leader, so Deck will not redirect you.',
+                en: 'Deck found no leader controller in this cluster, so it cannot redirect you to the leader’s web console.',
                 zh: '目前没有已知的 leader，Deck 不会自动跳转。',
               })}
             </p>

@@ -22,7 +22,7 @@ export async function ConsoleTunnel({ clusterId, alias, url, command, leader }: 
       <div className="flex flex-col items-start gap-3 p-4">
         <p>
           {t({
-            en: 'This host is reachable only over SSH, so your browser needs a tunnel. Run this on your own computer, with your own login:',
+            en: 'This host is reachable only over SSH, so your browser needs a tunnel. Run this command on your own computer, with your own SSH login:',
             zh: '该主机仅开放 SSH，浏览器需通过隧道访问。请在您自己的电脑上用自己的账户运行：',
           })}
         </p>
@@ -32,7 +32,7 @@ export async function ConsoleTunnel({ clusterId, alias, url, command, leader }: 
         </p>
         <p>
           {t({
-            en: 'While the tunnel is open, the console is at',
+            en: 'While the SSH tunnel is open, the node’s web console is at',
             zh: '命令运行期间，可通过以下地址打开控制台：',
           })}{' '}
           <a className={link} href={url} target="_blank" rel="noreferrer noopener">
@@ -42,7 +42,7 @@ export async function ConsoleTunnel({ clusterId, alias, url, command, leader }: 
         {leader ? (
           <p>
             {t({
-              en: `${alias} is not the leader. You can manage the cluster only from the leader’s console:`,
+              en: `${alias} is not the leader controller. You can manage the cluster only from the leader’s console:`,
               zh: `${alias} 不是 leader，只有在 leader 的控制台中才能操作集群：`,
             })}{' '}
             <Link className={link} href={`/clusters/${clusterId}/console/${encodeURIComponent(leader)}`}>

@@ -38,7 +38,7 @@ function LeadershipNotice({ status }: { status: ClusterStatus }) {
         title={t({ en: 'The controllers are electing a leader', zh: '控制节点正在选举 leader' })}
       >
         {t({
-          en: `${alive} of ${total} controllers are responding, which is a majority. Operations wait for the new leader.`,
+          en: `${alive} of ${total} controllers are responding, which is a majority. Operations on the cluster wait until the controllers have elected a new Raft leader.`,
           zh: `${total} 个控制节点中有 ${alive} 个响应，已达多数。对集群的操作将等待新的 leader。`,
         })}
       </Notice>
@@ -56,7 +56,7 @@ function LeadershipNotice({ status }: { status: ClusterStatus }) {
   return (
     <Notice kind="error" title={t({ en: 'No quorum', zh: '失去多数派' })}>
       {t({
-        en: `Controllers responding: ${alive} of ${total}. Electing a leader needs ${Math.floor(total / 2) + 1}. The states below come from port and process checks.`,
+        en: `Controllers responding: ${alive} of ${total}. Electing a leader needs ${Math.floor(total / 2) + 1}. The node states below come from Deck’s own checks of ports and processes.`,
         zh: `${total} 个控制节点中仅 ${alive} 个响应，选举 leader 至少需要 ${Math.floor(total / 2) + 1} 个。以下信息来自对端口和进程的探测。`,
       })}
     </Notice>
@@ -77,7 +77,7 @@ export function LiveNotices({ clusterId }: { clusterId: string }) {
       {change ? (
         <Notice action={<CloseButton onClose={dismiss} label={{ en: 'Dismiss', zh: '关闭' }} />}>
           {t({
-            en: `Leader is now ${change.now} (was ${change.before}), elected ${when}.`,
+            en: `The leader controller is now ${change.now} (was ${change.before}), elected ${when}.`,
             zh: `leader 已切换为 ${change.now}（原为 ${change.before}），当选时间 ${when}。`,
           })}
         </Notice>

@@ -24,14 +24,14 @@ export async function refuseOtherKey(): Promise<void> {
   const mayDiffer = env().DECK_NEW_KEY === '1' || !(await holdsSecrets());
   if (!keyExists() && !mayDiffer)
     throw new AppError('SECRET-KEY-MISSING', {
-      en: 'The database contains encrypted secrets, but the key file is missing. Restore it (“key” in the data directory, or DECK_KEY_FILE).',
+      en: 'Deck’s own database contains encrypted secrets, but the key file is missing. Restore the file as “key” in the data directory, or at the path in DECK_KEY_FILE.',
       zh: '数据库中有加密保存的机密信息，但密钥文件不存在。请恢复密钥文件（数据目录下的 key，或 DECK_KEY_FILE 指定的文件）。',
     });
   const value = derivedKey('mark');
   if (known?.value === value) return;
   if (known && !mayDiffer)
     throw new AppError('SECRET-KEY-OTHER', {
-      en: 'The key file does not match the secrets in the database. Restore the correct key file. If it is lost, start Deck once with DECK_NEW_KEY=1 and enter all secrets again.',
+      en: 'The key file does not match the secrets in the database. Restore the correct key file. If that file is lost, start Deck once with DECK_NEW_KEY=1 and enter all stored passwords and SSH keys again.',
       zh: '当前密钥文件不是加密数据库中机密信息所用的密钥。请恢复正确的密钥文件；如已丢失，请以 DECK_NEW_KEY=1 启动一次，并重新录入所有机密信息。',
     });
   await db().setting.upsert({ where: { key: MARK }, create: { key: MARK, value }, update: { value } });

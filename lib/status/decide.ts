@@ -69,7 +69,7 @@ function isSilent(call: CallSeen | undefined, times: number): boolean {
 function contradicted(seen: string, seenZh: string): Decision {
   return because(
     'running',
-    `The leader reports the node as online, but Deck’s own connection ${seen}. Check for a firewall between Deck and the node.`,
+    `The leader controller reports the node as online, but Deck’s own connection ${seen}. Check for a firewall between Deck and the node.`,
     `leader 认为该节点在线，但 Deck 直接连接时${seenZh}：请检查 Deck 与该节点之间的防火墙。`,
   );
 }
@@ -79,7 +79,7 @@ const frozen = because('unresponsive', 'The process is suspended (SIGSTOP).', '�
 function noAnswer(row: Evidence['row']): Decision {
   const leader =
     row?.state === 1
-      ? { en: ' The leader still reports the node as online.', zh: 'leader 仍认为其在线。' }
+      ? { en: ' The leader controller still reports the node as online.', zh: 'leader 仍认为其在线。' }
       : { en: '', zh: '' };
   return because(
     'unresponsive',
@@ -107,7 +107,7 @@ function silentPort({ hostAnswers, process }: Evidence): Decision {
 }
 
 function refusedPort(row: Evidence['row']): Decision {
-  const en = row?.state === 1 ? ' The leader has not yet noticed that the node is down.' : '';
+  const en = row?.state === 1 ? ' The leader controller has not yet noticed that the node is down.' : '';
   const zh = row?.state === 1 ? 'leader 尚未察觉。' : '';
   return because('stopped', `The node’s port refuses connections.${en}`, `端口拒绝连接。${zh}`);
 }
@@ -141,7 +141,7 @@ function accepting(all: Evidence): Decision {
   if (call?.result === 'other') return takenBy(call.who, all);
   const notListed = because(
     'starting',
-    'The node responds, but the leader does not report it as online yet.',
+    'The node responds, but the leader controller does not report it as online yet.',
     '节点有应答，但 leader 尚未将其计为在线。',
   );
   if (row) {
@@ -173,7 +173,7 @@ function notOnline(all: Evidence): Decision {
     return first && all.before ? { health: all.before } : silentPort(all);
   }
   if (!row) return { health: 'unknown' };
-  return because('stopped', 'The leader reports the node as offline.', 'leader 认为其离线。');
+  return because('stopped', 'The leader controller reports the node as offline.', 'leader 认为其离线。');
 }
 
 /**
@@ -186,7 +186,7 @@ export function decide(all: Evidence): Decision {
   if (row?.state === 2) {
     return because(
       'paused',
-      'DolphinDB reports the node’s state as 2. DolphinDB’s own web console shows that state as paused.',
+      'DolphinDB reports state code 2 for this node, which DolphinDB’s own web console shows as “paused”.',
       '服务器报告的状态为 2。',
     );
   }

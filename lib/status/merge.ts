@@ -132,7 +132,7 @@ function strangers(nodes: Node[], { table, ha, nodes: known }: Observed): Text[]
     });
   if (missing.length > 0)
     problems.push({
-      en: `The leader does not list these nodes: ${listed(missing)}.`,
+      en: `The leader controller does not list these nodes: ${listed(missing)}.`,
       zh: `leader 的节点列表中没有：${listed(missing)}。`,
     });
   return problems;
@@ -145,12 +145,12 @@ function takenAddresses({ calls }: Observed): Text[] {
   if (!first) return [];
   const more = whose.length - 1;
   const others = {
-    en: more > 0 ? ` Other addresses of this cluster that are in use: ${more}.` : '',
+    en: more > 0 ? ` Other addresses of this cluster that are also occupied: ${more}.` : '',
     zh: more > 0 ? `本集群另有 ${more} 个地址也被占用。` : '',
   };
   return [
     {
-      en: `${first.en}${others.en} Deck does not read or change nodes that are not part of this cluster. Stop those nodes before you start this cluster, or change this cluster’s ports.`,
+      en: `${first.en}${others.en} Deck does not read or change nodes that are not part of this cluster. Stop the nodes that occupy this cluster’s ports before you start it, or give this cluster different ports.`,
       zh: `${first.zh}${others.zh}Deck 不会读取或修改这些节点：请先停止占用地址的节点再启动本集群，或更换端口。`,
     },
   ];

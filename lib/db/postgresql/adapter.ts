@@ -73,7 +73,9 @@ async function begin(start: () => Promise<Transaction>, waitMs: number): Promise
     );
     const lease = currentLease();
     if (lease && (await tx.executeRaw(plain(`SELECT FROM _deck_lease WHERE epoch = ${lease.epoch}`))) === 0)
-      throw new Error('The write was rejected, because another Deck is active now.');
+      throw new Error(
+        'This Deck server may no longer write to the shared database, because another Deck is active now.',
+      );
     return tx;
   } catch (error) {
     await abandon(tx);
