@@ -10,7 +10,7 @@ const words = {
     action: { en: 'Delete', zh: '删除' },
     success: { en: 'Account deleted.', zh: '账户已删除。' },
     about: {
-      en: 'Clients can no longer sign in with this account. The tables it created are kept.',
+      en: 'Clients can no longer sign in with this account. The tables that the account created are not deleted.',
       zh: '此后使用该账户登录的程序将被拒绝，其创建的表会保留。',
     },
   },
@@ -18,7 +18,7 @@ const words = {
     action: { en: 'Disable', zh: '停用' },
     success: { en: 'Account disabled.', zh: '账户已停用。' },
     about: {
-      en: 'The password stops working until you set a new one. The account keeps its permissions, jobs and open sessions.',
+      en: 'The account’s password stops working until you set a new password. The account’s permissions, jobs and open sessions are not affected.',
       zh: '其密码将失效，重设密码即可重新启用。权限、作业和已建立的会话不受影响。',
     },
   },

@@ -113,7 +113,7 @@ export function GroupsPanel({ clusterId, accounts, groups, mayChange, actions, o
       >
         <p>
           {t({
-            en: 'The member accounts are kept, but lose the permissions they had through this group.',
+            en: 'The accounts in this group are not deleted, but they lose the permissions that the group gave them.',
             zh: '成员账户会保留，但不再拥有来自该用户组的权限。',
           })}
         </p>

@@ -160,7 +160,7 @@ function AddRight({ clusterId, name, change, changed }: Omit<Props, 'rights'>) {
       </div>
       <p className="text-[13px] text-muted">
         {t({
-          en: 'A denied permission stays denied, even if a group allows it.',
+          en: 'If you deny a permission, the denial applies even when one of the account’s groups allows that permission.',
           zh: '被禁止的权限始终无效，即使所属用户组允许。',
         })}
       </p>

@@ -51,7 +51,7 @@ export function ChannelsPanel({ rows, mayEdit, create, update, remove, test }: P
         {rows.length === 0 ? (
           <EmptyState title={t({ en: 'No channels yet', zh: '还没有通知渠道' })} action={add}>
             {t({
-              en: 'Without a channel, alerts appear only in Deck. You can send them by e-mail, to WeCom, DingTalk, Feishu or Slack, or as JSON to your own webhook.',
+              en: 'Without a notification channel, alerts appear only in Deck. You can send alerts by e-mail, to WeCom, DingTalk, Feishu or Slack, or as JSON to your own webhook.',
               zh: '没有渠道时，告警只在此处显示。可通过邮件或 Webhook 发送：企业微信、钉钉、飞书、Slack，或以 JSON 发送到自有系统。',
             })}
           </EmptyState>

@@ -90,7 +90,7 @@ export function LogPatterns({ patterns, clusters, mayEdit, save, remove }: Props
         onClose={() => setRemoving(undefined)}
       >
         {t({
-          en: `Deck will stop scanning logs for “${removing?.name.en}” and clear its open alerts.`,
+          en: `Deck will stop scanning logs for “${removing?.name.en}” and clear the open alerts for that pattern.`,
           zh: `将不再监控“${removing?.name.zh}”，其当前告警会被解除。`,
         })}
       </RemoveDialog>

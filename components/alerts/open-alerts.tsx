@@ -68,7 +68,7 @@ export function OpenAlertsView({ initial, mayAcknowledge, acknowledge }: Props) 
             }
           >
             {t({
-              en: 'New alerts appear here and are sent to your channels.',
+              en: 'New alerts appear here and are sent to your notification channels.',
               zh: '新告警会自动显示在此处，并发送到已配置的通知渠道。',
             })}
           </EmptyState>

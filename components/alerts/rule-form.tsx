@@ -49,13 +49,19 @@ export function RuleForm({ rule, save, done }: { rule: Rule; save: SaveRule; don
         label={t({ en: 'Raise after (s)', zh: '持续多久后告警（秒）' })}
         value={draft.forS}
         onChange={(forS) => set({ forS })}
-        help={t({ en: 'The problem must last this long without a break.', zh: '必须不间断地持续该时长。' })}
+        help={t({
+          en: 'The problem must last this long without a break before Deck raises the alert.',
+          zh: '必须不间断地持续该时长。',
+        })}
       />
       <Wait
         label={t({ en: 'Clear after (s)', zh: '恢复多久后解除（秒）' })}
         value={draft.clearS}
         onChange={(clearS) => set({ clearS })}
-        help={t({ en: 'The problem must stay resolved for this long.', zh: '必须不间断地恢复该时长。' })}
+        help={t({
+          en: 'The problem must stay resolved for this long before Deck clears the alert.',
+          zh: '必须不间断地恢复该时长。',
+        })}
       />
     </ActionForm>
   );

@@ -11,7 +11,7 @@ import { presetNames } from './words';
 
 const secretHelp: Partial<Record<ChannelDraft['preset'], Text>> = {
   json: {
-    en: 'Optional. Deck signs the timestamp and body with HMAC-SHA256 and sends the result in X-Deck-Signature.',
+    en: 'Optional. With this key, Deck signs each request’s timestamp and body (HMAC-SHA256) and sends the signature in the X-Deck-Signature header.',
     zh: '可选：请求头 X-Deck-Signature 将携带时间戳与正文的 HMAC-SHA256 签名。',
   },
   dingtalk: {
@@ -49,7 +49,7 @@ export function WebhookFields({ draft, set, row }: PartProps) {
                 zh: '已加密保存，不再显示。留空则保持不变。',
               })
             : t({
-                en: 'Deck stores this address encrypted, because anyone who knows it can post messages.',
+                en: 'Deck stores this webhook address encrypted, because anyone who knows the address can post messages to it.',
                 zh: '知道地址即可发送消息，因此会加密保存。',
               })
         }

@@ -27,7 +27,7 @@ interface Props {
 
 const paused: Record<RejectedLogin['kind'], Text> = {
   dolphindb: {
-    en: 'Log alerts and job alerts are paused. Pages and operations that sign in to this cluster are unavailable.',
+    en: 'Alerts about node logs and failed jobs are paused. Pages and operations that need to sign in to this cluster are unavailable.',
     zh: '日志告警、作业告警以及需要登录该集群的页面和操作均已暂停。',
   },
   ssh: {

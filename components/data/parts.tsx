@@ -19,7 +19,7 @@ export function Figure({ shown, meanwhile = '—' }: { shown: Shown; meanwhile?:
 }
 
 const withoutSizes: Text = {
-  en: 'Sizes exclude replicas on these nodes, which did not report their data',
+  en: 'The sizes shown exclude replicas on the following nodes, which did not report their data',
   zh: '占用空间不含以下节点上的副本',
 };
 

@@ -38,7 +38,7 @@ export function FetchDialog({ clusterId, copy, dataNodes, onClose, ...suggested 
         <>
           <p>
             {t({
-              en: `Deck downloads ${size} to the host of a data node. The copy then appears under Restore points. No table changes until you restore from it.`,
+              en: `Deck downloads the off-site copy (${size}) to the host of a data node. The copy then appears under Restore points. Your tables do not change until you restore from that copy.`,
               zh: `Deck 将把 ${size} 数据下载到某个数据节点所在的主机，之后该副本会出现在“恢复点”中。在您从中恢复之前，任何表都不会改变。`,
             })}
           </p>

@@ -55,7 +55,7 @@ export function TargetsPanel({ rows, scan, remove, ...actions }: Props) {
         {rows.length === 0 ? (
           <EmptyState title={t({ en: 'No targets yet', zh: '还没有目标' })}>
             {t({
-              en: 'Add S3-compatible storage or a directory on another host. Then choose it in a backup policy, or scan it for existing copies.',
+              en: 'Add a target: S3-compatible storage or a directory on another host. Then choose the target in a backup policy, or scan the target for existing backup copies.',
               zh: '请添加 S3 兼容存储或其他主机上的目录。之后可在备份策略中选用，或扫描其中已有的副本。',
             })}
           </EmptyState>
@@ -105,7 +105,7 @@ export function TargetsPanel({ rows, scan, remove, ...actions }: Props) {
       >
         <p>
           {t({
-            en: `Deck will forget ${removing?.name}. The files stored there are not deleted.`,
+            en: `Deck will remove ${removing?.name} from its list of off-site targets. The files stored there are not deleted.`,
             zh: `Deck 将不再使用 ${removing?.name}，其中的文件不会被删除。`,
           })}
         </p>
@@ -123,7 +123,7 @@ function ScanNotice({ name, found, unreadable }: ScanResult & { name: string }) 
           zh: '如需恢复，请打开某个集群的“备份 › 异地副本”。',
         }
       : {
-          en: 'If you expected copies, check the prefix or directory.',
+          en: 'If you expected to find backup copies, check the target’s prefix or directory.',
           zh: '如果此处应有副本，请检查前缀或目录。',
         };
   return (

@@ -5,7 +5,7 @@ import { getT } from '@/lib/i18n/locale';
 import { addsDataNodes } from '@/lib/operations/replicas/adds-data-nodes';
 
 const empty = {
-  en: 'New data nodes receive only new data. Rebalance to spread the existing data over them.',
+  en: 'New data nodes receive only new data. Rebalance to move some of the existing data to the new nodes.',
   zh: '新的数据节点只接收新数据。如需将已有数据分布到这些节点，请执行再平衡。',
 };
 

@@ -43,7 +43,7 @@ export function ProblemPanel({ kind, total, problems, checkedAt, onRepair }: Pro
         {recovering > 0 ? (
           <Notice>
             {t({
-              en: `DolphinDB is recovering ${recovering} of the listed chunks. Wait for that before you try a repair.`,
+              en: `DolphinDB is recovering ${recovering} of the listed chunks. Wait for the recovery to finish before you try a repair.`,
               zh: `DolphinDB 正在恢复所列的 ${recovering} 个 chunk，请等待恢复完成后再考虑修复。`,
             })}
           </Notice>
@@ -69,7 +69,7 @@ export function ProblemPanel({ kind, total, problems, checkedAt, onRepair }: Pro
                 <span className="text-muted">
                   {at > 0
                     ? t({
-                        en: 'Use this only if the repair above does not help. ',
+                        en: 'Use this repair only if the repair above does not help. ',
                         zh: '仅在上一种方式无效时使用。',
                       })
                     : null}
@@ -82,12 +82,12 @@ export function ProblemPanel({ kind, total, problems, checkedAt, onRepair }: Pro
         {total > problems.length ? (
           <p className="text-muted">
             {t({
-              en: `The list and its repairs cover the first ${problems.length} chunks.`,
+              en: `Only the first ${problems.length} chunks with this problem are listed, and a repair applies only to those chunks.`,
               zh: `下表及修复操作仅涵盖前 ${problems.length} 个 chunk。`,
             })}
             {kind === 'missing'
               ? t({
-                  en: ' To copy all missing replicas at once, choose “Restore replicas” in Nodes Setup.',
+                  en: ' To copy all missing replicas at once, choose “Restore replicas” on the Nodes Setup page.',
                   zh: '如需一次补齐全部副本，请在“节点管理”中选择“补齐副本”。',
                 })
               : null}

@@ -47,7 +47,7 @@ function RebalancePlan({ nodes, routes, batches }: RebalanceShown) {
         <>
           <p>
             {t({
-              en: `Deck will move ${counted(count, 'replica')} (${size}) in ${counted(batches, 'batch', 'batches')}. Each replica is copied before the old one is deleted.`,
+              en: `Deck will move ${counted(count, 'replica')} (${size}) in ${counted(batches, 'batch', 'batches')}. Each replica is copied to its new node before it is deleted from its old node.`,
               zh: `将分 ${batches} 批迁移 ${count} 个副本，共 ${size}。每个副本复制完成后才会删除原副本。`,
             })}
           </p>
@@ -85,7 +85,7 @@ export default function RebalanceDialog({ clusterId, onClose }: { clusterId: str
         <SelectField
           label={t({ en: 'Replicas per batch', zh: '每批副本数' })}
           help={t({
-            en: 'You can pause the run after any batch. If the run would need more than 50 batches, Deck puts more replicas in each.',
+            en: 'You can pause the run after any batch. If the run would need more than 50 batches, Deck puts more replicas in each batch.',
             zh: '每批结束后都可以暂停任务。批数超过 50 时，Deck 会自动增大每批的数量。',
           })}
           value={batchSize}

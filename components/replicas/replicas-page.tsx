@@ -87,10 +87,13 @@ function Verdict({ view: { failure, offline, problems, chunks } }: { view: Repli
     return (
       <Notice
         kind="warning"
-        title={t({ en: `Deck could not ask ${offline.join(', ')}.`, zh: `无法查询 ${offline.join('、')}。` })}
+        title={t({
+          en: `Deck could not query ${offline.join(', ')}.`,
+          zh: `无法查询 ${offline.join('、')}。`,
+        })}
       >
         {t({
-          en: 'Deck can find missing replicas, repair and rebalance only while all data nodes are running. Start them on the Overview tab.',
+          en: 'Deck can find missing replicas, repair replicas and rebalance data only while all data nodes are running. Start the stopped nodes on the Overview tab.',
           zh: '只有全部数据节点都在运行时，才能发现缺少的副本、修复副本和再平衡。请在“概览”页启动这些节点。',
         })}
       </Notice>

@@ -32,8 +32,8 @@ export function CutOff({
     <Notice
       kind="warning"
       title={t({
-        en: 'The cluster may be down, or the change may be only partly applied.',
-        zh: '集群可能已停止，或只完成了其中一部分。',
+        en: 'This run did not finish. The cluster may be down, or the run’s change may be only partly applied.',
+        zh: '此任务未完成。集群可能已停止，或变更只完成了一部分。',
       })}
       action={
         <span className="flex gap-2">
@@ -48,7 +48,7 @@ export function CutOff({
     >
       {canResume
         ? t({
-            en: 'Resume continues where the run stopped.',
+            en: 'Click “Resume” to continue from the step where the run stopped.',
             zh: '点击“继续”可接着执行。',
           })
         : t({

@@ -5,14 +5,14 @@ const byHost = {
   pausing: { en: 'Pausing before the next host', zh: '将在下一台主机前暂停' },
   paused: { en: 'Paused before the next host.', zh: '已在下一台主机前暂停。' },
   whilePaused: {
-    en: 'All hosts are in service and no step is running. Click “Resume” to continue with the next host. The run stays paused until you do, even if Deck restarts.',
+    en: 'All hosts are in service and no step is running. Click “Resume” to continue with the next host. Until then, the run stays paused, even if Deck restarts.',
     zh: '所有主机均在服务中，当前没有正在执行的步骤。“继续”会从下一台主机接着执行。暂停时间不限，Deck 重启后仍保持暂停。',
   },
   cancel: { en: 'Cancel before the next host', zh: '在下一台主机前取消' },
   cancelling: { en: 'Cancelling before the next host', zh: '将在下一台主机前取消' },
   finishes: { en: 'Deck finishes the current host first.', zh: '会先完成当前主机。' },
   safer: {
-    en: 'Cancelling now leaves the current host unfinished. It is safer to let Deck finish that host first:',
+    en: 'Cancelling now leaves the work on the current host unfinished. It is safer to let Deck finish that work first:',
     zh: '正在处理的主机会停留在当前状态。更稳妥的做法是先让它完成：',
   },
 } satisfies Record<string, Text>;
@@ -22,14 +22,14 @@ const byBatch: typeof byHost = {
   pausing: { en: 'Pausing after this batch', zh: '将在本批结束后暂停' },
   paused: { en: 'Paused between two batches.', zh: '已在两批之间暂停。' },
   whilePaused: {
-    en: 'No step is running. Click “Resume” to continue with the next batch. The run stays paused until you do, even if Deck restarts.',
+    en: 'No step is running. Click “Resume” to continue with the next batch. Until then, the run stays paused, even if Deck restarts.',
     zh: '当前没有正在执行的步骤。“继续”会从下一批接着执行。暂停时间不限，Deck 重启后仍保持暂停。',
   },
   cancel: { en: 'Cancel after this batch', zh: '本批结束后取消' },
   cancelling: { en: 'Cancelling after this batch', zh: '将在本批结束后取消' },
   finishes: { en: 'Deck finishes the current batch first.', zh: '会先完成当前批次。' },
   safer: {
-    en: 'If you cancel now, DolphinDB finishes the moves that it has started, but Deck does not verify them. You can let this batch finish first:',
+    en: 'If you cancel now, DolphinDB finishes the replica moves that it has started, but Deck does not verify the moved replicas. You can let this batch finish first:',
     zh: '立即取消时，DolphinDB 仍会完成已开始的迁移，但 Deck 不再核验。也可以先让本批完成：',
   },
 };

@@ -53,7 +53,7 @@ function Estimate({ databases, destination, neededBytes, freeBytes }: BackupRevi
       </p>
       <p className="text-muted">
         {t({
-          en: 'Queries are not affected. A blocked write fails with error S00002, and the writer must retry it.',
+          en: 'The backup does not affect queries. A write that the backup blocks fails with error S00002, and the client must retry that write.',
           zh: '查询不受影响。被阻塞的写入会报错 S00002，需要写入程序重试。',
         })}
       </p>

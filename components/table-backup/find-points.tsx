@@ -31,14 +31,17 @@ function Result({ added, known, unreadable, more }: FoundPoints) {
       {more ? (
         <p>
           {t({
-            en: 'The directory holds more restore points. Search again to add them.',
+            en: 'The directory holds more restore points than one search can add. Search again to add the rest.',
             zh: '还有更多恢复点，请再次查找。',
           })}
         </p>
       ) : null}
       {unreadable.map((path) => (
         <p key={path} className="break-all">
-          {t({ en: `Deck cannot read the manifest in ${path}.`, zh: `无法读取 ${path} 中的清单。` })}
+          {t({
+            en: `Deck cannot read the manifest (the backup’s list of contents) in ${path}.`,
+            zh: `无法读取 ${path} 中的清单。`,
+          })}
         </p>
       ))}
     </Notice>
@@ -70,7 +73,7 @@ export function FindPoints({ clusterId, destinations: { nodes, directory: usual 
         <Form onSubmit={() => run({ clusterId, nodeAlias, directory })}>
           <p className="text-muted">
             {t({
-              en: 'Use this after you reinstall Deck or take over the cluster again. Deck keeps the restore points that it finds until you delete them.',
+              en: 'Search for existing restore points after you reinstall Deck or take over the cluster again. Restore points found this way do not expire, but you can delete them.',
               zh: '适用于重新安装 Deck 或重新接管集群之后。找到的恢复点会一直保留，直到手动删除。',
             })}
           </p>

@@ -24,7 +24,7 @@ const reasons: Record<KeepReason, Text> = {
 function keptText({ keptFor, policy, pinned }: PointRow): Text {
   if (!policy) return pinned ? reasons.pinned : { en: 'Until you delete it', zh: '直到手动删除' };
   if (keptFor.length === 0)
-    return { en: 'Expired. The next backup deletes it.', zh: '已过期，下次备份时删除。' };
+    return { en: 'Expired. The next backup deletes this restore point.', zh: '已过期，下次备份时删除。' };
   return {
     en: keptFor.map((each) => reasons[each].en).join(', '),
     zh: keptFor.map((each) => reasons[each].zh).join('、'),

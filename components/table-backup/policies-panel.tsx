@@ -112,7 +112,7 @@ export function PoliciesPanel({ clusterId, policies, choices, mayOperate, save, 
       {policies.length === 0 ? (
         <EmptyState title={t({ en: 'Table data is not backed up', zh: '库表数据尚未备份' })}>
           {t({
-            en: 'A policy sets which tables Deck backs up, when, and where to. An administrator can create one with “New policy”.',
+            en: 'A backup policy sets which tables Deck backs up, when, and where the backups are stored. An administrator can create a policy with “New policy”.',
             zh: '备份策略规定备份哪些表、何时备份以及存放位置。管理员可通过“新建策略”创建。',
           })}
         </EmptyState>
@@ -183,7 +183,7 @@ export function PoliciesPanel({ clusterId, policies, choices, mayOperate, save, 
         onClose={close}
       >
         {t({
-          en: 'Its scheduled backups and drills stop. Its restore points stay until you delete them.',
+          en: 'The policy’s scheduled backups and restore drills stop. Its existing restore points remain available until you delete them.',
           zh: '其定时备份和演练将停止。已有的恢复点会保留，直到手动删除。',
         })}
       </RemoveDialog>

@@ -134,7 +134,7 @@ export default function PolicyDialog({ clusterId, row, choices, save, onClose }:
           />
           <p className="col-span-3 -mt-2 text-[13px] text-muted">
             {t({
-              en: 'A backup briefly blocks writes, so writers must retry. Choose a time outside trading and loading hours.',
+              en: 'A backup briefly blocks writes, so clients must retry failed writes. Choose a time outside trading hours and data imports.',
               zh: '备份会短暂阻塞写入，写入程序需能重试。请避开交易和数据导入时段。',
             })}
           </p>

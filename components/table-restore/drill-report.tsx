@@ -100,7 +100,7 @@ export function DrillReport({ drill, t }: { drill: Drill; t: Translate }) {
       <ErrorNotice error={report.startError} />
       <p className="text-muted">
         {t({
-          en: 'A drill checks the hash of every backup file and restores each database into a temporary one. It passes if every partition has as many rows as the backup recorded.',
+          en: 'A restore drill checks the hash of every backup file and restores each database into a temporary database. The drill passes if every partition has as many rows as the backup recorded.',
           zh: '演练会校验每个备份文件的哈希，并将每个数据库恢复到临时库。所有分区的行数均与备份时的记录一致即为通过。',
         })}
       </p>

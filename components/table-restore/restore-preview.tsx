@@ -59,7 +59,7 @@ export function RestorePreview({ lines, nodeAlias, directory }: Preview) {
       </div>
       <p className="text-[13px] text-muted">
         {t({
-          en: `${nodeAlias} restores from a temporary copy in ${directory}. Other tables are not changed.`,
+          en: `Node ${nodeAlias} restores the tables from a temporary copy of the backup files in ${directory}. Other tables are not changed.`,
           zh: `${nodeAlias} 将从 ${directory} 中的临时副本恢复，其他表不受影响。`,
         })}
       </p>

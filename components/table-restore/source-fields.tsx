@@ -65,7 +65,7 @@ export function ReaderFields(props: {
           mono
           label={t({ en: 'Temporary directory', zh: '临时目录' })}
           help={t({
-            en: 'Deck copies the backup files to this directory on the node’s host. It deletes the copies afterwards.',
+            en: 'Deck copies the backup files to this directory on the node’s host. Deck deletes the copies after the restore.',
             zh: 'Deck 将备份文件复制到该节点所在主机的此目录，用完后删除。',
           })}
           placeholder={automatic}

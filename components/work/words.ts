@@ -34,7 +34,7 @@ export const endWords: Record<EndWorkInput['kind'], { verb: Text; title: Text; m
     verb: { en: 'Stop query', zh: '终止查询' },
     title: { en: 'Stop this query?', zh: '终止该查询？' },
     means: {
-      en: 'The query stops after its current subtask. Its user gets an error.',
+      en: 'The query stops after its current subtask. The user who ran the query gets an error.',
       zh: '查询将在当前子任务结束后终止，其用户会收到错误提示。',
     },
   },
@@ -42,7 +42,7 @@ export const endWords: Record<EndWorkInput['kind'], { verb: Text; title: Text; m
     verb: { en: 'Stop job', zh: '终止作业' },
     title: { en: 'Stop this job?', zh: '终止该作业？' },
     means: {
-      en: 'The job stops after its current subtask. Data it has already written is kept.',
+      en: 'The job stops after its current subtask. Data that the job has already written is not rolled back.',
       zh: '作业将在当前子任务结束后终止，已写入的数据会保留。',
     },
   },

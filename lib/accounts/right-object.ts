@@ -14,13 +14,13 @@ export function objectOf({ how, right, object }: Pick<RightChange, 'how' | 'righ
       en: `You can deny ${right} only for all databases at once.`,
       zh: `${right} 只能对全部数据库禁止。`,
       remedy: {
-        en: 'Enter * for all databases. For only the databases with this prefix, revoke the permission instead of denying it.',
+        en: 'Enter * to deny the permission for all databases. To remove the permission only for databases with this prefix, revoke it instead of denying it.',
         zh: '请填写 *，或改为撤销该前缀。',
       },
     });
   if (scope === 'prefix' && how === 'grant' && !object.endsWith('*'))
     throw new AppError('ACCOUNT-RIGHT', {
-      en: `${right} takes a prefix that ends in *, such as dfs://research*.`,
+      en: `The ${right} permission needs a database prefix that ends in *, such as dfs://research*.`,
       zh: `${right} 的对象须为以 * 结尾的前缀，例如 dfs://research*。`,
     });
   return object;

@@ -71,7 +71,7 @@ function refuseMovedPassword(input: ChannelInput, before: AlertChannel): void {
   const { host, port } = EmailConfig.parse(before.config);
   if (!before.secretSealed || (host === input.host && port === input.port)) return;
   throw new AppError('ALERT-PASSWORD', {
-    en: `The saved password is only for ${host}:${port}. Enter the password for ${input.host}:${input.port}, or remove the saved one.`,
+    en: `The saved password is only for ${host}:${port}. Enter the password for ${input.host}:${input.port}, or remove the saved password.`,
     zh: `已保存的密码仅用于 ${host}:${port}。请输入 ${input.host}:${input.port} 的密码，或将其删除。`,
   });
 }

@@ -8,11 +8,11 @@ export const protectionKinds = {
   'table-backup-failed': {
     name: { en: 'Table backup failed', zh: '库表备份失败' },
     explanation: {
-      en: 'The last backup of a policy failed or could not start. The alert clears when a backup succeeds.',
+      en: 'The last backup of a backup policy failed or could not start. The alert clears when a backup succeeds.',
       zh: '某个策略最近一次备份失败或未能开始。备份成功后解除。',
     },
     remedy: {
-      en: 'Open the run from the cluster’s Backups tab. Fix the cause, then resume the run or back up again.',
+      en: 'Open the failed backup run from the cluster’s Backups tab. Fix the cause, then resume the run or back up again.',
       zh: '请在集群的“备份”页打开该任务，排除原因后继续执行或重新备份。',
     },
     standard: warning,
@@ -33,11 +33,11 @@ export const protectionKinds = {
   'restore-drill-failed': {
     name: { en: 'Restore drill failed', zh: '恢复演练失败' },
     explanation: {
-      en: 'The last restore drill of a policy failed, so its backups may not be restorable. The alert clears when a drill passes.',
+      en: 'A backup policy’s last restore drill (test restore) failed, so the policy’s backups may not be restorable. The alert clears when a drill passes.',
       zh: '某个策略最近一次恢复演练失败，其备份可能无法恢复。演练通过后解除。',
     },
     remedy: {
-      en: 'Read the drill’s report on the cluster’s Backups tab. Take a new backup and run a drill on it.',
+      en: 'Read the restore drill’s report on the cluster’s Backups tab. Then take a new backup and test that backup with another drill.',
       zh: '请在集群的“备份”页查看演练报告，重新备份后再次演练。',
     },
     standard: { ...warning, severity: 'critical' },
@@ -45,21 +45,24 @@ export const protectionKinds = {
   'restore-drill-overdue': {
     name: { en: 'Restore drill overdue', zh: '恢复演练逾期' },
     explanation: {
-      en: 'A database’s scheduled restore drill is late by at least the number of hours set in this rule.',
+      en: 'A database’s scheduled restore drill (test restore) is late by at least the number of hours set in this rule.',
       zh: '计划演练时间已过去设定的小时数，数据库仍未通过恢复演练。',
     },
-    remedy: { en: 'Run a drill from the cluster’s Backups tab.', zh: '请在集群的“备份”页发起演练。' },
+    remedy: {
+      en: 'Run a restore drill (test restore) from the cluster’s Backups tab.',
+      zh: '请在集群的“备份”页发起演练。',
+    },
     limit: hours,
     standard: { ...warning, threshold: GRACE_HOURS.drill },
   },
   'database-unprotected': {
     name: { en: 'Database without a backup policy', zh: '数据库没有备份策略' },
     explanation: {
-      en: 'No enabled backup policy covers some tables. Deck raises one alert per cluster, and only for clusters that have a policy or a restore point.',
+      en: 'Some tables are not covered by any enabled backup policy. Deck raises one alert per cluster, and only for clusters that already have a backup policy or a restore point.',
       zh: '部分表未被任何已启用的备份策略覆盖。每个集群只产生一条告警，且仅针对已有策略或恢复点的集群。',
     },
     remedy: {
-      en: 'Add the databases to a policy on the cluster’s Backups tab.',
+      en: 'Add the databases that the alert names to a backup policy on the cluster’s Backups tab.',
       zh: '请在集群的“备份”页将这些数据库加入备份策略。',
     },
     standard: warning,

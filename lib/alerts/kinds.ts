@@ -41,7 +41,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'node-down': {
     name: { en: 'Node down', zh: '节点宕机' },
     explanation: {
-      en: 'A node’s process has exited or is not responding. Nodes stopped through Deck are ignored until they start again.',
+      en: 'A node’s process has exited or is not responding. A node that you stopped through Deck raises no alert until it has been started again.',
       zh: '节点进程不存在，或占用端口但无响应。通过 Deck 主动停止的节点在再次启动前不告警。',
     },
     remedy: {
@@ -53,7 +53,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'host-unreachable': {
     name: { en: 'Host unreachable', zh: '主机不可达' },
     explanation: {
-      en: 'No port on a host responds at all. If no controller is available, Deck also tries SSH before it raises the alert.',
+      en: 'None of the node ports on a host responds. If none of the cluster’s controllers is available, Deck also tries to reach the host over SSH before raising the alert.',
       zh: '主机上所有节点的端口均无任何响应。没有可用的控制节点时，Deck 还会先尝试通过 SSH 连接。',
     },
     remedy: {
@@ -65,7 +65,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'no-leader': {
     name: { en: 'No leader', zh: '没有 leader' },
     explanation: {
-      en: 'The controllers of an HA cluster have not elected a leader. You cannot write data or start nodes.',
+      en: 'The controllers of a high-availability cluster have not elected a Raft leader. Until they do, you cannot write data or start nodes.',
       zh: '高可用集群的控制节点未选出 leader，此时无法写入数据，也无法启动节点。',
     },
     remedy: {
@@ -77,11 +77,11 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'quorum-lost': {
     name: { en: 'Quorum lost', zh: '失去多数派' },
     explanation: {
-      en: 'Half or more of the controllers are not responding, so they cannot elect a leader.',
+      en: 'Half or more of the controllers are not responding, so the rest cannot elect a Raft leader.',
       zh: '存活的控制节点未超过半数，无法选举 leader。',
     },
     remedy: {
-      en: 'Start controllers until a majority is up. Do not remove Raft data by hand.',
+      en: 'Start controllers until more than half of them are running. Do not delete the controllers’ Raft data by hand.',
       zh: '请启动控制节点直至多数存活，切勿手工删除 Raft 数据。',
     },
     standard: standard('critical', 10, 15),
@@ -93,7 +93,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
       zh: '再有一个控制节点停止，集群将失去多数派。',
     },
     remedy: {
-      en: 'Start the controller that is down before you stop or change another one.',
+      en: 'Start the controller that is down before you stop or change any other controller.',
       zh: '请先恢复缺失的控制节点，再操作其他控制节点。',
     },
     standard: standard('warning', 60, 60),
@@ -144,7 +144,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
       zh: '授权许可的剩余天数不超过该值。',
     },
     remedy: {
-      en: 'Order a new licence now and install it on the cluster’s Licence page. This usually needs no downtime.',
+      en: 'Order a new licence now and install it on the cluster’s Licence page. Replacing a licence usually needs no downtime.',
       zh: '请尽快申请新的授权许可，在集群的“授权许可”页更换，通常无需停止节点。',
     },
     limit: { unit: days, min: 1, max: 365, step: 1 },
@@ -179,11 +179,11 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'config-drift': {
     name: { en: 'Configuration drift', zh: '配置漂移' },
     explanation: {
-      en: 'The configuration was changed outside Deck. Deck’s copy no longer matches the configuration in the controllers’ Raft group or the files on the hosts.',
+      en: 'The configuration was changed outside Deck. The configuration that Deck has stored no longer matches what the controllers store in Raft, or the configuration files on the hosts.',
       zh: '配置在 Deck 之外被修改，Deck 记录、Raft 组与主机文件不一致。',
     },
     remedy: {
-      en: 'Open the cluster’s configuration and adopt, restore or ignore each difference.',
+      en: 'Open the cluster’s configuration. For each difference, adopt the outside change, restore Deck’s stored value, or ignore the difference.',
       zh: '请打开集群的配置页，对每处差异选择采纳、恢复或忽略。',
     },
     standard: standard('warning', 60, 60),
@@ -191,7 +191,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'restart-pending': {
     name: { en: 'Restart pending', zh: '待重启' },
     explanation: {
-      en: 'A node has waited for a restart to apply a configuration change for the time set in this rule.',
+      en: 'A configuration change needs a node restart, and the node has not been restarted within the time set in this rule.',
       zh: '节点使用旧配置运行的时间超过该值。',
     },
     remedy: {
@@ -204,7 +204,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'backup-missing': {
     name: { en: 'Scheduled backup missing', zh: '定时备份缺失' },
     explanation: {
-      en: 'A scheduled backup failed or cannot start, or no scheduled backup has succeeded for the set number of intervals. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
+      en: 'A scheduled backup failed or cannot start, or no scheduled backup has succeeded for the number of backup intervals set in this rule. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
       zh: '最近一次定时备份失败、到期的备份无法开始，或在该数量的备份周期内没有成功的定时备份。下一次备份成功或关闭定时备份后解除。',
     },
     remedy: {
@@ -217,7 +217,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'run-failed': {
     name: { en: 'Run failed', zh: '任务失败' },
     explanation: {
-      en: 'A cluster’s latest run failed or was interrupted, and has not been resumed. Scheduled backups have their own rule.',
+      en: 'A cluster’s latest run (an operation such as a restart) failed or was interrupted, and has not been resumed. A separate alert rule covers scheduled backups.',
       zh: '集群最近一次任务失败或被中断，且尚未继续执行。定时备份另有规则。',
     },
     remedy: {
@@ -238,7 +238,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'job-failed': {
     name: { en: 'Job failed', zh: '作业失败' },
     explanation: {
-      en: 'A background or scheduled job has failed. The alert clears after the set number of hours without another failure. Deck checks every five minutes.',
+      en: 'A background or scheduled job has failed. The alert clears when the job has not failed again for the number of hours set in this rule. Deck checks jobs every five minutes.',
       zh: '后台作业或定时作业执行失败。在该时长内没有再次失败则解除。Deck 每五分钟查询一次各节点。',
     },
     remedy: {
@@ -251,7 +251,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'log-line': {
     name: { en: 'Line in a log', zh: '日志内容' },
     explanation: {
-      en: 'A node’s log matches one of the patterns below. The alert clears when you acknowledge it, or after the set number of hours without another match. Deck reads new lines every minute.',
+      en: 'A line in a node’s log matches one of the log patterns below. The alert clears when you acknowledge it, or when no line has matched for the number of hours set in this rule. Deck reads new log lines every minute.',
       zh: '节点日志中出现下方列出的内容。确认后解除，或在该时长内不再出现则解除。Deck 每分钟读取新增日志。',
     },
     remedy: {

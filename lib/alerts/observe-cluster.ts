@@ -23,7 +23,7 @@ export function* observeLeader(scene: Scene): Iterable<Observed> {
   const wanted = !isStoppedOnPurpose(scene, status.quorum.total);
   yield {
     state: wanted && !status.leader ? 'bad' : 'good',
-    message: { en: 'The cluster has no leader.', zh: '集群没有 leader。' },
+    message: { en: 'The cluster has no leader controller.', zh: '集群没有 leader。' },
     seen: `${status.quorum.alive}/${status.quorum.total}`,
   };
 }

@@ -43,7 +43,7 @@ export const rejected = (seen: string): AppError =>
     zh: '对象存储拒绝了请求。',
     seen,
     remedy: {
-      en: 'Check the endpoint, bucket, region and addressing style of the target. Check that the storage has free space.',
+      en: 'Check the off-site target’s endpoint, bucket, region and path-style addressing setting. Check that the storage has free space.',
       zh: '请检查该目标的 Endpoint、存储桶、区域和寻址方式，并确认存储还有剩余空间。',
     },
   });
@@ -54,7 +54,7 @@ const denied = (seen: string): AppError =>
     zh: '对象存储拒绝访问。',
     seen,
     remedy: {
-      en: 'Check the keys and their permissions on the bucket. Check that the clock of Deck’s host is correct.',
+      en: 'Check the access key, the secret key and their permissions on the bucket. Check that the clock of Deck’s host is correct.',
       zh: '请检查访问密钥及其对存储桶的权限，并确认 Deck 所在主机的时间准确。',
     },
   });

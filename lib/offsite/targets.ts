@@ -49,7 +49,7 @@ export async function targetOf(input: TargetInput): Promise<Target> {
   if (location.kind === 'host') {
     if (await db().host.findUnique({ where: { id: location.hostId }, select: { id: true } })) return target;
     throw new AppError('NOT-FOUND', {
-      en: 'Choose a host from the inventory.',
+      en: 'Choose a host that is listed on the Hosts page.',
       zh: '请从主机清单中选择一台主机。',
     });
   }
@@ -100,7 +100,7 @@ export async function deleteTarget({ id }: { id: string }, actor: Actor): Promis
     });
     if (policy)
       throw new AppError('OFFSITE-IN-USE', {
-        en: `Backup policy ${policy.name} of ${policy.cluster.name} uses this target. Change the policy first.`,
+        en: `Backup policy ${policy.name} of cluster ${policy.cluster.name} uses this target. Remove the target from that policy first.`,
         zh: `${policy.cluster.name} 的备份策略 ${policy.name} 正在使用该目标。请先修改该策略。`,
       });
     await tx.offsiteTarget.delete({ where: { id } });

@@ -15,11 +15,11 @@ interface Observed {
 export const replicaAlertKind = {
   name: { en: 'Damaged replicas', zh: '副本异常' },
   explanation: {
-    en: 'Chunks have missing, stale, corrupted or stuck replicas that DolphinDB is not repairing. The alert is critical if a chunk has no good replica.',
+    en: 'Some chunks (table partitions) have missing, stale or corrupted replicas, or are stuck in a transaction or recovery, and DolphinDB is not repairing them. The alert is critical if a chunk has no good replica.',
     zh: '部分 chunk 的副本缺失、版本落后、损坏或状态停滞，且 DolphinDB 未在自动修复。若某个 chunk 已无完好副本，则为严重告警。',
   },
   remedy: {
-    en: 'Open Replicas on the cluster’s Data tab, and try the first repair that it offers.',
+    en: 'Open Replicas on the cluster’s Data tab, and try the first repair listed there.',
     zh: '请打开集群“数据”页的“副本”，先尝试其中的第一种修复方式。',
   },
   // Long enough for the next check to contradict one that met a starting node.

@@ -5,28 +5,28 @@ export const problemTexts: Record<ProblemKind, { name: Text; explanation: Text }
   lost: {
     name: { en: 'No replica left', zh: '副本全部丢失' },
     explanation: {
-      en: 'No data node has these chunks, so queries that read them fail. Check that every volume is mounted. If the files are gone, remove the chunks from the metadata and restore them from a backup.',
+      en: 'No data node has these chunks, so queries that read them fail. Check that every data volume is mounted. If the files are gone, remove the chunks from the controllers’ metadata and restore their partitions from a backup.',
       zh: '所有数据节点上都没有这些 chunk，涉及它们的查询会失败。请确认各数据卷均已挂载。若文件确已丢失，请从元数据中移除这些 chunk，再从备份恢复。',
     },
   },
   behind: {
     name: { en: 'All replicas are stale', zh: '所有副本版本落后' },
     explanation: {
-      en: 'The leader recorded a write that no usable replica has. DolphinDB cannot repair this by itself. Restore these partitions from a backup if you have a recent one.',
+      en: 'The leader controller recorded a write that is missing from every usable replica. DolphinDB cannot repair this by itself. Restore these partitions from a backup if you have a recent backup.',
       zh: 'leader 记录的某次写入在所有可用副本上都不存在，DolphinDB 无法自行修复。如有较新的备份，请优先从备份恢复这些分区。',
     },
   },
   ahead: {
     name: { en: 'Replica newer than the leader', zh: '副本版本高于 leader' },
     explanation: {
-      en: 'A replica has a write that the leader did not record. This can follow a crash during a commit, or a restore of older metadata. DolphinDB cannot repair this by itself.',
+      en: 'A replica contains a write that the leader controller did not record. This can happen after a crash during a commit, or after the controllers’ metadata is restored from an older backup. DolphinDB cannot repair this by itself.',
       zh: '副本中存在 leader 未记录的写入，常见于提交过程中宕机或恢复了较旧的元数据。DolphinDB 无法自行修复。',
     },
   },
   corrupted: {
     name: { en: 'Corrupted replica', zh: '副本损坏' },
     explanation: {
-      en: 'DolphinDB found damaged files in a replica. Check the disk of that node. If a chunk has no good replica, restore its partition from a backup.',
+      en: 'DolphinDB found damaged files in a replica. Check the disk of the node that stores the replica. If a chunk has no good replica, restore its partition from a backup.',
       zh: 'DolphinDB 发现副本文件已损坏，请检查该节点的磁盘。若 chunk 已无完好副本，请从备份恢复对应分区。',
     },
   },
@@ -40,7 +40,7 @@ export const problemTexts: Record<ProblemKind, { name: Text; explanation: Text }
   stale: {
     name: { en: 'Stale replica', zh: '副本版本落后' },
     explanation: {
-      en: 'A replica missed writes, usually while its node was down. DolphinDB normally brings it up to date within half an hour.',
+      en: 'A replica missed writes, usually while its node was down. DolphinDB normally brings the replica up to date within half an hour.',
       zh: '副本缺少部分写入，通常因节点曾经离线。DolphinDB 一般会在半小时内自动追平。',
     },
   },
@@ -54,7 +54,7 @@ export const problemTexts: Record<ProblemKind, { name: Text; explanation: Text }
   stuck: {
     name: { en: 'Stuck chunk', zh: 'chunk 状态停滞' },
     explanation: {
-      en: 'A transaction or recovery on these chunks has not finished, so writes to them can fail. If the repair below does not help, restart the data nodes that hold them.',
+      en: 'A transaction or recovery on these chunks has not finished, so writes to the chunks can fail. If the repair below does not help, restart the data nodes that store the chunks.',
       zh: '这些 chunk 上的事务或恢复迟迟未结束，写入可能失败。若重新汇报无效，请重启其所在的数据节点。',
     },
   },
@@ -64,7 +64,7 @@ export const repairTexts: Record<RepairKind, { name: Text; effect: Text }> = {
   report: {
     name: { en: 'Request a new report', zh: '重新汇报' },
     effect: {
-      en: 'The data nodes report their chunks to the leader again. This deletes nothing.',
+      en: 'The data nodes send their lists of chunks to the leader controller again. This deletes nothing.',
       zh: '数据节点将重新向 leader 汇报 chunk 信息，不会删除任何数据。',
     },
   },
@@ -78,28 +78,28 @@ export const repairTexts: Record<RepairKind, { name: Text; effect: Text }> = {
   recopy: {
     name: { en: 'Replace the bad replicas', zh: '替换异常副本' },
     effect: {
-      en: 'Deck deletes the bad replicas and copies a good one in their place. Rows that only a deleted replica has are lost.',
+      en: 'Deck deletes the bad replicas and replaces them with copies of a good replica. Rows that exist only in a deleted replica are lost.',
       zh: '删除异常副本，再用完好的副本重新复制。仅存在于被删除副本中的数据将丢失。',
     },
   },
   adopt: {
     name: { en: 'Keep the newest replica', zh: '以最新副本为准' },
     effect: {
-      en: 'The leader adopts the version of the newest replica. That replica overwrites the others. Rows that only the other replicas have are lost.',
+      en: 'The leader controller accepts the newest replica as the correct version of the chunk. That replica overwrites the other replicas. Rows that exist only in the overwritten replicas are lost.',
       zh: 'leader 将采用最新副本的版本，其他副本会被覆盖。仅存在于其他副本中的数据将丢失。',
     },
   },
   'lower-version': {
     name: { en: 'Give up the last writes', zh: '放弃最后的写入' },
     effect: {
-      en: 'The leader goes back to the version of the newest replica. The writes after that version are lost.',
+      en: 'The leader controller rolls its record of the chunk back to the version of the newest replica. The writes after that version are lost.',
       zh: 'leader 将回退到最新副本的版本，该版本之后的写入将丢失。',
     },
   },
   forget: {
     name: { en: 'Remove from the metadata', zh: '从元数据中移除' },
     effect: {
-      en: 'The leader deletes the metadata of these chunks. Queries then succeed but leave out the rows in these chunks, even if the files reappear.',
+      en: 'The leader controller deletes its record of these chunks. Queries then succeed but leave out the rows in these chunks, even if the chunks’ files reappear.',
       zh: 'leader 将删除这些 chunk 的元数据。此后查询可以执行，但不包含其中的数据，即使文件重新出现也是如此。',
     },
   },

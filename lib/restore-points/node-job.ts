@@ -73,7 +73,7 @@ export class NodeLink {
         this.session = undefined;
         if (since === undefined) {
           ctx.log({
-            en: `${node.alias} is not responding. Deck is waiting for it. You can start it from Overview during this run.`,
+            en: `${node.alias} is not responding. Deck is waiting for the node to come back. You can start the node on the Overview tab while this run waits.`,
             zh: `${node.alias} 无响应，Deck 正在等待。本任务执行期间可以在“概览”页启动该节点。`,
           });
         }
@@ -100,7 +100,7 @@ export class NodeLink {
       if (error === undefined) {
         if (++lost > MAX_LOST) throw jobFailed(alias, `${alias} restarted ${lost} times during the job`);
         this.ctx.log({
-          en: `${alias} restarted and lost the job. Deck is submitting it again.`,
+          en: `${alias} restarted and lost the job. Deck is submitting the job again.`,
           zh: `${alias} 已重启，作业丢失，Deck 正在重新提交。`,
         });
         continue;

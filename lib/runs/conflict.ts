@@ -25,7 +25,7 @@ export async function activeError(clusterId: string, cause: unknown): Promise<Ap
     zh: `该集群正忙：${by} 发起的“${title.zh}”尚未结束。`,
     ...(run ? { seen: `run ${run.id}, ${run.status}, since ${since}` } : {}),
     remedy: {
-      en: 'Wait for that run to finish or cancel it, then try again.',
+      en: 'Wait for the cluster’s current run to finish, or cancel that run. Then try again.',
       zh: '请等待其结束，或取消后重试。',
     },
     cause,

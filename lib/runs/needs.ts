@@ -49,19 +49,19 @@ const notWritable = (host: string, user: string, dirs: string[]): Finding =>
     zh: `用户 ${user} 对 ${host} 上的 ${dirs.join('、')} 没有写权限。`,
     host,
     remedy: {
-      en: 'Give this user write permission, or use a credential for the owner of these directories.',
+      en: 'Give the SSH user write permission on these directories, or switch the host to the SSH credential of the directories’ owner.',
       zh: '请为该用户授予写权限，或为该主机改用目录属主的凭据。',
     },
   });
 
 const noRoot = (host: string, seen: string | undefined): Finding =>
   finding.error('PREFLIGHT-ROOT', {
-    en: `This operation needs root on ${host}, and the credential of that host cannot use sudo.`,
+    en: `This operation needs root on ${host}, but the SSH user that Deck signs in as cannot use sudo.`,
     zh: `此操作需要 ${host} 上的 root 权限，但该主机的凭据无法使用 sudo。`,
     host,
     ...(seen && { seen }),
     remedy: {
-      en: 'Give the host a credential with sudo on the Hosts page, then try again.',
+      en: 'On the Hosts page, give the host an SSH credential whose user can use sudo, then try again.',
       zh: '请在“主机”页为该主机配置具有 sudo 权限的凭据后重试。',
     },
   });

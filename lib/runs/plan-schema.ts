@@ -38,7 +38,7 @@ function hostsIn(value: unknown): string[] {
 
 function badPlan(seen: string): AppError {
   return new AppError('RUN-PLAN', {
-    en: 'The plan has an invalid format and cannot be run.',
+    en: 'The operation’s plan (its list of steps) has an invalid format and cannot be run.',
     zh: '计划无法使用：格式不正确。',
     seen,
   });

@@ -9,7 +9,7 @@ const interrupted: RunError = {
   code: 'RUN-INTERRUPTED',
   text: { en: 'Deck stopped while this run was in progress.', zh: '任务执行期间 Deck 进程终止。' },
   remedy: {
-    en: 'Resume the run. Deck keeps the completed steps and checks each remaining step before running it.',
+    en: 'Resume the run. Deck skips the completed steps and checks whether each remaining step is still needed before running it.',
     zh: '可继续执行：已完成的步骤保留，其余步骤先检查再执行。',
   },
 };

@@ -19,9 +19,12 @@ export function actionFor(name: string): Action<unknown> {
   const found = actions().get(name);
   if (found) return found;
   throw new AppError('RUN-UNKNOWN-ACTION', {
-    en: `The plan uses the action "${name}", which this version of Deck does not have.`,
+    en: `The run’s plan uses a step type, "${name}", which this version of Deck does not have.`,
     zh: `计划中的动作“${name}”在当前版本的 Deck 中不存在。`,
-    remedy: { en: 'Start the operation again to create a new plan.', zh: '请重新发起操作以生成新的计划。' },
+    remedy: {
+      en: 'Start the operation again, so that Deck creates a new plan of its steps.',
+      zh: '请重新发起操作以生成新的计划。',
+    },
   });
 }
 
@@ -41,7 +44,7 @@ export function bindStep(step: PlanStep): BoundStep {
   const parsed = action.args.safeParse(step.args);
   if (!parsed.success) {
     throw new AppError('RUN-BAD-ARGS', {
-      en: `The step "${step.key}" has invalid arguments for its action.`,
+      en: `The step "${step.key}" of this run has invalid arguments.`,
       zh: `步骤“${step.key}”的参数与其动作不符。`,
       seen: z.prettifyError(parsed.error),
     });

@@ -135,7 +135,7 @@ async function refuseSuperseded(run: Parameters<typeof superseding>[0]): Promise
   if (['queued', 'running', 'cancelling'].includes(newer.status))
     throw await activeError(run.clusterId, undefined);
   throw new AppError('RUN-SUPERSEDED', {
-    en: 'This run cannot be resumed because the cluster has a newer run.',
+    en: 'This run cannot be resumed because a newer run has since been started on the cluster.',
     zh: '该集群已有更新的任务，此任务不能继续。',
     seen: `run ${newer.id}`,
     remedy: {

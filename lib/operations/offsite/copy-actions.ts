@@ -46,7 +46,7 @@ export const uploadCopy: Action<z.infer<typeof UploadArgs>> = {
     });
     const [sent, size] = [formatBytes(sentBytes), formatBytes(row.sizeBytes)];
     ctx.log({
-      en: `The copy in ${target.name} is verified. Deck sent ${sent} of ${size}.`,
+      en: `The copy in ${target.name} is verified. Deck had to upload ${sent} of the copy’s ${size}.`,
       zh: `${target.name} 中的副本已通过校验。共 ${size}，本次发送 ${sent}。`,
     });
     if (repairedFiles > 0)
@@ -93,7 +93,7 @@ export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
         zh: `保留 ${kept.length} 个副本，删除 ${removed.length} 个，释放 ${formatBytes(freedBytes)}。`,
       });
       if (unreadable) {
-        const en = `Deck freed no space because it cannot read copy ${unreadable}. Verify that copy, or delete its manifest.`;
+        const en = `Deck freed no space because it cannot read the off-site copy ${unreadable}. Verify that copy, or delete the copy’s manifest file from the off-site storage.`;
         ctx.log(
           { en, zh: `无法读取副本 ${unreadable}，因此未释放空间。请校验该副本，或删除其清单文件。` },
           'err',
@@ -104,7 +104,7 @@ export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
       if (!isAppError(error) || error.code !== 'OFFSITE-DENIED') throw error;
       ctx.log(
         {
-          en: 'The access key is not allowed to delete files, so expired copies were not removed.',
+          en: 'The storage access key is not allowed to delete files, so expired off-site copies were not removed.',
           zh: '该密钥没有删除权限，过期副本未被删除。',
         },
         'err',

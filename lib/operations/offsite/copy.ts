@@ -30,11 +30,11 @@ function validate({ cluster, facts: { point, target, isCopied } }: Case<Input, F
     ];
   const { hostId } = targetArgs(target);
   const near = finding.warning('OFFSITE-SAME-HOSTS', {
-    en: 'The target is on a host of this cluster. If you lose that host, you lose the copy too.',
+    en: 'The off-site target is on a host of this cluster. If you lose that host, you also lose the backup copy stored there.',
     zh: '该目标位于本集群的主机上。该主机损毁时，副本也会丢失。',
   });
   const again = finding.info('OFFSITE-AGAIN', {
-    en: 'The target already has this restore point. Deck will read all its files there and replace any damaged ones.',
+    en: 'The off-site target already has this restore point. Deck will read back the restore point’s files from the target and replace any damaged files.',
     zh: '目标中已有该恢复点。Deck 将读取其全部文件，并替换损坏的文件。',
   });
   return [...(cluster.hosts.some(({ id }) => id === hostId) ? [near] : []), ...(isCopied ? [again] : [])];

@@ -67,10 +67,10 @@ export function planInventory(spec: ClusterSpec, { perf, chunks, tablets, ...res
 
 const tooLarge = (count: number) =>
   finding.error('REBALANCE-TOO-LARGE', {
-    en: `The cluster has ${count} chunks. Deck can plan a rebalance for at most ${MOST_CHUNKS}`,
+    en: `The cluster has ${count} chunks (table partitions). Deck can plan a rebalance for at most ${MOST_CHUNKS} chunks`,
     zh: `集群共有 ${count} 个 chunk，Deck 最多支持为 ${MOST_CHUNKS} 个 chunk 规划再平衡`,
     remedy: {
-      en: 'Run rebalanceChunksAmongDataNodes on the leader instead.',
+      en: 'Run rebalanceChunksAmongDataNodes on the leader controller instead.',
       zh: '请改为在 leader 上执行 rebalanceChunksAmongDataNodes。',
     },
   });

@@ -51,7 +51,7 @@ function pinnedFindings({ pinned: { unhealthy, written, 'read-only': readOnly } 
         en: `Deck will not move ${counted(unhealthy, 'partition')} with a missing or bad replica`,
         zh: `${unhealthy} 个分区缺少副本或存在异常副本，不会迁移`,
         remedy: {
-          en: 'To move those partitions too, repair their replicas first.',
+          en: 'To include the skipped partitions in the rebalance, repair their replicas first.',
           zh: '如需一并迁移，请先修复副本。',
         },
       }),
@@ -85,7 +85,7 @@ function outcomeFindings(facts: Planned): Finding[] {
     en: `Deck found no safe way to even out the data. The fullest node would still hold more than ${BALANCED} times as much as the emptiest`,
     zh: `没有安全的迁移方案能使各数据节点的数据量之比不超过 ${BALANCED}`,
     why: {
-      en: 'Deck never splits a partition or fills a disk. It also keeps the replicas of a chunk on different hosts and in different zones.',
+      en: 'When rebalancing, Deck never splits a partition or fills up a disk. Deck also keeps the replicas of each chunk on different hosts and in different zones.',
       zh: 'Deck 不会拆分分区、写满磁盘，也不会把同一 chunk 的两个副本迁到同一主机或同一 zone。',
     },
     ...(full.length > 0 && { seen: full.map(({ alias }) => `${alias}: not enough disk space`).join('\n') }),
@@ -112,7 +112,10 @@ function serverFindings({ version, tasks }: Planned, ha: boolean): Finding[] {
   const moving = finding.error('REBALANCE-BUSY', {
     en: `DolphinDB is already moving or recovering ${counted(tasks, 'replica')}`,
     zh: `DolphinDB 正在迁移或恢复 ${tasks} 个副本`,
-    remedy: { en: 'Wait until that has finished, then try again.', zh: '请等待其完成后重试。' },
+    remedy: {
+      en: 'Wait until DolphinDB has finished moving or recovering replicas, then try again.',
+      zh: '请等待其完成后重试。',
+    },
   });
   return [moving];
 }

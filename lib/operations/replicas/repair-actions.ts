@@ -41,7 +41,10 @@ export const reportChunks: Action<RepairArgs> = {
     onStorageLeader(args, async (session) => {
       for (const alias of nodesOf(args)) {
         await requestReport(session, alias);
-        ctx.log({ en: `Requested a report from ${alias}.`, zh: `已要求 ${alias} 重新汇报。` });
+        ctx.log({
+          en: `Requested a report from ${alias} on the chunks that it stores.`,
+          zh: `已要求 ${alias} 重新汇报。`,
+        });
       }
     }),
 };
@@ -86,10 +89,10 @@ export const deleteBadReplicas: Action<RepairArgs> = {
     };
     if (await poll(ctx, patienceOf(ctx), () => onStorageLeader(args, areGone), 1000)) return;
     throw new AppError('REPAIR-NOT-DELETED', {
-      en: 'The leader still lists replicas that Deck asked it to delete.',
+      en: 'The leader controller still lists replicas that Deck asked it to delete.',
       zh: '已请求删除的副本仍在 leader 的列表中。',
       remedy: {
-        en: 'Look for the reason in the leader’s log, then resume.',
+        en: 'Look for the reason in the leader controller’s log, then resume the run.',
         zh: '请在 leader 的日志中查找原因，然后继续执行。',
       },
     });
@@ -177,7 +180,7 @@ export const verifyRepair: Action<RepairArgs> = {
     );
     const count = args.targets.length;
     ctx.log({
-      en: `The leader and all data nodes agree on ${counted(count, 'chunk')}.`,
+      en: `The leader controller and all data nodes agree on the state of ${counted(count, 'chunk')}.`,
       zh: `leader 与所有数据节点对这 ${count} 个 chunk 的记录一致。`,
     });
   },

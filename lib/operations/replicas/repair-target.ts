@@ -128,7 +128,7 @@ export async function pendingTargets(
       ...changed.slice(0, 5).map(({ problem }) => describeProblem(problem)),
     ].join('\n'),
     remedy: {
-      en: 'Stop all writers and start any stopped data nodes. Then review the repair again under Replicas on the Data tab.',
+      en: 'Stop all clients that write to the affected partitions, and start any stopped data nodes. Then review the repair again under Replicas on the Data tab.',
       zh: '请停止写入并启动已停止的数据节点，然后在“数据”页的“副本”中重新审阅修复。',
     },
   });

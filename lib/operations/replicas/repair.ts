@@ -80,10 +80,10 @@ function lossFindings(it: Repair, targets: Target[]): Finding[] {
   if (cluster.contained || facts.files.some(({ path }) => !path.startsWith('/')))
     return [
       finding.error('REPAIR-CANNOT-SAVE', {
-        en: 'This repair can lose data, so Deck must save every replica first. Deck cannot locate the files of nodes that run in containers or use relative volume paths',
+        en: 'This repair can lose data, so Deck must save a copy of every affected replica first. Deck cannot do so here, because it cannot locate the files of nodes that run in containers or use relative volume paths',
         zh: '此修复可能丢失数据，须先保存所有副本。Deck 无法定位容器中或使用相对卷路径的节点的文件',
         remedy: {
-          en: 'Back up the replicas’ files yourself. Then call the functions listed on the Replicas page of Deck’s manual.',
+          en: 'Back up the replicas’ files yourself. Then repair the replicas with the DolphinDB functions listed on the Replicas page of Deck’s manual.',
           zh: '请自行备份副本文件，再执行手册“副本”页列出的函数。',
         },
       }),
@@ -96,7 +96,7 @@ function lossFindings(it: Repair, targets: Target[]): Finding[] {
     ...new Set(savesOf(it, targets).map(({ node }) => `${node.address}:${node.dir}/saved-replicas`)),
   ];
   const saved = finding.info('REPAIR-SAVED', {
-    en: 'Deck first saves a copy of every replica of these chunks on its host. The copies stay until you delete them',
+    en: 'Before the repair, Deck saves a copy of every affected replica on the host that stores the replica. Deck never deletes these copies, so delete them when you no longer need them',
     zh: 'Deck 会先在各主机上保存这些 chunk 的所有副本。保存的文件需由你自行删除',
     seen: dirs.join('\n'),
   });
@@ -111,7 +111,10 @@ function lossFindings(it: Repair, targets: Target[]): Finding[] {
     finding.warning('REPAIR-LOSS', {
       en: `This repair can lose data in ${counted(targets.length, 'chunk')}`,
       zh: `此修复可能导致 ${targets.length} 个 chunk 丢失数据`,
-      remedy: { en: 'Stop all writers to these partitions first.', zh: '请先停止对这些分区的写入。' },
+      remedy: {
+        en: 'Before the repair, stop all clients that write to the affected partitions.',
+        zh: '请先停止对这些分区的写入。',
+      },
       accept: 'word',
     }),
     ...(dirs.length > 0 ? [saved] : []),
@@ -132,7 +135,7 @@ function validate(it: Repair): Finding[] {
   if (targets.length === 0)
     return [
       finding.error('REPAIR-UNSUITABLE', {
-        en: 'This repair does not apply to these chunks. Either their problem has changed, or there is no good replica to keep, or no node can take a copy',
+        en: 'This repair does not apply to the selected chunks. Either their problem has changed since the last check, or they have no good replica to keep, or no data node can store another replica',
         zh: '此修复不适用于这些 chunk：其问题已发生变化，或没有可保留的副本、可用的目标节点',
         remedy: {
           en: 'Choose “Check now” on the Replicas page, and check the free disk space of the data nodes.',

@@ -36,7 +36,7 @@ const notSaved = (host: string, path: string, seen: string): AppError =>
     zh: `无法保存 ${host} 上的副本 ${path}。本次修复未做任何更改。`,
     seen,
     remedy: {
-      en: 'Stop all writers. Check the free disk space, and that the replica’s files exist and are readable. Then resume.',
+      en: 'Stop all clients that write to the affected partitions. Check the free disk space, and that the replica’s files exist and are readable. Then resume the run.',
       zh: '请停止写入，确认磁盘空间充足、副本文件存在且可读，然后继续执行。',
     },
   });

@@ -116,13 +116,13 @@ function validate(name: string, { point, hostKnown, inUse, isOnlyOne }: Facts): 
   if (inUse) {
     return [
       finding.error('RESTORE-POINT-IN-USE', {
-        en: 'A run is reading this restore point. Wait for the run to finish, or cancel it.',
+        en: 'A run, such as a restore, is reading this restore point. Wait for the run to finish, or cancel the run.',
         zh: '有任务正在读取该恢复点，请等待其结束或取消该任务。',
       }),
     ];
   }
   const only = finding.warning('RESTORE-POINT-LAST', {
-    en: 'This is the only verified restore point of its policy.',
+    en: 'This is the only verified restore point of its backup policy.',
     zh: '这是该策略唯一通过校验的恢复点。',
     accept: 'answer',
   });

@@ -43,7 +43,7 @@ export function keepsChanging(database: string): AppError {
     en: `Tables of ${database} were created, dropped or altered during each of three backup attempts.`,
     zh: `连续三次备份期间，${database} 中都有表被创建、删除或修改结构。`,
     remedy: {
-      en: 'Resume the run when the tables have stopped changing. You can also limit the policy to tables that you keep long term.',
+      en: 'Resume the run when tables are no longer being created, dropped or altered. You can also edit the backup policy to leave out short-lived tables.',
       zh: '请在表结构不再变动时继续执行该任务，或将策略限定为长期存在的表。',
     },
   });

@@ -59,15 +59,15 @@ function contentFindings({ databases, missing, unsupported, down }: ServerFacts)
       }),
     missing.length > 0 &&
       finding.warning('TABLE-BACKUP-MISSING', {
-        en: `The policy selects databases or tables that no longer exist: ${some(missing)}. Earlier restore points keep them.`,
+        en: `The policy selects databases or tables that no longer exist: ${some(missing)}. Earlier restore points still contain their data.`,
         zh: `策略所选的以下库表已不存在：${some(missing, '、')}。此前的恢复点仍保留它们。`,
       }),
     unsupported.length > 0 &&
       finding.warning('TABLE-BACKUP-GRANULARITY', {
-        en: `Deck skips ${some(unsupported)}. DolphinDB cannot take a consistent backup of a database with chunkGranularity DATABASE.`,
+        en: `The backup skips ${some(unsupported)}. DolphinDB cannot take a consistent backup of a database whose chunkGranularity setting is DATABASE.`,
         zh: `Deck 将跳过 ${some(unsupported, '、')}：DolphinDB 无法对 chunkGranularity 为 DATABASE 的数据库做一致性备份。`,
         remedy: {
-          en: 'Copy the tables into a new database, or back them up yourself with an SQL statement.',
+          en: 'Copy the skipped tables into a new database, or back them up yourself with DolphinDB’s SQL-based backup.',
           zh: '请将表迁移到新建的数据库，或自行通过 SQL 语句备份。',
         },
       }),
@@ -96,7 +96,7 @@ function diskFindings({ policy, node, disk, previous }: BackupFacts, server: Ser
     ];
   }
   const shared = finding.info('TABLE-BACKUP-SAME-DISK', {
-    en: `${dir} is on the same disk as ${node.alias}, so one disk failure can destroy both the node and its backups. Use another disk or an off-site copy.`,
+    en: `${dir} is on the same disk as node ${node.alias}, so one disk failure can destroy both the node’s data and the backups. Use another disk or an off-site copy.`,
     zh: `${dir} 与 ${node.alias} 位于同一块磁盘，磁盘故障时两者会同时丢失。建议改用其他磁盘或配置异地副本。`,
   });
   return disk.holdsNode && !policy.offsiteTargetId ? [shared] : [];
@@ -118,11 +118,11 @@ export function backupFindings(cluster: ResolvedCluster, facts: BackupFacts): Fi
   if (!server) {
     return [
       finding.error('TABLE-BACKUP-NODE-DOWN', {
-        en: `${alias} runs the backups of this policy, and it is not responding.`,
+        en: `Node ${alias}, which runs the backups of this policy, is not responding.`,
         zh: `该策略的备份由 ${alias} 执行，但该节点无响应。`,
         alias,
         remedy: {
-          en: 'Start the node, or choose another one in the policy.',
+          en: 'Start the node, or choose another data node in the backup policy.',
           zh: '请启动该节点，或在策略中改选其他节点。',
         },
       }),

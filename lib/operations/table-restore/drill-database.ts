@@ -68,7 +68,7 @@ async function cleanUp(step: ActionContext, args: DrillArgs): Promise<void> {
       zh: `已删除 ${args.scratch} 和复制的文件。`,
     });
   ctx.log({
-    en: `Deck could not remove ${args.scratch} or ${args.workspace}. The next drill removes them.`,
+    en: `Deck could not remove the temporary database ${args.scratch} or the temporary directory ${args.workspace}. The next restore drill removes them.`,
     zh: `Deck 未能删除 ${args.scratch} 或 ${args.workspace}，下一次演练会将其删除。`,
   });
 }

@@ -28,7 +28,7 @@ const nothing = finding.error('DRILL-NOTHING', {
 });
 
 const harmless = finding.info('DRILL-SCRATCH', {
-  en: 'Deck restores each database into a temporary one and checks the row count of every partition. It then drops the temporary database. Live tables are not changed or locked.',
+  en: 'Deck restores each database into a temporary database and checks the row count of every partition. Deck then drops the temporary database. Live tables are not changed or locked.',
   zh: 'Deck 将每个数据库恢复到临时库，逐个分区核对行数，然后删除临时库。在用的表不会被修改或锁定。',
 });
 

@@ -45,7 +45,7 @@ function inputProblem({ input, facts }: RestoreCase): Finding | undefined {
 
 function partitionProblem({ facts }: RestoreCase, { table, to, exists }: Target): Finding | undefined {
   const wholeTable = {
-    en: 'Restore the whole table instead, under a new name if you want to keep the current one.',
+    en: 'Restore the whole table instead of single partitions. To keep the current table as well, restore under a new name.',
     zh: '请改为恢复整张表；如需保留现有的表，可使用新表名。',
   };
   const refuse = (en: string, zh: string) =>
@@ -65,7 +65,10 @@ function partitionProblem({ facts }: RestoreCase, { table, to, exists }: Target)
     return finding.error('RESTORE-NO-PARTITION', {
       en: `No partition in this restore point matches ${facts.unknown.slice(0, 10).join(', ')}.`,
       zh: `该恢复点中没有与 ${facts.unknown.slice(0, 10).join('、')} 匹配的分区。`,
-      remedy: { en: `Write partitions like these: ${examples}`, zh: `请参照以下格式填写分区：${examples}` },
+      remedy: {
+        en: `Enter partition names in the same form as these examples: ${examples}`,
+        zh: `请参照以下格式填写分区：${examples}`,
+      },
     });
   }
   if (table.partitions.length > MAX_PARTITIONS)
@@ -109,7 +112,7 @@ function replacementFinding({ input, facts }: RestoreCase): Finding | undefined 
   const fate = input.discardReplaced
     ? { en: 'Rows written since the backup will be lost permanently.', zh: '备份之后写入的数据将永久丢失。' }
     : {
-        en: 'Deck keeps the current data as a separate table. The run’s log gives its name.',
+        en: 'Deck saves the replaced data as a separate table. You can find that table’s name in the log of the restore run.',
         zh: '现有数据将保留为单独的表，表名见任务日志。',
       };
   return finding.warning('RESTORE-REPLACES', {
@@ -122,7 +125,7 @@ function replacementFinding({ input, facts }: RestoreCase): Finding | undefined 
           zh: '请先停止向这些分区写入的客户端。恢复期间 DolphinDB 不会锁定分区。',
         }
       : {
-          en: 'Clients must call loadTable again after the restore. Restart subscriptions that write to these tables.',
+          en: 'Clients must call loadTable again after the restore. Restart any stream subscriptions that write to the restored tables.',
           zh: '恢复后客户端须重新调用 loadTable，向这些表写入的订阅也需要重新启动。',
         },
   });
@@ -132,17 +135,17 @@ function settingsFinding({ input, facts }: RestoreCase): Finding | undefined {
   if (!input.includeSettings) return undefined;
   if (!facts.manifest.settingsFile || !hasArrived(facts.serverVersion, capabilities.restoreSettings.since))
     return finding.error('RESTORE-NO-SETTINGS', {
-      en: 'Users and permissions cannot be restored. The restore point must contain them, and the cluster must run DolphinDB 2.00.12.2, 3.00.0.2 or newer.',
+      en: 'Users and permissions cannot be restored. To restore them, you need a restore point that contains them and a cluster that runs DolphinDB 2.00.12.2, 3.00.0.2 or newer.',
       zh: '无法恢复用户和权限。恢复点中须包含这些内容，且集群版本须为 DolphinDB 2.00.12.2、3.00.0.2 或更高。',
     });
   return finding.info('RESTORE-SETTINGS', {
-    en: 'Deck adds missing users with their permissions and their passwords from the backup. This includes users who were deleted after the backup. Existing users stay unchanged.',
+    en: 'Deck adds users who are in the backup but not in the cluster, with their backed-up permissions and passwords. This includes users who were deleted after the backup. Existing users stay unchanged.',
     zh: 'Deck 将添加缺少的用户及其权限，密码为备份时的密码，其中包括备份后已删除的用户。已有用户保持不变。',
   });
 }
 
 const damaged = finding.warning('RESTORE-FROM-DAMAGED', {
-  en: 'Some files of this restore point are damaged. If the selected data needs one of them, the restore stops before it changes any table.',
+  en: 'Some files of this restore point are damaged. If the selected data needs a damaged file, the restore stops before it changes any table.',
   zh: '该恢复点有部分文件已损坏。若所选数据用到这些文件，恢复会在改动任何表之前停止。',
   accept: 'read',
 });
@@ -150,7 +153,7 @@ const damaged = finding.warning('RESTORE-FROM-DAMAGED', {
 function leftoverFinding({ leftovers }: RestoreFacts): Finding | undefined {
   if (leftovers.length === 0) return undefined;
   return finding.info('RESTORE-LEFTOVERS', {
-    en: `An unfinished restore left ${counted(leftovers.length, 'temporary table')}, which Deck will drop first.`,
+    en: `An unfinished restore left ${counted(leftovers.length, 'temporary table')} behind, which Deck will drop before this restore.`,
     zh: `此前未完成的恢复遗留了 ${leftovers.length} 张临时表，Deck 将先删除这些表。`,
     seen: leftovers.slice(0, 20).map(objectOf).join('\n'),
   });

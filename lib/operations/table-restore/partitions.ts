@@ -101,7 +101,7 @@ export const keepPartitions = partitionAction(
     const kept = await rowsIn(ctx, args, { ...target, name: replaced });
     requireRows(target, kept.rows, await rowsIn(ctx, args, target), partitions);
     return {
-      en: `Deck saves the current rows of the selected partitions to a separate table, ${replaced}.`,
+      en: `Deck saved the current rows of the selected partitions to a separate table, ${replaced}.`,
       zh: `所选分区的现有数据已保存到表 ${replaced}。`,
     };
   },

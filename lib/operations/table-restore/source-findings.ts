@@ -21,7 +21,7 @@ function versionFindings({ manifest, serverVersion: runs }: Source): Finding[] {
   const made = manifest.serverVersion;
   if (!below(runs, made)) return [];
   const text = {
-    en: `DolphinDB ${made} made this backup, but the cluster runs ${runs}. An older server may be unable to read it.`,
+    en: `DolphinDB ${made} made this backup, but the cluster runs ${runs}. The older version may be unable to read the backup.`,
     zh: `该备份由 DolphinDB ${made} 创建，而集群运行的是 ${runs}。较旧的版本可能无法读取该备份。`,
     remedy: { en: `Upgrade the cluster to ${made} or newer.`, zh: `请将集群升级到 ${made} 或更高版本。` },
   };
@@ -34,7 +34,7 @@ function nodeFindings({ offline, dataNodes, freeBytes }: Source, copies: number,
   const running = dataNodes.length - offline.length;
   if (offline.length > 0) {
     const text = {
-      en: `These data nodes are not running: ${offline.join(', ')}. Each restored partition needs ${copies} running data nodes.`,
+      en: `These data nodes are not running: ${offline.join(', ')}. Each restored partition needs ${copies} running data nodes, one for each replica.`,
       zh: `以下数据节点未运行：${offline.join('、')}。每个恢复的分区需要 ${copies} 个运行中的数据节点。`,
       remedy: { en: 'Start the nodes on the Overview tab.', zh: '请在“概览”页启动这些节点。' },
     };
@@ -48,7 +48,7 @@ function nodeFindings({ offline, dataNodes, freeBytes }: Source, copies: number,
         en: `The restored data needs ${formatBytes(bytes * copies)} with all replicas. The data nodes have ${formatBytes(freeBytes)} free.`,
         zh: `恢复的数据连同副本共需 ${formatBytes(bytes * copies)}，而数据节点的可用空间为 ${formatBytes(freeBytes)}。`,
         remedy: {
-          en: 'Free up disk space, or restore a smaller part.',
+          en: 'Free up disk space, or restore fewer tables or partitions.',
           zh: '请释放磁盘空间，或缩小恢复范围。',
         },
       }),
@@ -58,7 +58,7 @@ function nodeFindings({ offline, dataNodes, freeBytes }: Source, copies: number,
 }
 
 const badDirectory = finding.error('RESTORE-DIRECTORY', {
-  en: 'The temporary directory must be an absolute path outside the restore point. It cannot contain “..”, quotes or backslashes.',
+  en: 'The temporary directory must be an absolute path outside the restore point’s directory. The path cannot contain “..”, quotes or backslashes.',
   zh: '临时目录必须是恢复点之外的绝对路径，且不能包含“..”、引号或反斜杠。',
 });
 

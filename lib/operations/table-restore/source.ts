@@ -46,7 +46,7 @@ async function findPoint({ clusterId, sourceClusterId, pointId }: SourceInput) {
   if (!row) throw new AppError('NOT-FOUND', { en: 'There is no such restore point.', zh: '恢复点不存在。' });
   if (host) return { ...row, address: host.address };
   throw new AppError('RESTORE-HOST-REMOVED', {
-    en: 'The host that holds this restore point is no longer in Deck.',
+    en: 'The host that holds this restore point has been removed from Deck.',
     zh: '存放该恢复点的主机已从 Deck 中移除。',
     remedy: { en: 'Restore from an off-site copy.', zh: '请改从异地副本恢复。' },
   });

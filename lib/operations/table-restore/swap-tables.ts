@@ -15,10 +15,10 @@ type Swap = SwapArgs['tables'][number];
 
 function nameTaken(database: string, { name, staging }: Swap): AppError {
   return new AppError('RESTORE-NAME-TAKEN', {
-    en: `A client created ${database}/${name} during the restore. Deck did not replace it. The restored data is in the table ${staging}.`,
+    en: `A client created the table ${database}/${name} during the restore. Deck did not replace that table. The restored data is in the table ${staging}.`,
     zh: `恢复期间有客户端创建了 ${database}/${name}，Deck 未替换该表。恢复的数据位于表 ${staging}。`,
     remedy: {
-      en: 'Stop that client, and rename or drop its table. Then resume the run.',
+      en: 'Stop the client that created the conflicting table, and rename or drop that table. Then resume the run.',
       zh: '请停止该客户端，重命名或删除它创建的表，然后继续执行该任务。',
     },
   });
@@ -90,7 +90,7 @@ export const swapTables: Action<SwapArgs> = {
         await whenUnlocked(ctx, link, (session) => swap(session, target, table));
         const { name, replaced } = table;
         ctx.log({
-          en: `${target}/${name} now holds the restored data.${replaced ? ` The previous table is ${replaced}.` : ''}`,
+          en: `${target}/${name} now holds the restored data.${replaced ? ` The previous table was renamed to ${replaced}.` : ''}`,
           zh: `${target}/${name} 现为恢复后的数据。${replaced ? `原表已更名为 ${replaced}。` : ''}`,
         });
       }

@@ -62,7 +62,7 @@ export function rowsDiffer({ database, name }: TableName, differences: string[])
     zh: `${database}/${name} 的行数与预期不一致。`,
     seen: [...differences.slice(0, 10), ...more].join('\n'),
     remedy: {
-      en: 'Stop clients that write to this table, then resume the run. If it fails again, use another restore point.',
+      en: 'Stop clients that write to this table, then resume the run. If the run fails again, use another restore point.',
       zh: '请停止向该表写入的客户端，然后继续执行该任务。若再次失败，请改用其他恢复点。',
     },
   });

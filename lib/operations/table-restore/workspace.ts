@@ -64,7 +64,7 @@ function diskFull({ node, workspace }: WorkspaceArgs, seen: string): AppError {
     zh: `${node.address} 上 ${workspace} 所在的磁盘已满。未改动任何表。`,
     seen,
     remedy: {
-      en: 'Free up disk space and resume the run, or start again with another temporary directory.',
+      en: 'Free up disk space and resume the run, or start the restore again with another temporary directory.',
       zh: '请释放磁盘空间后继续执行该任务，或改用其他临时目录重新发起。',
     },
   });
@@ -76,7 +76,7 @@ function badCopy({ node }: WorkspaceArgs, seen: string): AppError {
     zh: `${node.address} 上的备份文件副本与恢复点不一致。未改动任何表。`,
     seen,
     remedy: {
-      en: 'Check that host’s disk, then resume the run.',
+      en: 'Check the disk of the host that received the backup files, then resume the run.',
       zh: '请检查该主机的磁盘，然后继续执行该任务。',
     },
   });
