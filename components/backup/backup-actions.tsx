@@ -20,7 +20,10 @@ export function BackupActions({ clusterId, id }: { clusterId: string; id: string
         <Button
           small
           busy={busy}
-          title={t({ en: 'Compare the hash of every file with the manifest', zh: '重新计算每个文件的哈希' })}
+          title={t({
+            en: 'Check every file in the backup against the hash recorded when the backup was taken',
+            zh: '重新计算每个文件的哈希',
+          })}
           onClick={() => begin('verify-backup', { clusterId, id, how: 'hashes' })}
         >
           {t({ en: 'Check', zh: '校验' })}
@@ -29,7 +32,7 @@ export function BackupActions({ clusterId, id }: { clusterId: string; id: string
           small
           busy={busy}
           title={t({
-            en: 'Restore to a temporary directory and compare the hashes there',
+            en: 'Restore the backup to a temporary directory and check the hashes of the restored files',
             zh: '恢复到临时目录并比对哈希',
           })}
           onClick={() => begin('verify-backup', { clusterId, id, how: 'proof' })}

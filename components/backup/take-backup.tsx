@@ -15,7 +15,7 @@ const modes: { mode: Mode; text: Text; help: Text }[] = [
     mode: 'running',
     text: { en: 'While the cluster runs', zh: '集群运行时备份' },
     help: {
-      en: 'No downtime, but each node is copied at a slightly different time. If a file changes during the copy, Deck copies it again, unless data was only appended. The backup fails if the file keeps changing.',
+      en: 'The cluster stays available, but each node’s files are copied at a slightly different time. If a file changes during the copy, Deck copies it again, unless data was only appended. The backup fails if the file keeps changing.',
       zh: '复制期间仅在末尾追加的文件照常保留；有其他变化则重新复制，始终变化则中止。每个节点自身一致，但各节点不是同一时刻。',
     },
   },
@@ -23,7 +23,7 @@ const modes: { mode: Mode; text: Text; help: Text }[] = [
     mode: 'stop',
     text: { en: 'Stop the cluster, back up, start it again', zh: '停止集群，备份后重新启动' },
     help: {
-      en: 'All nodes are consistent with each other. The cluster is unavailable during the backup.',
+      en: 'The backup captures all nodes at the same point in time. The cluster is unavailable during the backup.',
       zh: '各部分相互一致。备份期间集群不可用。',
     },
   },
@@ -31,7 +31,7 @@ const modes: { mode: Mode; text: Text; help: Text }[] = [
     mode: 'stopped',
     text: { en: 'The cluster is already stopped', zh: '集群已停止' },
     help: {
-      en: 'All nodes are consistent with each other. The backup fails if a node is running. The cluster stays stopped afterwards.',
+      en: 'The backup captures all nodes at the same point in time. The backup fails if a node is running. The cluster stays stopped afterwards.',
       zh: '各部分相互一致。有节点运行时拒绝执行；不会启动任何节点。',
     },
   },

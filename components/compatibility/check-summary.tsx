@@ -46,7 +46,7 @@ export function CheckSummary({ clusterId, last, warnings, mayCheck, check }: Pro
       <div className="flex flex-col gap-2 px-4 py-3">
         <p className="text-muted">
           {t({
-            en: 'Deck checks that the leader and one data node have the functions and result columns it needs. The check is read-only. The report contains no passwords, addresses or table data.',
+            en: 'Deck checks that the leader controller and one data node provide the DolphinDB functions that Deck calls, and that those functions return the expected columns. The check is read-only. The report contains no passwords, addresses or table data.',
             zh: 'Deck 在 leader 和一个数据节点上核对所需的函数及返回列。检查为只读操作，报告不含密码、地址和表数据。',
           })}
         </p>
@@ -63,7 +63,7 @@ export function CheckSummary({ clusterId, last, warnings, mayCheck, check }: Pro
         ) : (
           <p>
             {t({
-              en: 'This cluster has not been checked yet. An operator can run the check while the cluster is up.',
+              en: 'Deck has not checked its compatibility with this cluster yet. An operator can run the check while the cluster is up.',
               zh: '此集群尚未检查。集群运行时，操作员可以执行检查。',
             })}
           </p>

@@ -17,12 +17,12 @@ function confirmation({ listed, columns, unread }: FunctionResult): Text {
   if (columns) return { en: `${found.en}, result columns`, zh: `${found.zh}、返回列` };
   if (unread === 'NO-SAMPLE')
     return {
-      en: `${found.en}. The function has no data to return yet.`,
+      en: `${found.en}. The result columns were not checked, because the function has no data to return yet.`,
       zh: `${found.zh}。集群中暂无可供其返回的内容。`,
     };
   if (unread)
     return {
-      en: `${found.en}. The server rejected the read call (${unread}).`,
+      en: `${found.en}. The result columns were not checked, because the server rejected the read call (${unread}).`,
       zh: `${found.zh}。服务器拒绝了读取调用（${unread}）。`,
     };
   return found;

@@ -41,11 +41,11 @@ export function Findings({ data, onAgain }: Props) {
           </Link>{' '}
           {broken.canResume
             ? t({
-                en: 'You can resume the run, or apply the same licence again. Deck skips completed steps. You can also restore a saved file below.',
+                en: 'You can resume the run, or apply the same licence again. Deck skips completed steps. To return to an earlier licence, restore one of the saved licence files below.',
                 zh: '可在任务页继续执行。用同一授权许可再次更换会跳过已完成的部分，也可恢复下方保留的文件。',
               })
             : t({
-                en: 'You cannot resume this run because another run has since changed the cluster. Apply the same licence again, or restore a saved file below.',
+                en: 'You cannot resume this run because another run has since changed the cluster. Apply the same licence again, or restore one of the saved licence files below.',
                 zh: '此后已有其他任务更改了集群，无法继续执行。请用同一授权许可再次更换，或恢复下方保留的文件。',
               })}
         </Notice>

@@ -15,7 +15,7 @@ const files = {
     choose: { en: 'Choose a file…', zh: '选择文件…' },
     title: { en: 'Upload a zip', zh: '上传安装包' },
     about: {
-      en: 'Deck validates the file and copies it to the hosts when they need it, so the hosts need no internet access. You can also drop a file here.',
+      en: 'Deck validates the zip file and copies it to the hosts during a deployment or upgrade, so the hosts need no internet access. You can also drop a file here.',
       zh: 'Deck 会先检查文件内容，再分发到各主机。适用于无外网环境。也可将文件拖放到此处。',
     },
   },
@@ -24,7 +24,7 @@ const files = {
     choose: { en: 'Choose an image…', zh: '选择镜像文件…' },
     title: { en: 'Upload a saved image', zh: '上传导出的镜像' },
     about: {
-      en: 'A file exported with docker save. Deck copies it to the hosts and loads it there, so they need no registry.',
+      en: 'Upload an image file exported with docker save. Deck copies the file to the hosts and loads it into Docker, so the hosts need no image registry.',
       zh: 'docker save 导出的文件。Deck 将其分发到各主机并加载。适用于无镜像仓库的环境。',
     },
   },

@@ -21,21 +21,21 @@ const ways: Way[] = [
   {
     id: 'rolling',
     about: {
-      en: 'Deck upgrades one host at a time, the leader’s host last. The cluster stays available to clients that reconnect. Requires three controllers, replicas on other hosts and compatibility level 4 or 5. This method takes longer than upgrading all hosts at once. You can pause between hosts.',
+      en: 'Deck upgrades one host at a time, and the host of the leader controller last. The cluster stays available to clients that reconnect. This method requires at least three controllers and data replicas on other hosts. The two versions must also be able to run together (DolphinDB compatibility level 4 or 5). This method takes longer than upgrading all hosts at once. You can pause between hosts.',
       zh: '同上，但逐台主机升级，leader 所在主机最后，其余主机继续工作，支持重连的客户端可继续访问集群。要求至少三个控制节点、数据在其他主机上有副本，且版本兼容性等级为 4 或 5。可在主机之间暂停；总时间较长。',
     },
   },
   {
     id: 'script-offline',
     about: {
-      en: 'Deck copies the package and runs DolphinDB’s script on every host. The script unpacks and overwrites files while the cluster is stopped. If the script is interrupted, files stay partly replaced until it runs again.',
+      en: 'Deck copies the package and runs DolphinDB’s upgrade.sh script on every host. The script unpacks and overwrites files while the cluster is stopped. If the script is interrupted, the host has a mix of old and new files until the script runs again.',
       zh: 'Deck 分发安装包，并在每台主机上执行官方脚本。脚本在停机期间解压并直接覆盖文件：若中断，会留下部分替换的文件，需要重新执行。',
     },
   },
   {
     id: 'script-online',
     about: {
-      en: 'DolphinDB’s script downloads the package on every host while the cluster is stopped. Each host needs wget and internet access. Deck checks that the download exists before it stops anything.',
+      en: 'DolphinDB’s upgrade.sh script downloads the package on every host while the cluster is stopped. Each host needs wget and internet access. Before it stops any node, Deck checks that the package can be downloaded.',
       zh: '同上，但由各主机在停机期间自行从官网下载。每台主机需要 wget 并能访问外网；Deck 会在停机前确认该版本可下载。',
     },
   },

@@ -21,7 +21,7 @@ export function MixedNotice({ upgrade }: { upgrade: UpgradeView }) {
       title={t({ en: 'This cluster is running two versions', zh: '该集群中两个版本同时工作' })}
     >
       {t({
-        en: `${to} is on ${named('new')}. ${from} is still on ${named('old')}. Do not leave the cluster like this. Continue until every host has ${to}, or roll back to ${from}. A rollback stops the whole cluster.`,
+        en: `Version ${to} is on ${named('new')}. Version ${from} is still on ${named('old')}. Do not leave the cluster on two versions. Continue the upgrade until every host has ${to}, or roll back to ${from}. A rollback stops the whole cluster.`,
         zh: `${named('new', '、')} 为 ${to}，${named('old', '、')} 仍为 ${from}。该状态仅适用于升级期间：请继续直至所有主机均为 ${to}，或全部回退到 ${from}。回退会停止整个集群。`,
       })}
     </Notice>

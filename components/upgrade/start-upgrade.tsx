@@ -49,7 +49,7 @@ export function StartUpgrade({ view, mayOperate }: Props) {
         {fitting.length === 0 ? (
           <EmptyState title={t({ en: 'No newer package', zh: '没有更新的安装包' })}>
             {t({
-              en: `This cluster runs ${view.current}. Upload a newer package of the same build, or add a version for the hosts to download.`,
+              en: `This cluster runs ${view.current}. Upload a newer package of the same build (standard, ABI or JIT), or add a version for the hosts to download.`,
               zh: `该集群版本为 ${view.current}。请上传同一变体的更新安装包，或添加由主机下载的版本。`,
             })}
           </EmptyState>
@@ -57,7 +57,7 @@ export function StartUpgrade({ view, mayOperate }: Props) {
           <Form className="flex flex-wrap items-end gap-3 p-4" onSubmit={() => setChecks(checks + 1)}>
             <p className="w-full text-muted">
               {t({
-                en: `This cluster runs ${view.current}. An upgrade stops the nodes (all at once, or host by host), takes a backup, replaces the binaries and restarts the nodes. You can roll back until you finalize.`,
+                en: `This cluster runs ${view.current}. An upgrade stops the nodes (all at once, or host by host), takes a backup, replaces the binaries and restarts the nodes. You can roll back until you finalize the upgrade, which makes it permanent.`,
                 zh: `该集群版本为 ${view.current}。升级会停止节点（整个集群或逐台主机），备份后替换程序并重新启动；在您确认完成之前可以回退。`,
               })}
             </p>

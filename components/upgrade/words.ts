@@ -20,7 +20,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     text: { en: 'paused', zh: '已暂停' },
     tone: 'attention',
     lead: {
-      en: 'The upgrade is paused between hosts. All hosts are in service. Resume to upgrade the next one.',
+      en: 'The upgrade is paused between hosts. All hosts are in service. Resume to upgrade the next host.',
       zh: '任务已在下一台主机前暂停。所有主机均在正常服务；继续后将升级下一台主机。',
     },
   },
@@ -28,7 +28,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     text: { en: 'failed', zh: '失败' },
     tone: 'failed',
     lead: {
-      en: 'The upgrade stopped before it was complete and will not continue automatically. Resume it, roll it back or close it.',
+      en: 'The upgrade stopped before it was complete and will not continue automatically. Resume it, roll it back, or close it to leave the hosts as they are.',
       zh: '任务在升级完成前中止，不会自动继续。请继续执行、回退或强制结束。',
     },
   },
@@ -36,7 +36,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     text: { en: 'verified, not finalized', zh: '已验证，待确认' },
     tone: 'attention',
     lead: {
-      en: 'Every node runs the new version, all chunks are complete, and Deck wrote and read test data successfully. Test your applications now, then finalize or roll back.',
+      en: 'Every node runs the new version, all chunks are complete, and Deck wrote and read test data successfully. Test your applications now. Then finalize the upgrade to make it permanent, or roll back.',
       zh: '所有节点均为新版本，数据完整，读写正常。请验证您的业务，然后确认完成，或在仍可回退时回退。',
     },
   },
@@ -54,7 +54,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     text: { en: 'closed without rollback', zh: '已强制结束' },
     tone: 'stopped',
     lead: {
-      en: 'The upgrade was closed before it finished. Changes already made on the hosts were not undone.',
+      en: 'A user ended the upgrade before it was complete. Changes already made on the hosts were not undone.',
       zh: '升级已强制结束，各主机保持当时状态。',
     },
   },
@@ -67,7 +67,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     text: { en: 'rollback failed', zh: '回退失败' },
     tone: 'failed',
     lead: {
-      en: 'The rollback stopped before it was complete. The backup is unchanged, so you can continue the rollback. If you kept the current metadata and the nodes do not start, the old version may be unable to read that metadata. In that case, roll back again and clear “Keep the current metadata”. If nothing helps, an administrator can close the upgrade without rollback.',
+      en: 'The rollback stopped before it was complete. The backup is unchanged, so you can continue the rollback. If you chose “Keep the current metadata” and the nodes do not start, the old version may be unable to read that metadata. In that case, roll back again with that box cleared. If nothing helps, an administrator can close the upgrade without rollback, which leaves the hosts as they are.',
       zh: '回退未完成即中止。备份未受影响，请继续回退。如果保留了当前元数据且节点无法启动，旧版本可能无法读取该元数据，请取消勾选后再次回退。若仍无法继续，管理员可强制结束该升级。',
     },
   },

@@ -11,7 +11,7 @@ import type { CompatibilityReport } from './report';
 const NEVER_BLOCKED = ['deploy', 'start', 'stop', 'restore', 'upgrade-rollback'];
 
 const remedy: Text = {
-  en: 'See Upgrade › Compatibility. If the DolphinDB server has changed since the last compatibility check, run the check again there.',
+  en: 'For details, open Compatibility on the Upgrade page. If the DolphinDB server has changed since the last compatibility check, run the check again there.',
   zh: '详见“升级 › 兼容性”。如服务器已有变化，请在该页重新检查。',
 };
 
@@ -52,7 +52,7 @@ function newerArgumentFindings(report: CompatibilityReport | undefined, steps: P
     .filter(({ computeGroup, zone }) => (zone ? 7 : computeGroup ? 6 : 0) > most)
     .map(({ alias, zone }) =>
       finding.error('COMPAT-DISABLED', {
-        en: `This server cannot add ${alias} to a ${zone ? 'zone' : 'compute group'}: addNode accepts only ${most} arguments.`,
+        en: `This DolphinDB version cannot add ${alias} to a ${zone ? 'zone' : 'compute group'}, because its addNode function accepts only ${most} arguments.`,
         zh: `此服务器无法将 ${alias} 加入${zone ? '区域' : '计算组'}：addNode 最多接受 ${most} 个参数。`,
         alias,
         remedy: {

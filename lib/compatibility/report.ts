@@ -65,7 +65,7 @@ export function describeDifference(name: string, difference: Difference): Text {
       };
     case 'type':
       return {
-        en: `Column ${difference.column} of ${name} has the unexpected type ${difference.type}.`,
+        en: `Column ${difference.column} in the result of ${name} has the unexpected type ${difference.type}.`,
         zh: `${name} 的 ${difference.column} 列类型为 ${difference.type}，与预期不符。`,
       };
   }

@@ -17,7 +17,7 @@ export function occupied(address: string, dir: string, seen: string): AppError {
     zh: `${address} 上的目录 ${dir} 已被占用，且不属于本集群。未做任何改动。`,
     seen,
     remedy: {
-      en: 'Choose another installation directory, or empty this one if you no longer need its contents. If a cluster runs in this directory, you can take over that cluster on the Clusters page.',
+      en: 'Choose another installation directory, or empty this directory if you no longer need its contents. If a cluster runs in this directory, you can take over that cluster on the Clusters page to manage it with Deck.',
       zh: '请更换安装目录；若该目录已不再使用，请自行清空后重试。若其中有运行中的集群，可在“集群”页接管。',
     },
   });
@@ -69,7 +69,7 @@ function notWritable(address: string, dir: string, seen?: string): AppError {
     zh: `登录 ${address} 的用户无法创建或写入目录 ${dir}。`,
     seen,
     remedy: {
-      en: 'Create the directory for this user (mkdir, chown), choose a directory in the user’s home directory, or use a credential with sudo.',
+      en: 'Create the directory and make the SSH user its owner (mkdir, chown). You can also choose a directory in that user’s home directory, or use a credential with sudo.',
       zh: '请为该用户创建目录并授权（mkdir、chown），或改用其主目录下的路径，或使用具有 sudo 权限的凭据。',
     },
   });

@@ -66,10 +66,13 @@ export function toolsMissing(address: string, tools: string[]): AppError {
 /** Returns the error for a package built for another processor. */
 export function wrongArchitecture(address: string, machine: string, wanted: string): AppError {
   return new AppError('DEPLOY-ARCHITECTURE', {
-    en: `${address} is ${machine}, but the package is for ${wanted}.`,
+    en: `${address} has the ${machine} architecture, but the package is for ${wanted}.`,
     zh: `${address} 的架构为 ${machine}，而安装包适用于 ${wanted}。`,
     seen: machine,
-    remedy: { en: 'Choose the package for this architecture.', zh: '请选择与主机架构匹配的安装包。' },
+    remedy: {
+      en: 'Choose the package for the host’s CPU architecture.',
+      zh: '请选择与主机架构匹配的安装包。',
+    },
   });
 }
 
@@ -120,7 +123,7 @@ export async function portTaken(node: NodeArgs, owner: PortOwner): Promise<AppEr
     zh: `${address} 上为 ${alias} 规划的端口 ${port} 已被占用。${stranger?.text.zh ?? ''}`,
     seen: describeOwner(owner),
     remedy: stranger?.detail.remedy ?? {
-      en: 'Stop that process, or choose another port for the node.',
+      en: 'Stop the process that uses the port, or choose another port for the node.',
       zh: '请结束该进程，或为节点更换端口。',
     },
   });

@@ -56,7 +56,7 @@ export function inPlaceNote(
   if (lines.length === 0) return [];
   return [
     finding.warning(rule, {
-      en: 'Deck upgrades in place. The new version goes into the current directory, which keeps its name, and no symbolic link is switched.',
+      en: 'Deck upgrades in place: it installs the new version in the current directory. Deck does not rename the directory or point a symbolic link at a new directory.',
       zh: 'Deck 采用原地升级：新版本写入当前目录，目录名保持不变，也不会切换符号链接。',
       seen: lines.join('\n'),
       why: {
@@ -64,7 +64,7 @@ export function inPlaceNote(
         zh: '升级后，目录名中的版本号将与实际版本不符，该目录中也不再是旧版本。',
       },
       remedy: {
-        en: 'To return to the old version, roll back on the Upgrade page. Do not switch a symbolic link to the installation by hand while Deck manages the cluster.',
+        en: 'To return to the old version, roll back on the Upgrade page. While Deck manages the cluster, do not point the installation’s symbolic link at another directory by hand.',
         zh: '如需回退，请在“升级”页操作。Deck 管理该集群期间，请勿手工切换链接。',
       },
     }),

@@ -131,7 +131,7 @@ export function parseLicence(bytes: Uint8Array): Licence {
     throw refuse(
       'FIELDS',
       {
-        en: 'The first line of the licence does not have the expected fields: date, memory, cores, nodes, client.',
+        en: 'The first line of the licence does not have the expected fields: expiry date, memory, cores, nodes and customer name.',
         zh: '授权许可首行缺少应有的字段：到期日、内存、核数、节点数、客户名。',
       },
       `${line.split(',').length} fields`,

@@ -24,7 +24,7 @@ export function parseImageName(name: string): ImageName {
     zh: '无法从镜像标签识别版本。',
     seen: name.slice(0, 300),
     remedy: {
-      en: 'Use a tag like v3.00.5. For your own image, add such a tag with the docker tag command.',
+      en: 'Use an image tag like v3.00.5. If you built the image yourself, add such a tag with the docker tag command.',
       zh: '请使用形如 v3.00.5 的标签；自有镜像可用 docker tag 添加标签。',
     },
   });

@@ -77,11 +77,11 @@ const refusals = {
   },
   ARCH: {
     text: {
-      en: 'The file name and the binary in the archive are for different architectures.',
+      en: 'The package’s file name states one CPU architecture, but the binary inside the package is built for another.',
       zh: '文件名与压缩包内程序的处理器架构不一致。',
     },
     remedy: {
-      en: 'Restore the original file name. Linux64 means x86-64, and ARM64 means aarch64.',
+      en: 'Restore the original file name. In package names, Linux64 means x86-64 and ARM64 means aarch64.',
       zh: '请恢复官方文件名：Linux64 对应 x86-64，ARM64 对应 aarch64。',
     },
   },

@@ -61,7 +61,9 @@ export async function savePolicy(
   try {
     return await db().$transaction(async (tx) => {
       if (data.offsiteTargetId && !(await tx.offsiteTarget.count({ where: { id: data.offsiteTargetId } })))
-        throw invalid({ offsiteTargetId: { en: 'This target no longer exists.', zh: '该目标已不存在。' } });
+        throw invalid({
+          offsiteTargetId: { en: 'This off-site target no longer exists.', zh: '该异地存储目标已不存在。' },
+        });
       const { id } = before
         ? await tx.backupPolicy.update({ where: { id: before.id }, data })
         : await tx.backupPolicy.create({ data: { ...data, clusterId, createdBy: actor.userName } });
@@ -87,7 +89,7 @@ export async function deletePolicy(clusterId: string, policyId: string, actor: A
     });
     if ((await tx.run.count({ where: { id: lastRunId ?? '', status: { in: activeStatuses } } })) > 0) {
       throw new AppError('BACKUP-POLICY-BUSY', {
-        en: 'A backup of this policy is running. Wait for it to finish, or cancel it.',
+        en: 'This policy is running a backup. Wait for the backup to finish, or cancel it.',
         zh: '该策略的备份正在执行，请等待其结束或取消该任务。',
       });
     }

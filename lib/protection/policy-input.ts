@@ -38,7 +38,7 @@ const TEMPORARY = /^\/(dev|proc|sys|run)(\/|$)/;
 const LIMITS = { keepDaily: 366, keepWeekly: 520, keepMonthly: 360 } as const;
 
 const badSchedule: Text = {
-  en: 'Enter five cron fields that match at least one date, such as 30 2 * * *.',
+  en: 'Enter a five-field cron expression that matches at least one date, such as 30 2 * * *.',
   zh: '请输入能匹配到日期的五段式 cron 表达式，例如 30 2 * * *。',
 };
 

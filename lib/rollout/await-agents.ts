@@ -19,11 +19,11 @@ export function offline(view: LeaderView, nodes: NodeArgs[]): NodeArgs[] {
 function agentsOffline(missing: NodeArgs[], seen: string): AppError {
   const names = missing.map(({ alias, address }) => `${alias} (${address})`).join(', ');
   return new AppError('DEPLOY-AGENT-OFFLINE', {
-    en: `The leader does not report these agents as online: ${names}.`,
+    en: `The leader controller does not report these agents as online: ${names}.`,
     zh: `leader 未检测到以下代理节点在线：${names}。`,
     seen,
     remedy: {
-      en: 'Check that the localSite and sites parameters in agent.cfg match cluster.nodes, and that the hosts can reach each other. If UDP is blocked, set lanCluster=0.',
+      en: 'Check that the localSite and sites parameters in agent.cfg match the addresses in cluster.nodes, and that the hosts can reach each other. If UDP is blocked, set lanCluster=0 so that heartbeats use TCP.',
       zh: '请检查 agent.cfg 的 localSite、sites 与 cluster.nodes 是否一致，主机间网络是否互通，UDP 受限时请设置 lanCluster=0。',
     },
   });

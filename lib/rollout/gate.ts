@@ -164,11 +164,11 @@ function closedError({ leaving }: GateArgs, seen: Text): AppError {
 function loneError({ leaving }: GateArgs, seen: Text): AppError {
   const data = namesOf(leaving.filter(({ role }) => role === 'datanode'));
   return new AppError('ROLLING-LAST-REPLICA', {
-    en: `Some data is stored only on ${data} and would be unavailable during the stop. Waiting will not create another replica.`,
+    en: `Some data is stored only on ${data} and would be unavailable during the stop. Waiting will not help, because the cluster is not creating another replica of that data.`,
     zh: `部分数据仅存于 ${data}：停止期间无法读写这些数据，继续等待也不会改变。`,
     seen: seen.en,
     remedy: {
-      en: 'Add a replica of that data and resume. If this run is a restart, you can instead restart the remaining nodes from Overview and confirm the downtime. If this run is an upgrade, you can instead roll back.',
+      en: 'Add a second replica of the affected data, then resume the run. If this run is a restart, you can instead restart the remaining nodes from the Overview page and confirm the downtime. If this run is an upgrade, you can instead roll back.',
       zh: '请为这些数据增加副本后继续执行。若为重启，也可在集群概览页对剩余节点重新发起滚动重启，并输入指定内容确认接受；若为升级，可以回退。',
     },
   });

@@ -14,18 +14,18 @@ const notice = (applies: boolean, rule: string, message: Text): Finding[] =>
 function restartNotice({ restart, restartUnknown }: OperateFacts): Finding[] {
   if (restartUnknown)
     return notice(true, 'OPERATE-INTERVAL', {
-      en: 'Deck could not read datanodeRestartInterval. If that parameter is set, the leader may restart stopped nodes.',
+      en: 'Deck could not read datanodeRestartInterval. If that parameter is set, the leader controller may restart stopped nodes.',
       zh: '无法读取 datanodeRestartInterval。如已设置，leader 可能自动重启已停止的节点。',
     });
   if (!restart || restart.seconds <= 0) return [];
   const { seconds, level } = restart;
   return [
     ...notice(level === 'OFFLINE', 'OPERATE-INTERVAL', {
-      en: `Because datanodeRestartInterval is set, the leader restarts a stopped node after ${seconds} s (restart level OFFLINE). Set this parameter to 0 during maintenance.`,
+      en: `Because datanodeRestartInterval is set and the restart level is OFFLINE, the leader controller restarts a stopped node after ${seconds} s, even if you stopped the node on purpose. Set datanodeRestartInterval to 0 during maintenance.`,
       zh: `datanodeRestartInterval 已生效（级别 OFFLINE）：节点停止 ${seconds} 秒后 leader 会自动重新启动它。维护期间请将其设为 0。`,
     }),
     ...notice(level !== 'OFFLINE', 'OPERATE-INTERVAL', {
-      en: `datanodeRestartInterval is set (${seconds} s, level CRASH). If you stop a node through the leader, the node stays stopped. If a node exits in any other way, the leader restarts that node.`,
+      en: `Automatic restart after a crash is on (datanodeRestartInterval is ${seconds} s, level CRASH). If you stop a node through the leader controller, the node stays stopped. If a node exits in any other way, the leader controller restarts that node.`,
       zh: `datanodeRestartInterval 已生效（${seconds} 秒，级别 CRASH）：通过 leader 停止的节点不会被自动启动，以其他方式退出的节点会被重新启动。`,
     }),
   ];
@@ -34,7 +34,7 @@ function restartNotice({ restart, restartUnknown }: OperateFacts): Finding[] {
 function leaderNotice(away: NodeArgs[], { leader }: OperateFacts): Finding[] {
   const leaves = away.some(({ alias }) => alias === leader);
   return notice(leaves, 'OPERATE-LEADER', {
-    en: `${leader} is the leader. When the leader stops, the other controllers take 8 to 16 s to elect a new one. During the election, clients cannot write and no node can be started.`,
+    en: `${leader} is the leader controller. When it stops, the other controllers take 8 to 16 s to elect a new leader. During the election, clients cannot write and no node can be started.`,
     zh: `${leader} 是当前 leader：停止后其余控制节点需 8～16 秒重新选举，期间无法写入，也无法启动节点。`,
   });
 }
@@ -46,7 +46,7 @@ function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
   const long = operation === 'stop';
   return [
     ...notice(data.length > 0, 'OPERATE-AWAY', {
-      en: `Clients connected to ${namesOf(data)} will be disconnected. Creating partitions requires at least dfsReplicationFactor online data nodes.`,
+      en: `Clients connected to ${namesOf(data)} will be disconnected. New partitions can be created only while the number of online data nodes is at least the replication factor (dfsReplicationFactor).`,
       zh: `连接到 ${namesOf(data)} 的客户端会断开；在线数据节点数不少于 dfsReplicationFactor 时才能写入新分区。`,
     }),
     ...notice(compute.length > 0, 'OPERATE-AWAY', {
@@ -54,7 +54,7 @@ function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
       zh: `正在 ${namesOf(compute)} 上执行的查询会报错终止。`,
     }),
     ...notice(agents.length > 0, 'OPERATE-AWAY', {
-      en: `${long ? 'Without' : 'During the restart of'} ${namesOf(agents)}, the leader cannot start or stop nodes on the same hosts. Those nodes keep running.`,
+      en: `${long ? 'Without' : 'During the restart of'} ${namesOf(agents)}, the leader controller cannot start or stop nodes on the same hosts, because it does so through the agents. Those nodes keep running.`,
       zh: `${namesOf(agents)} ${long ? '停止后' : '重启期间'}，leader 无法启停这些主机上的节点；节点本身继续运行。`,
     }),
   ];
@@ -62,7 +62,7 @@ function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
 
 /** Shown when Deck could not check for other replicas. */
 const loneUnknown: Text = {
-  en: 'Deck could not check with the leader whether other nodes hold replicas of the data.',
+  en: 'Deck could not check with the leader controller whether the data on the nodes to be stopped has replicas on other nodes.',
   zh: '无法向 leader 确认其他节点是否持有数据副本。',
 };
 

@@ -18,7 +18,7 @@ async function prove(ctx: HostContext, node: NodeArgs, until: number): Promise<v
     throw startError(node, last.state === 'gone' ? 'gone' : 'silent', await collectEvidence(ctx, node));
   const { pid } = proven.process;
   ctx.log({
-    en: `${node.alias}: process ${pid}, port ${node.port} answers${proven.marked ? ', start marker in the log' : ''}`,
+    en: `${node.alias}: process ${pid}, port ${node.port} answers${proven.marked ? ', startup message in the log' : ''}`,
     zh: `${node.alias}：进程 ${pid}，端口 ${node.port} 已应答${proven.marked ? '，日志中有启动标记' : ''}`,
   });
 }

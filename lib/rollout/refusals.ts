@@ -38,7 +38,7 @@ export function loneRefusal(away: { alias: string }[], lone: { count: number; ex
     accept: 'word',
     ...(only && more.length === 0 && { alias: only.alias }),
     remedy: {
-      en: 'First start the nodes that hold the other replicas. To accept the downtime instead, type the name shown below.',
+      en: 'First start the nodes that hold the other replicas of this data. To accept that the data will be unavailable instead, type the name shown below.',
       zh: '请先启动其他副本所在的节点；若确认接受，请输入指定内容。',
     },
   });
@@ -57,7 +57,7 @@ export function wholeRefusal(clusterName: string): Finding {
 /** Returns the refusal for a start whose agents are down. */
 export function agentRefusal(nodes: NodeArgs[], agents: NodeArgs[]): Finding {
   return finding.error('OPERATE-AGENT-DOWN', {
-    en: `${namesOf(nodes)} cannot be started without a running agent on ${agents.map(({ address }) => address).join(', ')}. The leader reports ${namesOf(agents)} as offline.`,
+    en: `${namesOf(nodes)} cannot be started without a running agent on ${agents.map(({ address }) => address).join(', ')}. The leader controller reports ${namesOf(agents)} as offline.`,
     zh: `无法启动 ${namesOf(nodes)}：leader 未检测到负责启动的代理节点 ${namesOf(agents)}（${agents.map(({ address }) => address).join('、')}）。`,
     remedy: { en: 'Start the agents first.', zh: '请先启动代理节点。' },
     fix: 'start-agents',
@@ -67,7 +67,7 @@ export function agentRefusal(nodes: NodeArgs[], agents: NodeArgs[]): Finding {
 /** Returns the refusal for nodes that only a leader could start. */
 export function leaderRefusal(nodes: NodeArgs[], up: number, total: number): Finding {
   return finding.error('OPERATE-NO-LEADER', {
-    en: `${namesOf(nodes)} cannot be started because there is no leader. Controllers responding: ${up} of ${total}.`,
+    en: `${namesOf(nodes)} cannot be started because there is no leader controller. Controllers responding: ${up} of ${total}.`,
     zh: `无法启动 ${namesOf(nodes)}：当前没有 leader，${total} 个控制节点中有 ${up} 个应答。`,
     remedy: {
       en: 'Start the controllers first, or start the whole cluster.',
@@ -81,7 +81,7 @@ export function rollingRefusal(nodes: NodeArgs[], up: number, total: number): Fi
   return {
     ...leaderRefusal(nodes, up, total),
     message: {
-      en: `A rolling restart needs a leader. Controllers responding: ${up} of ${total}.`,
+      en: `A rolling restart needs a leader controller, but the cluster has none. Controllers responding: ${up} of ${total}.`,
       zh: `滚动重启需要 leader：${total} 个控制节点中有 ${up} 个应答。`,
     },
   };

@@ -63,7 +63,7 @@ function limitFindings(
   const above = limitsAbove(limits, allowed);
   if (above.length === 0) return [];
   const text = {
-    en: `${node.alias} would start with lower resource limits than before, because ${login.user} is not allowed to raise the limits on ${node.address}.`,
+    en: `${node.alias} would start with lower resource limits (ulimit) than before, because ${login.user} is not allowed to raise the limits on ${node.address}.`,
     zh: `${node.alias} 启动后的资源限制会低于原值：${login.user} 无权在 ${node.address} 上调高这些限制。`,
     ...about(node),
     seen: above.map((name) => `${name}: ${limits[name]?.[1]} > ${allowed[name]?.[1]}`).join('\n'),

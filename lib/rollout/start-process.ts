@@ -61,7 +61,7 @@ async function waitUntilProven(
   if (outcome?.state === 'proven') {
     const { pid } = outcome.process;
     return ctx.log({
-      en: `${node.alias}: process ${pid}, port ${node.port} answers, ${outcome.marked ? 'start marker in the log' : 'no start marker, but it has answered for a while'}`,
+      en: `${node.alias}: process ${pid}, port ${node.port} answers, ${outcome.marked ? 'startup message in the log' : 'no startup message in the log, but the port has answered for a while'}`,
       zh: `${node.alias}：进程 ${pid}，端口 ${node.port} 已应答，${outcome.marked ? '日志中有启动标记' : '日志中无启动标记，但已持续应答'}`,
     });
   }

@@ -27,7 +27,7 @@ export function hiddenProcess(node: NodeArgs): Finding {
     zh: `${node.alias} 正在 ${node.address} 上运行，但 Deck 无法访问其进程，该进程可能属于其他用户。`,
     ...about(node),
     remedy: {
-      en: 'Give the host a credential of the user who runs DolphinDB, or one with sudo.',
+      en: 'Give the host an SSH credential for the user who runs DolphinDB, or a credential with sudo.',
       zh: '请为该主机配置 DolphinDB 运行用户的凭据，或具有 sudo 权限的凭据。',
     },
   });
@@ -47,7 +47,7 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
   if (!supervision.reachable)
     return blocker(
       {
-        en: 'Deck cannot control supervisord with supervisorctl, so supervisord would restart the node.',
+        en: 'Deck cannot use supervisorctl on this host. If Deck stopped the node directly, supervisord would restart the node.',
         zh: 'Deck 无法通过 supervisorctl 控制它，节点停止后会被重新拉起。',
       },
       {
@@ -60,7 +60,7 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
   if (siblings.length > 0)
     return blocker(
       {
-        en: `That supervisord program also runs ${namesIn(siblings)}, so the nodes cannot be stopped separately.`,
+        en: `The same [program] section in supervisord also runs ${namesIn(siblings)}, so the nodes cannot be stopped separately.`,
         zh: `该程序还运行着 ${namesIn(siblings)}，无法单独停止。`,
       },
       {
@@ -74,10 +74,13 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
   if (hit.length > 0)
     return blocker(
       {
-        en: `With stopasgroup=true, stopping that supervisord program also stops ${namesIn(hit)}.`,
+        en: `Because stopasgroup=true is set in supervisord, stopping this node also stops ${namesIn(hit)}.`,
         zh: `由于 stopasgroup=true，停止它会同时停止 ${namesIn(hit)}。`,
       },
-      { en: 'Stop or restart those nodes together with this node.', zh: '请将这些节点与其一并停止或重启。' },
+      {
+        en: 'Include the nodes that supervisord would also stop when you stop or restart this node.',
+        zh: '请将这些节点与其一并停止或重启。',
+      },
     );
   if (!/^(TERM|INT|15|2)$/.test(stopSignal))
     return blocker(
@@ -85,7 +88,10 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
         en: `supervisord stops the node with SIG${stopSignal}, which skips the safe shutdown.`,
         zh: `它使用 SIG${stopSignal} 停止节点，会跳过安全关机流程。`,
       },
-      { en: 'Set stopsignal=TERM for the program.', zh: '请为该程序设置 stopsignal=TERM。' },
+      {
+        en: 'Set stopsignal=TERM in the node’s [program] section of the supervisord configuration.',
+        zh: '请为该程序设置 stopsignal=TERM。',
+      },
     );
   return [];
 }
@@ -100,7 +106,7 @@ function restarterBlockers(node: NodeArgs, { table, pid, loop, unit, supervision
       zh: `${node.address} 上的 ${parent.name}（进程 ${parent.pid}）会在 ${node.alias} 退出后将其重新拉起。`,
       ...about(node),
       remedy: {
-        en: 'Stop that watchdog without stopping the node, then try again. You can replace it with a systemd unit or supervisord.',
+        en: 'Stop the watchdog process that restarts the node, but leave the node running. Then try again. You can replace the watchdog with a systemd unit or supervisord.',
         zh: '请在不停止节点的前提下结束该守护进程后重试。可改用 systemd 服务或 supervisord。',
       },
     }),
@@ -136,7 +142,7 @@ export function stopNotes(node: NodeArgs, { unit, supervision }: Inspection): Fi
         zh: `${address} 上的 ${unit.unit} 不只运行 ${alias}，Deck 仅停止该进程。在整个服务重启之前，systemd 不会在 ${alias} 崩溃后将其拉起。`,
       }
     : {
-        en: `Deck stops ${alias} with SIGTERM and skips the ExecStop and KillMode of ${unit.unit}, so no other process is affected. The unit file is not changed.`,
+        en: `Deck stops ${alias} with SIGTERM and bypasses the ExecStop and KillMode settings of ${unit.unit}, so no other process is affected. The unit file is not changed.`,
         zh: `Deck 使用 SIGTERM 停止 ${alias}，并跳过 ${unit.unit} 的 ExecStop 和 KillMode，因此不影响其他进程。单元文件不会被修改。`,
       };
   return [finding.info('LAUNCH-UNIT', { ...text, ...about(node) })];

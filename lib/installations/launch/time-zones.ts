@@ -30,7 +30,7 @@ export function timeZoneFindings(nodes: { alias: string; offset: string | undefi
         .map(([offset, all]) => `UTC${offset}: ${all.map(({ alias }) => alias).join(', ')}`)
         .join('\n'),
       remedy: {
-        en: 'Set the same TZ for every controller and agent, and restart them from their scripts or units. Then restart the data and compute nodes, which inherit TZ from their agent.',
+        en: 'Set the same TZ environment variable for every controller and agent, and restart them with their start scripts or systemd units. Then restart the data and compute nodes, which inherit TZ from their agent.',
         zh: '请为所有控制节点和代理节点设置相同的 TZ，并通过其脚本或服务重启；然后重启数据节点和计算节点，它们会继承代理节点的时区。',
       },
     }),

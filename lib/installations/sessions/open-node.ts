@@ -48,14 +48,14 @@ function stranger(node: NodeArgs, found: Said, cluster: string | undefined): Ddb
         zh: `${at} 属于集群 ${cluster}，不是本集群的 ${node.alias}。`,
       }
     : {
-        en: `Another DolphinDB node answers at ${at}, not ${node.alias} of this cluster.`,
+        en: `Another DolphinDB node answers at ${at}, where Deck expected ${node.alias} of this cluster.`,
         zh: `${at} 上应答的是另一个 DolphinDB 节点，不是本集群的 ${node.alias}。`,
       };
   return new DdbError('DDB-OTHER-NODE', {
     ...text,
     seen: `getNodeAlias(): ${found.alias}, getHomeDir(): ${found.home ?? '?'}; ${node.alias}: ${node.dir}`,
     remedy: {
-      en: `Deck will not read from or change that node. Stop it before you start this cluster, or give ${node.alias} another port.`,
+      en: `Deck will not read from or change the other node that uses this port. Stop that node before you start this cluster, or give ${node.alias} another port.`,
       zh: `Deck 不会读取或修改该节点。请先停止该节点再启动本集群，或为 ${node.alias} 更换端口。`,
     },
   });
@@ -68,7 +68,7 @@ function unproven(node: NodeArgs): DdbError {
     zh: `无法确认 ${at} 上的节点是否为本集群的 ${node.alias}。`,
     seen: 'getHomeDir(): no answer for guests; SSH: no answer',
     remedy: {
-      en: 'Deck needs SSH to identify the process on that port. Check on the Hosts page why the host cannot be reached.',
+      en: 'Deck needs SSH to identify the process on the node’s port. Check on the Hosts page why the host cannot be reached.',
       zh: 'Deck 需通过 SSH 查看占用该端口的进程：请在“主机”页检查 SSH 无法连接的原因。',
     },
   });

@@ -23,9 +23,12 @@ export async function neededBy(id: string): Promise<Finding[]> {
   const { fromVersion, toVersion } = upgrade;
   return [
     finding.error('BACKUP-NEEDED', {
-      en: `The upgrade from ${fromVersion} to ${toVersion} is not finalized: a rollback would need this backup.`,
+      en: `You can still roll back the upgrade from ${fromVersion} to ${toVersion}, because it is not finalized. A rollback would need this backup.`,
       zh: `从 ${fromVersion} 到 ${toVersion} 的升级尚未确认完成，回退需要该备份。`,
-      remedy: { en: 'Finalize the upgrade or roll it back first.', zh: '请先确认完成升级，或执行回退。' },
+      remedy: {
+        en: 'First finalize the upgrade to make it permanent, or roll it back.',
+        zh: '请先确认完成升级，或执行回退。',
+      },
     }),
   ];
 }

@@ -44,7 +44,7 @@ export async function backupPreflight(
       host,
       seen: unreadable.slice(0, 10).join('\n'),
       remedy: {
-        en: 'Give this user read permission, or switch the host to a credential of the files’ owner.',
+        en: 'Give the SSH user permission to read the files, or change the host’s credential so that Deck logs in as the files’ owner.',
         zh: '请为该用户授予读权限，或为该主机改用文件属主的凭据。',
       },
     }),

@@ -44,7 +44,7 @@ export function chosenParts(
   const lost = wanted.filter(({ key }) => !own.some((item) => item.key === key));
   if (moved.length + lost.length === 0) return own;
   throw new AppError('BACKUP-PLACES', {
-    en: `The backup on ${address} does not match the configuration. Either directories have changed since the backup was taken, or part of the backup is missing.`,
+    en: `The backup on ${address} does not match the configuration that the cluster uses now. Either a directory path has changed since the backup was taken, or part of the backup is missing.`,
     zh: `${address} 上的备份与当前配置不符：备份后目录有改动，或备份缺少所需内容。`,
     seen: [
       ...moved.map(({ key, path }) => `${key}: ${path} -> ${locations.get(key) ?? '-'}`),

@@ -51,7 +51,7 @@ function otherNodes({ cluster, facts: { backup } }: It): Finding[] {
       en: `The cluster’s hosts have changed since the backup was taken: ${hosts}.`,
       zh: `集群的主机与备份时不同：${hosts}。`,
       remedy: {
-        en: 'Choose a newer backup, or revert the host change first.',
+        en: 'Choose a backup that was taken after the cluster’s hosts changed, or first change the cluster back to its earlier hosts.',
         zh: '请选择主机变更之后的备份，或先撤销主机变更。',
       },
     }),
@@ -80,13 +80,13 @@ function losses({ cluster: { name }, facts: { backup } }: It): Finding[] {
     zh: `集群将丢失 ${at} UTC 之后的全部变更：数据、表、账户、权限和作业。`,
     accept: 'word',
     why: {
-      en: 'A backup holds metadata, not rows. Rows written after the backup stay on disk, but the restored metadata does not refer to them.',
+      en: 'This backup contains metadata, not table rows. Rows written after the backup remain on disk, but the cluster cannot find them with the restored metadata.',
       zh: '备份只含元数据，不含数据行。此后写入的数据仍在文件中，但较旧的元数据不认识它们。',
     },
     remedy: typeName(name),
   });
   const apart = finding.warning('RESTORE-MOMENTS', {
-    en: 'This backup was taken while the cluster was running. Each node was copied at a slightly different time, so chunks that were being written during the backup may be missing.',
+    en: 'This backup was taken while the cluster was running. Each node’s files were copied at a slightly different time, so chunks that were being written during the backup may be missing.',
     zh: '该备份在集群运行时创建：各节点不是同一时刻，当时正在写入的 chunk 可能缺失。',
     accept: 'read',
   });
@@ -104,7 +104,7 @@ function validate(it: It): Finding[] {
     remedy: typeName(cluster.name),
   });
   const drift = finding.info('RESTORE-DRIFT', {
-    en: 'Settings that were changed after the backup will appear under Config → Drift, where you can apply them again.',
+    en: 'Settings that were changed after the backup will be listed on the Config page under Drift, where you can apply them again.',
     zh: '此后修改过的参数会出现在“配置 → 配置漂移”中，可在那里重新应用。',
   });
   const damaged = finding.error('BACKUP-DAMAGED', {

@@ -4,7 +4,7 @@ import type { LicencePrediction } from './predict';
 import type { ClusterLicences } from './view';
 
 const reason = {
-  en: 'This node uses the licence in its image. A container picks up a licence file only when it starts.',
+  en: 'This node uses the licence built into its container image. The node can switch to a licence file on the host only when its container starts.',
   zh: '该节点使用镜像自带的授权许可，容器仅在启动时读取文件。',
 };
 
@@ -40,7 +40,7 @@ export function oneByOneFindings(
   if (waiting.length === 0) return [];
   return [
     finding.error('LICENCE-IMAGE', {
-      en: 'These nodes use the licence in their image, and would keep that licence after a rolling restart.',
+      en: 'These nodes use the licence built into their container image, and would still use that licence after a rolling restart.',
       zh: '这些节点使用镜像自带的授权许可，逐个重启后仍会沿用。',
       alias: waiting.map(({ alias }) => alias).join(', '),
       remedy: { en: 'Choose to restart the whole cluster.', zh: '请选择重启整个集群。' },

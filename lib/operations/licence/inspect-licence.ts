@@ -17,7 +17,7 @@ function refused(text: Text, seen: string): AppError {
     ...text,
     seen,
     remedy: {
-      en: 'Nothing was replaced. Check the file with DolphinDB support, then start the replacement again.',
+      en: 'Nothing was replaced. Ask DolphinDB support to check the licence file, then replace the licence again.',
       zh: '尚未替换任何文件。请与 DolphinDB 官方确认该文件后重新更换。',
     },
   });
@@ -51,7 +51,7 @@ function compare({ node, terms, online }: InspectLicenceArgs, found: LoadedLicen
   if (!sameTerms(found, terms))
     throw refused(
       {
-        en: `${node.alias} and Deck read different terms from the same licence.`,
+        en: `The licence terms that ${node.alias} read from the new licence file differ from the terms that Deck read from that file.`,
         zh: `${node.alias} 读到的授权内容与预期不同。`,
       },
       seen,
@@ -59,7 +59,7 @@ function compare({ node, terms, online }: InspectLicenceArgs, found: LoadedLicen
   if (online && found.authorization !== terms.authorization)
     throw refused(
       {
-        en: `The licence type is ${found.authorization}, not ${terms.authorization}, so it cannot be loaded online.`,
+        en: `The licence type is ${found.authorization}, not ${terms.authorization}, so the licence cannot be loaded without a restart.`,
         zh: `授权类型为 ${found.authorization} 而非 ${terms.authorization}，无法在线更新。`,
       },
       seen,

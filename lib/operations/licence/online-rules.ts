@@ -26,7 +26,7 @@ export function onlineObstacles(loaded: LicenceTerms, candidate: LicenceTerms): 
     });
   else if (!online.has(candidate.authorization))
     found.push({
-      en: `Licences of type “${show(candidate.authorization)}” cannot be updated online`,
+      en: `Licences of type “${show(candidate.authorization)}” cannot be updated online (without a restart)`,
       zh: `“${show(candidate.authorization)}”类型的授权许可不支持在线更新`,
     });
   for (const { of, what } of limits) {

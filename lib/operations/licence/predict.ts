@@ -56,7 +56,7 @@ function tooFewNodes({ maxNodes }: LicenceTerms, nodes: PredictedNode[]): Findin
   const count = nodes.filter(({ role }) => role !== 'agent').length;
   if (count <= limitOf(maxNodes)) return [];
   const text = {
-    en: `The licence allows ${maxNodes} ${maxNodes === 1 ? 'node' : 'nodes'}, but the cluster has ${count} (agents do not count).`,
+    en: `The licence allows ${maxNodes} ${maxNodes === 1 ? 'node' : 'nodes'}, but the cluster has ${count} (not including agents).`,
     zh: `授权许可仅允许 ${maxNodes} 个节点，集群有 ${count} 个（不含代理节点）。`,
   };
   return [finding.error('LICENCE-NODES', { ...text, remedy: other })];

@@ -65,7 +65,7 @@ function validate({ cluster: { name }, facts: { view, hosts } }: It): Finding[] 
         zh: '各主机保持现状，Deck 不再提供继续或回退。',
       },
       {
-        en: 'Use this only if you can neither resume nor roll back, for example because a host is permanently lost. Deck unblocks all other operations, but does not restore, replace or start anything. You must then bring all nodes to the same version, for example by removing the lost host and upgrading again. The hosts keep their backups and any files that were moved aside.',
+        en: 'Close the upgrade only if you can neither resume it nor roll it back, for example because a host is permanently lost. Deck then allows other operations on the cluster again, but does not restore, replace or start anything. You must then bring all nodes to the same version, for example by removing the lost host and upgrading again. The backups and any files that the upgrade moved aside remain on the hosts.',
         zh: '用于既不能继续也不能回退的升级，例如主机已永久丢失。不会恢复、替换或启动任何内容，其他操作重新可用。请自行确保所有节点版本一致，例如移除丢失的主机后重新升级。备份和移走的旧文件仍保留在主机上。',
       },
     ),
@@ -120,7 +120,7 @@ export const end: Operation<OfUpgrade, Facts, EndHost[]> = {
     const { upgrade, view, hosts } = facts;
     if (!view.untouched && actor.role !== 'administrator')
       throw new AppError('AUTH-FORBIDDEN', {
-        en: 'This upgrade has already changed hosts, so only an administrator can close it without rollback.',
+        en: 'This upgrade has already changed files or nodes on the hosts, so only an administrator can end it without a rollback.',
         zh: '主机已有改动：仅管理员可强制结束该升级。',
       });
     await changeUpgrade(tx, upgrade, { endedBy: actor.userName });

@@ -78,7 +78,7 @@ export const upgradeGuard: RunGuard = {
 
 function over(): AppError {
   return new AppError('UPGRADE-OVER', {
-    en: 'This run belongs to an upgrade that has been finalized, rolled back or closed.',
+    en: 'This run belongs to an upgrade that has already ended. The upgrade was made permanent, rolled back or abandoned.',
     zh: '该任务所属的升级已结束（已确认完成、已回退或已强制结束）。',
     remedy: {
       en: 'You can no longer resume this run. To change the version again, start a new upgrade on the Upgrade page.',
@@ -111,8 +111,11 @@ function unfinished(to: string): AppError {
 
 function notFinalized(to: string): AppError {
   return new AppError('UPGRADE-OPEN', {
-    en: `The upgrade to ${to} has not been finalized. After this operation, the backup taken for the upgrade would no longer match the cluster.`,
+    en: `The upgrade to ${to} has not been finalized, so it can still be rolled back. This operation is blocked because the backup needed for a rollback would no longer match the cluster afterwards.`,
     zh: `到 ${to} 的升级尚未确认完成：此操作会使升级备份与集群不再匹配。`,
-    remedy: { en: 'Finalize or roll back the upgrade first.', zh: '请先确认完成或回退。' },
+    remedy: {
+      en: 'First finalize the upgrade to make it permanent, or roll it back.',
+      zh: '请先确认完成或回退。',
+    },
   });
 }

@@ -93,7 +93,7 @@ function validate({ cluster, input: { method }, facts }: It): Finding[] {
       ...checkRolling(seen, rolling),
       ...files,
       wantsName(name, {
-        en: 'Clients connected to a host are disconnected while it is upgraded.',
+        en: 'While a host is being upgraded, its clients are disconnected.',
         zh: '连接到正在升级的主机的客户端会断开。',
       }),
     ];

@@ -29,7 +29,7 @@ export async function changeUpgrade(
   const { count } = await tx.upgrade.updateMany({ where: { id, state, runId, rollbackRunId }, data });
   if (count === 1) return;
   throw new AppError('UPGRADE-CHANGED', {
-    en: 'Another user has just acted on this upgrade. Your request changed nothing.',
+    en: 'Another user has just changed the state of this upgrade. Your request changed nothing.',
     zh: '其他人已对该升级执行了操作。未做任何改动。',
     remedy: { en: 'Reload the page.', zh: '请刷新页面后再操作。' },
   });
@@ -58,7 +58,7 @@ export async function dataStateBefore(upgradeId: string): Promise<DataState> {
   const found = await db().upgrade.findUnique({ where: { id: upgradeId }, select: { dataBefore: true } });
   if (found?.dataBefore) return found.dataBefore as unknown as DataState;
   throw new AppError('NOT-FOUND', {
-    en: 'Deck cannot tell whether data was written since the upgrade, because it has no record from before the upgrade.',
+    en: 'Deck cannot tell whether data was written since the upgrade, because it did not record the state of the databases before the upgrade.',
     zh: '没有升级前数据状态的记录。',
   });
 }

@@ -27,7 +27,7 @@ export const linesOf = (written: NewData[]) =>
 export function losesWritten(written: NewData[]): AppError {
   return losesData(
     {
-      en: 'Data has been written since the upgrade, and a rollback would lose it. Nothing was changed.',
+      en: 'Data has been written since the upgrade, and a rollback would lose that data. Nothing was changed.',
       zh: '升级之后有新数据写入，回退会丢失这些数据。未做任何改动。',
     },
     linesOf(written),

@@ -38,7 +38,7 @@ type Input = z.infer<typeof Input>;
 
 const said = {
   none: {
-    en: 'The leader reports no writes since the upgrade started. Deck checks again just before it stops the nodes. Stop all writing clients first.',
+    en: 'The leader controller reports no writes since the upgrade started. Deck checks again just before it stops the nodes. Before you roll back, stop all clients that write data.',
     zh: 'leader 确认自升级开始前以来没有新数据写入。停机前会再次检查，请先停止写入。',
   },
   written: {
@@ -46,7 +46,7 @@ const said = {
     zh: '自升级开始前以来有新数据写入。回退会丢失备份之后写入的数据。',
   },
   asked: {
-    en: 'The leader reported no writes just before the nodes were stopped, and no node has been started since.',
+    en: 'Just before the nodes were stopped, the leader controller reported no writes since the upgrade. No node has been started since then.',
     zh: '停止节点之前，leader 确认没有新数据写入；此后未启动过任何节点。',
   },
   unknown: {
@@ -62,7 +62,7 @@ const said = {
     zh: 'Deck 尚未启动过新版本节点。改动之前会将主机现状与备份（如有）比对。',
   },
   kept: {
-    en: 'The current metadata is kept, so data written since the upgrade is not lost.',
+    en: 'The rollback does not restore the old metadata, so data written since the upgrade is not lost.',
     zh: '元数据保持现状：升级以来写入的数据会保留。',
   },
 } satisfies Record<string, Text>;
@@ -152,7 +152,7 @@ async function checkWrittenData(cluster: ResolvedCluster, input: Input): Promise
 
 const mixes = (name: string) =>
   finding.warning('UPGRADE-CONFIRM', {
-    en: 'This mixes metadata from different points in time',
+    en: 'This rollback mixes metadata from different points in time',
     zh: '将混合不同时刻的元数据',
     accept: 'word',
     why: {

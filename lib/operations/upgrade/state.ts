@@ -48,8 +48,16 @@ export function offersOf(state: UpgradeState, resumable: boolean): Offer[] {
 const refused = {
   continue: ['UPGRADE-STATE', 'This upgrade cannot be resumed now.', '该升级当前不能继续。'],
   'roll-back': ['ROLLBACK-STATE', 'This upgrade cannot be rolled back now.', '该升级当前不能回退。'],
-  finalize: ['FINALIZE-STATE', 'This upgrade cannot be finalized now.', '该升级当前不能确认完成。'],
-  end: ['UPGRADE-END-STATE', 'This upgrade cannot be closed now.', '该升级当前不能强制结束。'],
+  finalize: [
+    'FINALIZE-STATE',
+    'This upgrade cannot be finalized (made permanent) in its current state.',
+    '该升级当前不能确认完成。',
+  ],
+  end: [
+    'UPGRADE-END-STATE',
+    'This upgrade cannot be abandoned or ended without a rollback in its current state.',
+    '该升级当前不能强制结束。',
+  ],
 } as const satisfies Partial<Record<Offer, readonly string[]>>;
 
 /** Returns the refusal of what an upgrade does not offer as it stands. */

@@ -26,7 +26,7 @@ async function requireOpenImage(ctx: HostContext, project: string): Promise<void
     en: `The Compose project in ${project} on ${ctx.conn.address} does not take its image name from .env.`,
     zh: `${ctx.conn.address} 上 ${project} 的项目未使用 .env 中的镜像。`,
     remedy: {
-      en: 'In .env, set IMAGE to the current image. In each service, use “image: $IMAGE”.',
+      en: 'In the Compose project’s .env file, set IMAGE to the current image. In each service of the Compose file, use “image: $IMAGE”.',
       zh: '请在 .env 中以 IMAGE=… 写明当前镜像，并在各服务中使用 image: $IMAGE。',
     },
   });
@@ -49,7 +49,7 @@ async function inspect(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text
     throw wrongArchitecture(remote.conn.address, facts.machine, pkg.arch);
   if (marker.package.variant !== pkg.variant)
     throw new AppError('UPGRADE-VARIANT', {
-      en: `The DolphinDB build on ${remote.conn.address} differs from the package’s build.`,
+      en: `The DolphinDB build (standard, ABI or JIT) on ${remote.conn.address} differs from the package’s build.`,
       zh: `${remote.conn.address} 上 DolphinDB 的变体与安装包不同。`,
       seen: `${marker.package.variant || 'standard'} / ${pkg.variant || 'standard'}`,
     });

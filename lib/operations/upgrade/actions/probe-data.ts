@@ -83,7 +83,7 @@ export const probeData: Action<ProbeDataArgs> = {
       const { code, text, detail } = toAppError(caught);
       const cause = detail.cause instanceof Error ? detail.cause.message : '';
       throw new AppError('UPGRADE-PROBE', {
-        en: `The write and read test through ${node.alias} failed.`,
+        en: `Deck could not write and read test data through ${node.alias}.`,
         zh: `通过 ${node.alias} 读写数据失败。`,
         seen: [code, detail.seen ?? (cause || text.en)].join(': '),
         remedy: {

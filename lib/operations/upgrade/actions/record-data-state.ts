@@ -65,7 +65,7 @@ export const noteData: Action<NoteDataArgs> = {
 
 const meanings: Record<RecordUpgradeArgs['state'], Text> = {
   'verify-needed': {
-    en: 'the upgrade is waiting for you to finalize it or roll back',
+    en: 'the upgrade is waiting for you to finalize it (make it permanent) or roll back',
     zh: '升级等待确认完成或回退',
   },
   finalized: {
@@ -77,7 +77,10 @@ const meanings: Record<RecordUpgradeArgs['state'], Text> = {
     en: 'the cluster is back on its previous version',
     zh: '集群已恢复到升级前的版本',
   },
-  ended: { en: 'the upgrade is closed; the hosts were left unchanged', zh: '升级已结束，主机保持现状' },
+  ended: {
+    en: 'the upgrade was ended without a rollback; the hosts were left unchanged',
+    zh: '升级已结束，主机保持现状',
+  },
 };
 
 /** Brings the state of the upgrade up to date. */

@@ -73,20 +73,20 @@ function uncompared(all: EditedFiles[]): Finding[] {
   const suspects = pathsIn(all);
   const message = url
     ? {
-        en: `The hosts will download version ${from} to find and keep your edits to dolphindb.dos, modules and calendars. If that fails, the new files replace yours`,
+        en: `The hosts will download the original package of version ${from}, so that Deck can find and preserve your edits to dolphindb.dos, modules and trading calendars. If the download fails, the new version’s files replace your edited files`,
         zh: `各主机将下载 ${from} 版本，以识别并保留对 dolphindb.dos、模块和交易日历的修改。若下载失败，这些文件将被新版本替换`,
       }
     : {
-        en: `Deck does not have the package of version ${from}, so it cannot identify edits to dolphindb.dos and the bundled modules. The new files replace yours`,
+        en: `Deck does not have the package of version ${from}, so it cannot identify edits to dolphindb.dos and the bundled modules. The upgrade replaces these files with those of the new version`,
         zh: `Deck 没有 ${from} 版本的安装包，无法识别对 dolphindb.dos 和自带模块的修改，这些文件将被新版本替换`,
       };
   const details = {
     why: {
-      en: `Your own modules and the dates in your calendars are kept. The current files are saved in ${saved} in each installation.`,
+      en: `The upgrade preserves your own modules and the dates in your trading calendars. Copies of the current files are saved in ${saved} in each installation directory.`,
       zh: `自定义模块和交易日历中的日期会保留。现有文件将保存到各安装目录的 ${saved} 中。`,
     },
     remedy: {
-      en: `To be sure that edits are kept, upload the package of version ${from} first.`,
+      en: `To be sure that the upgrade preserves your edits, first upload the package of version ${from}, so that Deck can compare your files with the originals.`,
       zh: `如需确保保留修改，请先上传 ${from} 版本的安装包。`,
     },
   };
@@ -100,11 +100,11 @@ function uncompared(all: EditedFiles[]): Finding[] {
 export function editFindings(all: EditedFiles[] = []): Finding[] {
   const edited = pathsIn(all.filter(({ compared }) => compared));
   const kept = finding.info('UPGRADE-EDITS', {
-    en: 'These files were edited after the installation. Deck applies the edits to the new version',
+    en: 'These files were edited after DolphinDB was installed. Deck applies the edits to the new version of each file',
     zh: '以下文件在安装后被修改过，Deck 会将修改合并到新版本中',
     seen: listed(edited),
     why: {
-      en: 'If your edits to a module or dictionary file conflict with the new version, Deck keeps your file unchanged. You must resolve a conflict in dolphindb.dos by hand. The run’s log says where.',
+      en: 'If your edits to a module or dictionary file conflict with the new version, Deck keeps your file unchanged. If your edits to the init script dolphindb.dos conflict, you must merge them by hand. The run’s log shows where the conflict is.',
       zh: '发生冲突时，模块和词典保持原样；dolphindb.dos 的冲突需手动处理，详见任务日志。',
     },
   });

@@ -35,13 +35,13 @@ const HAZARDS: Hazard[] = [
     when: (from, to) => within(from, '3.00.0', '3.00.3') && within(to, '3.00.4', '3.00.4.2'),
     severity: 'warning',
     message: {
-      en: 'On 3.00.4 releases before 3.00.4.2, nodes may fail to start if a function view or scheduled job uses a catalogue',
+      en: 'On 3.00.4 releases before 3.00.4.2, nodes may fail to start if a function view or scheduled job uses a DolphinDB catalogue (catalog)',
       zh: '若函数视图或定时作业中使用了 catalog，升级到 3.00.4.2 之前的 3.00.4 后节点可能无法启动',
     },
     remedy: { en: 'Choose 3.00.4.2 or later.', zh: '请选择 3.00.4.2 或更高版本。' },
     question: ask(
       'CATALOGUES',
-      'No function view and no scheduled job uses a catalogue.',
+      'I have checked that no function view or scheduled job uses a DolphinDB catalogue (catalog).',
       '函数视图和定时作业均未使用 catalog。',
     ),
   },
@@ -92,7 +92,7 @@ const HAZARDS: Hazard[] = [
       !set?.names.includes('enableORCA'),
     severity: 'info',
     message: {
-      en: 'Orca stream graphs are disabled by default from 3.00.5',
+      en: 'From version 3.00.5, stream graphs of DolphinDB’s Orca streaming platform are disabled by default',
       zh: '自 3.00.5 起默认关闭 Orca',
     },
     remedy: {

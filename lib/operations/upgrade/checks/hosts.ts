@@ -22,8 +22,8 @@ function ownership({ clusterId }: UpgradeFacts, { host, dir, recorded }: Install
   if (recorded?.clusterId === clusterId) return [];
   return [
     finding.error('UPGRADE-NOT-OURS', {
-      en: `${dir} on ${host} was not unpacked by Deck for this cluster`,
-      zh: `${host} 上的 ${dir} 不是 Deck 为本集群解压的目录`,
+      en: `Deck has no record that ${dir} on ${host} is an installation of this cluster`,
+      zh: `Deck 没有 ${host} 上的 ${dir} 属于本集群的记录`,
       host,
     }),
   ];
@@ -36,7 +36,7 @@ function program({ from }: UpgradeFacts, at: InstallationFacts): Finding[] {
   if (recorded.version !== from.version || recorded.variant !== from.variant)
     return [
       finding.warning('V-UPG-01', {
-        en: `${host} has ${seen}, but the cluster’s version is ${versionName(from)}`,
+        en: `${host} has version ${seen}, but the cluster’s version is ${versionName(from)}`,
         zh: `${host} 上为 ${seen}，与集群版本 ${versionName(from)} 不一致`,
         host,
       }),
@@ -49,7 +49,7 @@ function program({ from }: UpgradeFacts, at: InstallationFacts): Finding[] {
       host,
       seen: `SHA-256 ${binarySha256}`,
       why: {
-        en: 'The executable was replaced outside Deck. A rollback restores the file that is on the host now.',
+        en: 'The executable was replaced outside Deck. If you roll back this upgrade, Deck restores that replacement, not the executable that Deck installed.',
         zh: '该文件已被手工替换；回退时恢复的是当前文件。',
       },
     }),

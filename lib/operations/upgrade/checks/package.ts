@@ -21,7 +21,7 @@ function order({ from, to }: UpgradeFacts): Finding[] {
       en: `${versionName(to)} is older than ${versionName(from)}`,
       zh: `${versionName(to)} 低于当前版本 ${versionName(from)}`,
       why: {
-        en: 'Older versions cannot read newer metadata. To undo an upgrade, roll it back.',
+        en: 'An older DolphinDB version cannot read metadata written by a newer version. To undo an upgrade, roll it back.',
         zh: '旧版本程序无法读取新版本的元数据。回到旧版本请使用升级的回退功能。',
       },
     }),
@@ -35,7 +35,10 @@ function variant({ from, to }: UpgradeFacts): Finding[] {
     finding.error('V-UPG-08', {
       en: `The cluster uses the ${word(from.variant)} build, but the package is the ${word(to.variant)} build`,
       zh: `集群使用 ${from.variant || '标准'} 版，而安装包为 ${to.variant || '标准'} 版`,
-      remedy: { en: 'Choose a package of the same build.', zh: '请选择相同变体的安装包。' },
+      remedy: {
+        en: 'Choose a package of the same build as the cluster (standard, ABI or JIT).',
+        zh: '请选择相同变体的安装包。',
+      },
     }),
   ];
 }
@@ -46,11 +49,11 @@ function level({ from, to }: UpgradeFacts): Finding[] {
   if (found === null)
     return [
       finding.warning('V-UPG-02', {
-        en: `Deck does not know the compatibility level between ${from.version} and ${to.version}`,
+        en: `Deck does not know the compatibility level that DolphinDB’s release notes give for an upgrade from ${from.version} to ${to.version}`,
         zh: `Deck 不知道 ${to.version} 相对 ${from.version} 的兼容性等级`,
         seen,
         why: {
-          en: 'The compatibility level determines whether you can roll back after new data has been written.',
+          en: 'DolphinDB’s release notes give each version a compatibility level. That level determines whether you can roll back after new data has been written.',
           zh: '该等级决定写入新数据后能否回退到旧版本。',
         },
       }),

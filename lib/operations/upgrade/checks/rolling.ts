@@ -57,7 +57,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
   if (found !== null)
     return [
       finding.error('V-UPG-02', {
-        en: `Compatibility level ${found}: the two versions cannot run together. A rolling upgrade needs level 4 or 5`,
+        en: `Compatibility level ${found}: according to DolphinDB’s release notes, the two versions cannot run together. A rolling upgrade needs level 4 or 5`,
         zh: `兼容性等级 ${found}：两个版本的节点不能同时工作，滚动升级要求等级 4 或 5`,
         seen,
         remedy: { en: 'Upgrade the whole cluster at once.', zh: '请改用整集群升级。' },
@@ -65,11 +65,11 @@ function level({ from, to }: UpgradeFacts): Finding[] {
     ];
   return [
     finding.warning('V-UPG-02', {
-      en: 'A rolling upgrade runs both versions together for a while, which requires compatibility level 4 or 5',
+      en: 'A rolling upgrade runs both versions together for a while. This is safe only if DolphinDB’s release notes give compatibility level 4 or 5',
       zh: '滚动升级期间两个版本的节点会同时工作，仅兼容性等级 4 和 5 允许这样做',
       seen,
       why: {
-        en: 'At a lower compatibility level, upgraded nodes may write data that the other nodes cannot read, and the cluster may lose its metadata.',
+        en: 'Below DolphinDB’s compatibility level 4, upgraded nodes may write data that the other nodes cannot read, and the cluster may lose its metadata.',
         zh: '等级较低时，新版本节点写入的内容旧版本可能无法读取，可能导致集群元数据损坏。',
       },
     }),
@@ -88,7 +88,7 @@ function online({ nodes }: UpgradeFacts): Finding[] {
     finding.error('V-UPG-03', {
       en: `Offline nodes: ${away.join(', ')}. A rolling upgrade requires every node to be online`,
       zh: `离线节点：${away.join('、')}；滚动升级要求全部节点在线`,
-      remedy: { en: 'Start them first.', zh: '请先启动这些节点。' },
+      remedy: { en: 'Start the offline nodes first.', zh: '请先启动这些节点。' },
     }),
   ];
 }

@@ -30,7 +30,7 @@ export function neededBytes(
 }
 
 const otherLocation = {
-  en: 'Fix this directory, or choose another under Backups → “Schedule and location”.',
+  en: 'Fix the backup directory, or choose another directory under Backups → “Schedule and location”.',
   zh: '请在备份的“定时与位置”中另选目录，或处理该目录。',
 };
 
@@ -107,11 +107,11 @@ function largePrograms({ host, dir, programBytes = 0 }: InstallationFacts): Find
       zh: `${host} 上的 ${dir}/server 共有 ${formatBytes(programBytes)}，停机期间会全部作为程序备份`,
       host,
       why: {
-        en: 'This adds downtime. The backup fails if the copy takes more than 30 minutes.',
+        en: 'Backing up a large directory adds downtime. The backup fails if the copy takes more than 30 minutes.',
         zh: '停机时间会延长；复制超过 30 分钟则备份失败。',
       },
       remedy: {
-        en: 'Move your own files out of this directory first.',
+        en: 'Move your own files out of the installation’s server directory first.',
         zh: '请先将自己的文件移出该目录。',
       },
     }),

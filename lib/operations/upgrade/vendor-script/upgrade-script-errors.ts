@@ -96,7 +96,7 @@ export function notThere(address: string, url: string, seen: string): AppError {
 /** Returns the error for a success that cannot be proven, because what the script has unpacked was not kept. */
 export function unproven(address: string, seen: string): AppError {
   return new AppError('UPGRADE-SCRIPT-UNPROVEN', {
-    en: `upgrade.sh on ${address} reported success, but Deck cannot verify the installed files against a package.`,
+    en: `upgrade.sh on ${address} reported success, but Deck cannot verify the installed files, because no copy of the package remains to compare them with.`,
     zh: `${address} 上的 upgrade.sh 报告成功，但无法与安装包核对。`,
     seen,
     remedy: perhapsTouched,
