@@ -46,7 +46,7 @@ export function AdoptDialog({ documentKey: key, review, onClose }: Props) {
       >
         <p>
           {t({
-            en: "Deck saves the cluster's current configuration as a new revision. Nothing is written to the cluster.",
+            en: "Deck saves the cluster's current configuration as a new revision (version). Nothing is written to the cluster.",
             zh: '集群现有内容将作为新修订保存，不会向集群写入任何内容。',
           })}
         </p>
@@ -66,7 +66,7 @@ export function AdoptDialog({ documentKey: key, review, onClose }: Props) {
               <>
                 <p>
                   {t({
-                    en: 'These nodes may not have loaded this configuration yet. They are marked for a restart:',
+                    en: 'These nodes may not have loaded this configuration yet. Deck marks them as needing a restart:',
                     zh: '无法确定以下节点是否已读取该内容，重启前将带有“需重启”标记：',
                   })}
                 </p>
@@ -78,7 +78,7 @@ export function AdoptDialog({ documentKey: key, review, onClose }: Props) {
         <TextAreaField
           label={t({ en: 'Note', zh: '备注' })}
           help={t({
-            en: 'Who changed the configuration and why, if you know. The note is saved with the revision.',
+            en: 'Who changed the configuration and why, if you know. The note is saved in the change history.',
             zh: '修改人及原因（如已知），将随修订记录保存。',
           })}
           rows={2}

@@ -39,7 +39,7 @@ export function DocumentDrift({ documentKey: key, items, onReport }: Props) {
               small
               busy={checking.busy}
               title={t({
-                en: "Save the cluster's current version in Deck. Nothing is written to the cluster.",
+                en: 'Save this config file in Deck as it is on the cluster now. The cluster does not change.',
                 zh: '以集群现有内容作为保存的配置，不写入任何文件。',
               })}
               onClick={() => checking.run({ clusterId, keys: [key] })}
@@ -73,7 +73,7 @@ function RestoreButton({ documentKey: key }: { documentKey: string }) {
         done={async (back) => (back.copies ? restoring.begin('configure', back) : putUp(back))}
         title={t({ en: `Restore ${key}`, zh: `还原 ${key}` })}
         hint={t({
-          en: "Write Deck's stored version back to the cluster.",
+          en: "Overwrite the cluster's config file with Deck's copy.",
           zh: '将保存的配置写回集群。',
         })}
       >

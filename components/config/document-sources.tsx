@@ -57,7 +57,7 @@ export function DocumentSources({ documents }: { documents: CurrentDocument[] })
           title={
             troubled.some((d) => d.source === 'stored')
               ? t({
-                  en: 'Some config files could not be read. Files marked “as last stored” cannot be edited now, and are skipped when you edit all nodes at once.',
+                  en: 'Some config files could not be read. Deck shows its own copies, marked “as last stored”. They are read-only, and edits to all nodes skip them.',
                   zh: '部分配置文件无法读取。标为“上次保存的内容”的文件暂不能编辑，统一编辑时也会跳过。',
                 })
               : undefined

@@ -93,11 +93,11 @@ function OnlineDialog({ parameter, value, stored, aliases, onKeep, onClose }: Pr
         <Notice kind={isStored ? 'info' : 'warning'}>
           {isStored
             ? t({
-                en: 'The configuration already has this value, so the nodes keep it when they restart.',
+                en: 'The config file already has this value, so it survives a node restart.',
                 zh: '配置中已是该取值，节点重启后仍然有效。',
               })
             : t({
-                en: 'The value takes effect now, but is lost when a node restarts. To keep the value, also save it in the configuration.',
+                en: 'The value takes effect now, but is lost when a node restarts unless you also save it in the configuration.',
                 zh: '在运行中的节点上设置的取值立即生效，但节点重启后丢失。如需保留，请同时写入配置。',
               })}
         </Notice>

@@ -247,7 +247,7 @@ function Description({ row, fixed }: { row: FormRow; fixed: boolean }) {
       {fixed ? (
         <p>
           {t({
-            en: 'This value is generated from the cluster’s node list. Change the nodes in “Nodes Setup”.',
+            en: 'This value comes from the cluster’s node list. Change the nodes in “Nodes Setup”.',
             zh: '由拓扑决定，请在“节点管理”中修改。',
           })}
         </p>

@@ -10,7 +10,7 @@ import { RestartList } from './restart-list';
 
 const moments = {
   later: {
-    en: 'Restart later (the nodes stay marked for a restart)',
+    en: 'Restart later (Deck marks the nodes as needing a restart)',
     zh: '稍后重启，期间节点带有“需重启”标记',
   },
   rolling: {

@@ -30,7 +30,7 @@ export function RevisionList() {
       <Panel>
         <EmptyState title={t({ en: 'No revision yet', zh: '暂无修订' })}>
           {t({
-            en: 'Deck records every configuration change here with its author, note and differences. You can revert to any revision.',
+            en: 'Deck records each configuration change here as a revision, with its author, note and diff. You can revert to any revision.',
             zh: '每次配置修改都会记录修改人、备注与差异，并可恢复。',
           })}
         </EmptyState>

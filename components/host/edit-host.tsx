@@ -25,7 +25,7 @@ interface Props {
 }
 
 const whatFor = {
-  en: 'Set this only if the nodes use a different address from SSH. Deck writes it to the cluster’s configuration.',
+  en: 'Set this only if the DolphinDB nodes must use a different address from the host’s SSH address. Deck writes this address to the cluster’s configuration.',
   zh: '仅在节点与 SSH 使用不同网络时填写：该地址会写入集群配置。',
 };
 const inUse = {

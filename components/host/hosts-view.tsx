@@ -50,7 +50,7 @@ export function HostsView({ initial, credentials, mayOperate, mayRoute, actions 
       <PageHeader
         title={t({ en: 'Hosts', zh: '主机' })}
         lead={t({
-          en: 'Servers that Deck manages over SSH. You can deploy to a host once you have accepted its key and its preflight checks show no errors.',
+          en: 'Servers that Deck manages over SSH. You can deploy to a host once you have accepted its SSH host key and its preflight checks show no errors.',
           zh: 'Deck 通过 SSH 管理的服务器。确认主机密钥且预检无错误后，主机即可参与部署。',
         })}
         actions={
@@ -73,7 +73,7 @@ export function HostsView({ initial, credentials, mayOperate, mayRoute, actions 
         {hosts.length === 0 ? (
           <EmptyState title={t({ en: 'No hosts yet', zh: '还没有主机' })} action={add}>
             {t({
-              en: 'Add your cluster’s servers, for example 10.0.0.[80-82]. You verify each host’s key once. After that, Deck accepts only that key from the host.',
+              en: 'Add your cluster’s servers, for example 10.0.0.[80-82]. You verify each server’s SSH host key once. After that, Deck connects only if the server presents the same key.',
               zh: '添加集群的服务器，例如 10.0.0.[80-82]。Deck 会显示主机密钥指纹供您核对一次，之后固定使用。',
             })}
           </EmptyState>
@@ -113,7 +113,7 @@ export function HostsView({ initial, credentials, mayOperate, mayRoute, actions 
       >
         <p>
           {t({
-            en: `This removes ${removing?.name} from the inventory. Nothing changes on the host.`,
+            en: `This removes ${removing?.name} from Deck’s list of hosts. Nothing changes on the host.`,
             zh: `将 ${removing?.name} 移出清单；主机本身不受影响。`,
           })}
         </p>

@@ -96,7 +96,7 @@ function Clocks({ logs }: { logs: NodeLog[] }) {
       {off.length > 0 ? (
         <p>
           {t({
-            en: 'Lines are merged by timestamp, so lines from these hosts may appear out of order.',
+            en: 'Log lines are merged by timestamp, so lines from hosts whose clocks differ may appear out of order.',
             zh: '多节点日志按各自时间戳合并，因此这些主机的日志先后次序可能与实际不符。',
           })}
         </p>

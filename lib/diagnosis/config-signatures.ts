@@ -9,7 +9,7 @@ export const configSignatures: Signature[] = [
     /Failed to bind the socket on port (\d+)(?: with error code (?:98|10048)\b)|listen tcp[46]? \S*:(\d+): bind: address already in use|Bind for \S*:(\d+) failed: port is already allocated/,
     { en: 'Port $1 is already in use on the host.', zh: '主机上的端口 $1 已被占用。' },
     {
-      en: 'Stop the process that holds the port (wait half a minute if it is already exiting), or choose another port.',
+      en: 'Stop the process that uses the port, or choose another port. If that process is already exiting, wait half a minute.',
       zh: '请结束占用该端口的进程（若正在退出，请等待约半分钟），或更换端口。',
     },
   ),
@@ -19,7 +19,7 @@ export const configSignatures: Signature[] = [
     /Failed to bind the socket on port (\d+) with error code (?!98\b|10048\b)\d+/,
     { en: 'The node cannot listen on port $1.', zh: '节点无法监听端口 $1。' },
     {
-      en: 'Check the error code. 13 means the user is not allowed to use this port. 99 means the address in localSite does not belong to this host.',
+      en: 'Check the error code in the log line. Code 13 means that the user is not allowed to use this port. Code 99 means that the address in localSite does not belong to this host.',
       zh: '请根据错误码排查：13 表示当前用户无权使用该端口，99 表示 localSite 中的地址不属于本机。',
     },
   ),
@@ -35,7 +35,7 @@ export const configSignatures: Signature[] = [
     'fatal',
     /Failed to load the nodes file \[(.*?)\]/,
     { en: 'The file $1 cannot be read.', zh: '无法读取 $1。' },
-    { en: 'Correct the line named in the message.', zh: '请修正提示中指出的行。' },
+    { en: 'Correct the line of the file that the error message names.', zh: '请修正提示中指出的行。' },
   ),
   {
     ...sign(
@@ -66,7 +66,7 @@ export const configSignatures: Signature[] = [
     /^(?=.*licen[cs]e).*(?:(?:number of nodes|nodes? (?:number|count)|maxNode(?:s|Num)).{0,80}(?:exceed|larger|greater|more than)|exceeds? the max(?:imum)? (?:number of )?nodes)/i,
     { en: 'The cluster has more nodes than the licence allows.', zh: '集群节点数超过授权许可允许的数量。' },
     {
-      en: 'Remove nodes, or use a licence that allows more.',
+      en: 'Remove nodes, or use a licence that allows more nodes.',
       zh: '请减少节点，或更换支持更多节点的授权许可。',
     },
   ),
@@ -75,18 +75,21 @@ export const configSignatures: Signature[] = [
     'obstacle',
     /license (?:doesn't|does not) (?:cover|support).*version/i,
     { en: 'The licence does not cover this version of the server.', zh: '授权许可不支持该 server 版本。' },
-    { en: 'Use a newer licence or an older package.', zh: '请更换新的授权许可，或使用较低版本的安装包。' },
+    {
+      en: 'Use a newer licence, or install an older DolphinDB version.',
+      zh: '请更换新的授权许可，或使用较低版本的安装包。',
+    },
   ),
   sign(
     'START-LICENCE-FINGERPRINT',
     'obstacle',
     /Failed to retrieve machine fingerprint/,
     {
-      en: 'The server cannot read the machine fingerprint that its licence is bound to.',
+      en: 'The server cannot read the host’s hardware fingerprint, which it needs to validate the licence.',
       zh: 'server 无法获取授权许可所绑定的机器指纹。',
     },
     {
-      en: 'In a container, mount the /etc of the host at /dolphindb/etc (`-v /etc:/dolphindb/etc`).',
+      en: 'If DolphinDB runs in a container, mount the host’s /etc directory at /dolphindb/etc (`-v /etc:/dolphindb/etc`).',
       zh: '在容器中运行时，请将宿主机的 /etc 挂载到 /dolphindb/etc（-v /etc:/dolphindb/etc）。',
     },
   ),
@@ -96,7 +99,7 @@ export const configSignatures: Signature[] = [
     /Unknown license|Invalid license|Failed to (?:open|read|verify|load) (?:the )?license/i,
     { en: 'The licence file is missing or damaged.', zh: '授权许可文件缺失或损坏。' },
     {
-      en: 'Copy the original dolphindb.lic from DolphinDB to the host again. Do not change the file.',
+      en: 'Copy the original licence file (dolphindb.lic), as supplied by DolphinDB, to the host again. Do not change the file.',
       zh: '请重新放置 DolphinDB 官方提供的 dolphindb.lic，不要修改其内容。',
     },
   ),
@@ -105,11 +108,11 @@ export const configSignatures: Signature[] = [
     'startup',
     /^Invalid config.*<ALIAS>|macro <ALIAS>/,
     {
-      en: 'A line in cluster.cfg uses <ALIAS>, but applies to only one node.',
+      en: 'A line in cluster.cfg applies to only one node, but uses <ALIAS>. That placeholder for the node’s name works only in lines for several nodes.',
       zh: 'cluster.cfg 中某行指定了节点别名，却又使用了 <ALIAS>。',
     },
     {
-      en: 'Replace <ALIAS> with the node’s alias, or start the line with a wildcard (%).',
+      en: 'Replace the placeholder <ALIAS> with the node’s name (alias). Or make the line apply to several nodes, with a wildcard (%) in its node prefix.',
       zh: '请直接写出别名，或在前面使用通配符 %。',
     },
   ),
@@ -155,7 +158,7 @@ export const configSignatures: Signature[] = [
     'fatal',
     /dataSync and cache engine must be enabled? at (?:the )?same time/,
     {
-      en: 'dataSync=1 is set, but the data nodes have no cache engine.',
+      en: 'dataSync=1 needs a cache engine (write cache), but the data nodes have no cache engine configured.',
       zh: '已设置 dataSync=1，但数据节点未开启缓存引擎。',
     },
     {

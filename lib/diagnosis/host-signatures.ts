@@ -27,7 +27,7 @@ export const hostSignatures: Signature[] = [
     /error while loading shared libraries: ([^\s:]+)|^(?!.*dynamic library).*version [`']((?:GLIBC|CXXABI)[^']*)' not found/,
     { en: 'A system library is missing on the host: $1.', zh: '主机缺少系统库：$1。' },
     {
-      en: 'Run `ldd server/dolphindb` on the host and install the libraries marked "not found". Older systems need the ABI package.',
+      en: 'Run `ldd server/dolphindb` on the host and install the libraries marked "not found". On an older operating system, use the ABI build of DolphinDB.',
       zh: '在主机上执行 ldd server/dolphindb，安装显示 not found 的库；较旧的系统请使用对应的 ABI 安装包。',
     },
   ),
@@ -37,7 +37,7 @@ export const hostSignatures: Signature[] = [
     /[Ee]xec format error|cannot execute binary file/,
     { en: 'The package was built for a different CPU architecture.', zh: '安装包与主机的 CPU 架构不符。' },
     {
-      en: 'Choose the package for this architecture (`uname -m`).',
+      en: 'Choose the package for the host’s CPU architecture, which `uname -m` shows.',
       zh: '请选择与该架构（uname -m）匹配的安装包。',
     },
   ),
@@ -46,7 +46,7 @@ export const hostSignatures: Signature[] = [
     'fatal',
     /^(?!(?:mkdir|touch|cp|mv|rm|ls|Failed to open)\b).*dolphindb['"’”]?[:：] ?(?:Permission denied|cannot execute)|^nohup: .*dolphindb.*Permission denied/,
     {
-      en: 'The file dolphindb is not executable for this user.',
+      en: 'This user has no permission to run the dolphindb binary.',
       zh: '当前用户没有 dolphindb 文件的执行权限。',
     },
     {
@@ -58,9 +58,9 @@ export const hostSignatures: Signature[] = [
     'START-NO-PROGRAMME',
     'fatal',
     /^(?!(?:mkdir|touch|cp|mv|rm|ls|Failed to open)\b).*dolphindb['"’”]?[:：] ?(?:No such file or directory|(?:command )?not found)/,
-    { en: 'The start script cannot find the file dolphindb.', zh: '启动脚本找不到 dolphindb 可执行文件。' },
+    { en: 'The start script cannot find the dolphindb binary.', zh: '启动脚本找不到 dolphindb 可执行文件。' },
     {
-      en: 'Run the script from server/clusterDemo. If the file is missing, unpack the package again.',
+      en: 'Run the start script from the directory server/clusterDemo. If the dolphindb binary is missing, unpack the package again.',
       zh: '请在 server/clusterDemo 目录中执行脚本；若文件缺失，请重新解压安装包。',
     },
   ),
@@ -73,7 +73,7 @@ export const hostSignatures: Signature[] = [
       zh: '无法执行启动脚本，通常是因为脚本使用了 Windows 换行符。',
     },
     {
-      en: 'Convert the script with `dos2unix`. In a container image, the script is default_cmd: convert it, then rebuild the image.',
+      en: 'Convert the start script to Unix line endings with `dos2unix`. In a container image, the start script is named default_cmd. Rebuild the image after you convert that script.',
       zh: '请用 dos2unix 转换该脚本（镜像中为 default_cmd）；若脚本在镜像内，请重新构建镜像。',
     },
   ),
@@ -86,7 +86,7 @@ export const hostSignatures: Signature[] = [
       zh: 'Compose 文件使用了未声明的数据卷。',
     },
     {
-      en: 'Declare the volume under `volumes`, or start the host path with `./` or `/`.',
+      en: 'In the Compose file, declare the volume under `volumes`. If you meant a directory on the host, start its path with `./` or `/`.',
       zh: '请在 volumes 中声明该数据卷，或以 ./ 或 / 开头书写宿主机路径。',
     },
   ),
@@ -96,7 +96,7 @@ export const hostSignatures: Signature[] = [
     /Can['’]t find time ?zone database/,
     { en: 'The host or container has no time zone database.', zh: '主机或容器中没有时区数据库。' },
     {
-      en: 'Install the tzdata package, or set tzdb to the directory of the time zone database.',
+      en: 'Install the tzdata package, or set the tzdb parameter to the directory of the time zone database.',
       zh: '请安装 tzdata 软件包，或用 tzdb 参数指定时区数据库目录。',
     },
   ),

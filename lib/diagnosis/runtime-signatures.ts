@@ -13,7 +13,10 @@ const network = (impact: Signature['impact'], pattern: RegExp): Signature =>
     impact,
     pattern,
     { en: 'Nodes cannot reach each other over the network.', zh: '节点之间网络不通。' },
-    { en: 'Open every node port between all hosts.', zh: '请在所有主机之间放通各节点端口。' },
+    {
+      en: 'Open the ports of all nodes in the firewalls between the cluster’s hosts.',
+      zh: '请在所有主机之间放通各节点端口。',
+    },
   );
 
 /** Problems that a node survives. */
@@ -53,7 +56,7 @@ export const runtimeSignatures: Signature[] = [
       zh: 'Java 客户端（通常是 DolphinDB GUI）内存不足，与 server 无关。',
     },
     {
-      en: 'Assign large results to a variable, or limit them with `top`.',
+      en: 'Assign large query results to a variable instead of displaying them, or limit the rows with `select top`.',
       zh: '请将较大的查询结果赋值给变量，或用 top 限制行数。',
     },
   ),
@@ -90,7 +93,7 @@ export const runtimeSignatures: Signature[] = [
     'runtime',
     /<ControllerNotAvail>/,
     {
-      en: 'The node cannot reach a controller, or the cluster has no leader.',
+      en: 'The node cannot reach a controller, or the cluster has no leader controller.',
       zh: '无法连接控制节点，或当前没有 leader。',
     },
     {
@@ -116,7 +119,10 @@ export const runtimeSignatures: Signature[] = [
       en: 'The data node is still loading its metadata or replaying its redo log.',
       zh: '数据节点仍在加载元数据或回放 redo log。',
     },
-    { en: 'Wait until its log shows that startup is complete.', zh: '请等待其日志显示启动完成。' },
+    {
+      en: 'Wait until the data node’s log shows that startup is complete.',
+      zh: '请等待其日志显示启动完成。',
+    },
   ),
   uncoded('S00002', /<ChunkInTransaction>|has been owned by transaction|locked and in use by transaction/),
   uncoded(
@@ -131,9 +137,9 @@ export const runtimeSignatures: Signature[] = [
     'LOG-ELECTION',
     'runtime',
     /<Raft>.*(?:election timeout|start(?:s|ed)? (?:an )?election|became candidate|lost (?:its )?leader)/i,
-    { en: 'The controllers are electing a leader.', zh: '控制节点正在选举 leader。' },
+    { en: 'The controllers are electing a Raft leader.', zh: '控制节点正在选举 leader。' },
     {
-      en: 'If this happens often, check the network and the clocks of the controllers. Also check that raftElectionTick is the same on all controllers.',
+      en: 'If leader elections happen often, check the network and the clocks of the controllers. Also check that raftElectionTick is the same on all controllers.',
       zh: '若频繁出现：请检查控制节点之间的网络与时钟，并确认各控制节点的 raftElectionTick 一致。',
     },
   ),
@@ -146,7 +152,7 @@ export const stopSignature: Signature = {
     /^(?:Received signal|MainServer shutdown)/,
     { en: 'A user or another program stopped the process.', zh: '进程被人为或其他程序停止。' },
     {
-      en: 'Find out who sent the signal (another operator or a service manager), then resume the run.',
+      en: 'Find out who stopped the process (another operator or a service manager), then resume the run.',
       zh: '请查明信号来源（其他管理员或服务管理程序）后继续执行。',
     },
   ),

@@ -8,7 +8,7 @@ export const storageSignatures: Signature[] = [
     /\[Raft\] incomplete \w+ file/,
     { en: 'The Raft files of this controller are damaged.', zh: '该控制节点的 Raft 文件已损坏。' },
     {
-      en: 'First make sure that another controller is the leader. Only then move the damaged controller’s raft and dfsMeta directories elsewhere and start that controller. The controller then copies both directories from the leader.',
+      en: 'First make sure that another controller is the Raft leader. Only then move the damaged controller’s raft and dfsMeta directories elsewhere and start that controller. The controller then copies both directories from the leader.',
       zh: '仅当其他控制节点已成为 leader 时：移走其 raft 与 dfsMeta 目录后重新启动，该节点会从 leader 同步。',
     },
   ),
@@ -18,7 +18,7 @@ export const storageSignatures: Signature[] = [
     /VectorUnmarshall::start Invalid data form|^The redo log for transaction \[\d+\] comes across error: Failed to unmarshall/,
     { en: 'The redo log of this data node is damaged.', zh: '该数据节点的 redo log 已损坏。' },
     {
-      en: 'Move head.log out of redoLogDir and TSDBRedoLogDir, keep a copy, and start again. Writes that were in progress may be lost.',
+      en: 'Move the file head.log from the redo log directories (redoLogDir and TSDBRedoLogDir) to a safe place, then start the node again. Writes that were in progress may be lost.',
       zh: '请移走并保留 redoLogDir 和 TSDBRedoLogDir 中的 head.log，然后重新启动；正在写入的数据可能丢失。',
     },
   ),
@@ -64,7 +64,7 @@ export const storageSignatures: Signature[] = [
       zh: '定时作业或函数视图依赖未加载的插件或模块：$1。',
     },
     {
-      en: 'Add the plugin or module to preloadModules. If its new version renamed a function that the job or view calls, first restore the previous version and delete the job or view.',
+      en: 'Add the plugin or module to preloadModules. If an update of the plugin or module renamed a function that the scheduled job or function view calls, first restore the previous version and delete the job or view.',
       zh: '请将其加入 preloadModules。若函数在更新后改名，请先回退插件或模块，并删除该作业或视图。',
     },
   ),
@@ -77,7 +77,7 @@ export const storageSignatures: Signature[] = [
       zh: '函数视图与预加载模块中的函数重名：$1。',
     },
     {
-      en: 'Remove the module from preloadModules, start the node, and drop the view.',
+      en: 'Remove the module from preloadModules, start the node, and drop the function view that has the conflicting name.',
       zh: '请从 preloadModules 中移除该模块，启动节点后删除该视图。',
     },
   ),
@@ -90,7 +90,7 @@ export const storageSignatures: Signature[] = [
       zh: '定时作业或函数视图使用了启动时不存在的共享表：$1。',
     },
     {
-      en: 'If a scheduled job uses the table, create the table in startup.dos. If a function view uses the table, upgrade to 2.00.11.1 or 1.30.23.1 instead, or contact DolphinDB support.',
+      en: 'If a scheduled job uses the shared table, create the table in the startup script (startup.dos). If a function view uses the table, upgrade DolphinDB to 2.00.11.1 or 1.30.23.1 instead, or contact DolphinDB support.',
       zh: '请在 startup.dos 中创建该表。若是函数视图，此法无效，请升级到 2.00.11.1 或 1.30.23.1 及以上版本，或联系 DolphinDB 技术支持。',
     },
   ),
@@ -103,7 +103,7 @@ export const storageSignatures: Signature[] = [
       zh: '无法加载已保存的定时作业或函数视图：文件已损坏，或使用了不存在的共享表。',
     },
     {
-      en: 'First, in startup.dos, create any shared table that the job or view uses. If a job file is damaged, move jobEditlog.meta and jobCheckPoint.* out of sysmgmt and schedule all jobs again. If a function view cannot be loaded, contact DolphinDB support.',
+      en: 'First, in startup.dos, create any shared table that the scheduled job or function view uses. If a job file is damaged, move jobEditlog.meta and jobCheckPoint.* out of the sysmgmt directory and schedule all jobs again. If a function view cannot be loaded, contact DolphinDB support.',
       zh: '请先在 startup.dos 中创建其使用的共享表。若定时作业文件损坏，请移走 sysmgmt 下的 jobEditlog.meta 和 jobCheckPoint.*，启动后重新提交所有定时作业。若是函数视图，请联系 DolphinDB 技术支持。',
     },
   ),
@@ -126,7 +126,7 @@ export const storageSignatures: Signature[] = [
       zh: '集群的密钥文件不匹配或已损坏。',
     },
     {
-      en: 'Delete <home>/<alias>/keys on all controllers and restart the controllers. Then submit your scheduled jobs again.',
+      en: 'On every controller, delete the keys directory (<home directory>/<controller name>/keys), then restart the controllers. Afterwards, submit your scheduled jobs again.',
       zh: '删除所有控制节点的 <home>/<别名>/keys 目录并重启，然后重新提交定时作业。',
     },
   ),
@@ -140,7 +140,7 @@ export const wrapperSignatures: Signature[] = [
     /^(?:The ChunkNode failed to initialize with exception|ChunkNode service comes up with the error message):? \[?(.*?)\.?\]?\.?$/,
     { en: 'The data node could not initialise its storage: $1.', zh: '数据节点无法初始化存储：$1。' },
     {
-      en: 'Fix the reported cause. Do not move the redo logs or metadata: there is no sign that they are damaged.',
+      en: 'Fix the cause given in the error message. Do not move the node’s redo logs or metadata files: there is no sign that they are damaged.',
       zh: '请按上述原因处理。请勿移动 redo log 和元数据：没有迹象表明其已损坏。',
     },
   ),
@@ -150,7 +150,7 @@ export const wrapperSignatures: Signature[] = [
     /Failed to start DFSMaster with the error message:? (.*?)\.?$/,
     { en: 'The controller could not start: $1.', zh: '控制节点无法启动：$1。' },
     {
-      en: 'Fix the reported cause. Do not move the raft and dfsMeta directories: there is no sign that they are damaged.',
+      en: 'Fix the cause given in the error message. Do not move the controller’s raft and dfsMeta directories: there is no sign that they are damaged.',
       zh: '请按上述原因处理。请勿移动 raft 和 dfsMeta 目录：没有迹象表明其已损坏。',
     },
   ),

@@ -35,7 +35,7 @@ const SETTINGS_BACKUP: Since = ['2.00.12.2', '3.00.0.2'];
 const fromConfig: Text = { en: 'Deck reads the value with getConfig.', zh: '改用 getConfig 读取该值。' };
 const byRestart: Text = { en: 'The setting takes effect after a restart.', zh: '该参数在重启后生效。' };
 const ownSetter: Text = {
-  en: 'Deck changes each setting with the DolphinDB function for that setting.',
+  en: 'Without this function, Deck changes each setting with its own setter function, such as setMaxMemSize.',
   zh: '改用各参数专用的设置函数。',
 };
 const overSsh: Text = { en: 'Deck reads the log over SSH.', zh: '改为通过 SSH 读取日志。' };
@@ -69,7 +69,7 @@ const table = {
   isDataNodeInitialized: {
     ...dataNode(0),
     fallback: {
-      en: 'Deck reads the node’s state from the leader’s node list.',
+      en: 'Without this function, Deck reads the node’s state from the leader controller’s node list.',
       zh: '以 leader 的节点列表为准。',
     },
   },
@@ -85,7 +85,7 @@ const table = {
     ...controller(1),
     since: V3_00_1,
     fallback: {
-      en: 'Deck saves the node list. The node stays listed as stopped until the controllers restart.',
+      en: 'Without this function, Deck removes a node by saving the node list without it. The removed node is still listed as stopped until the controllers restart.',
       zh: '仅保存节点列表；控制节点重启前，该节点仍显示为已停止。',
     },
   },
@@ -174,7 +174,10 @@ const table = {
   getBackupStatus: {
     ...dataNode(0),
     since: FILE_BACKUP,
-    fallback: { en: 'A restore shows its progress table by table.', zh: '恢复进度改为按表显示。' },
+    fallback: {
+      en: 'Without this function, Deck shows the progress of a restore only table by table.',
+      zh: '恢复进度改为按表显示。',
+    },
     columns: any('type completedPartitions completed'),
   },
   existsTable: dataNode(2),
@@ -220,7 +223,10 @@ const table = {
   },
   getStreamingStat: {
     ...dataNode(0),
-    fallback: { en: 'Upgrades cannot count subscriptions.', zh: '升级前无法统计流订阅。' },
+    fallback: {
+      en: 'Without this function, Deck cannot check for stream subscriptions before an upgrade.',
+      zh: '升级前无法统计流订阅。',
+    },
     columns: { subWorkers: 'any' },
   },
   submitJob: dataNode(4),

@@ -70,9 +70,9 @@ const rules: Rule[] = [
   {
     code: 'DDB-NOT-LEADER',
     when: /<NotLeader>|<UnknownLeader>/,
-    text: { en: 'This controller is not the leader.', zh: '该控制节点不是 leader。' },
+    text: { en: 'This controller is not the Raft leader.', zh: '该控制节点不是 leader。' },
     remedy: {
-      en: 'Connect to the leader, or wait for the election to finish.',
+      en: 'Connect to the leader controller, or wait until the controllers have elected a leader.',
       zh: '请访问 leader，或等待选举完成。',
     },
   },
@@ -80,7 +80,10 @@ const rules: Rule[] = [
     code: 'DDB-AUTH',
     when: /user name or password is incorrect|<NotAuthenticated>|Login is required|not logged in|failed to verify (?:the )?ticket/i,
     text: { en: 'The server rejected the sign-in.', zh: '服务器未接受登录。' },
-    remedy: { en: 'Check the account and password of this cluster.', zh: '请检查该集群的账户与密码。' },
+    remedy: {
+      en: 'Check the DolphinDB account and password that Deck uses for this cluster.',
+      zh: '请检查该集群的账户与密码。',
+    },
   },
   {
     code: 'DDB-NO-PRIVILEGE',
@@ -97,7 +100,10 @@ const rules: Rule[] = [
   {
     code: 'DDB-UNKNOWN-FUNCTION',
     when: /(?:can't|cannot) recogni[sz]e (?:the )?function|S00015/i,
-    text: { en: 'This server version does not have the function.', zh: '该服务器版本没有此函数。' },
+    text: {
+      en: 'This DolphinDB version does not have the function that was called.',
+      zh: '该服务器版本没有此函数。',
+    },
   },
 ];
 

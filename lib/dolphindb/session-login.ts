@@ -12,7 +12,10 @@ function rejected(user: string, seen: string, isStored: boolean): DdbError {
     seen,
     remedy: isStored
       ? pausedRemedy
-      : { en: 'Check the account and password of this cluster.', zh: '请检查该集群的账户与密码。' },
+      : {
+          en: 'Check the DolphinDB account and password that Deck uses for this cluster.',
+          zh: '请检查该集群的账户与密码。',
+        },
   });
 }
 

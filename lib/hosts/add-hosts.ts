@@ -64,7 +64,7 @@ export async function deleteHost(id: string, actor: Actor): Promise<void> {
         en: `${host.name} is the jump host for ${names}.`,
         zh: `Deck 须经 ${host.name} 连接 ${names}。`,
         remedy: {
-          en: 'First change the “Connect through” field of the hosts that use this jump host.',
+          en: 'First edit the hosts that use this jump host, and choose another jump host (or none) under “Connect through”.',
           zh: '请先修改这些主机的“跳板机”设置。',
         },
       });

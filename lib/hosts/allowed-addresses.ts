@@ -30,7 +30,7 @@ export function requireAllowedAddress(
     en: `The credential ${credential.name} is not allowed for ${locations.join(', ')}.`,
     zh: `凭据 ${credential.name} 不允许用于 ${locations.join('、')}。`,
     remedy: {
-      en: 'Ask an administrator to add the address to the credential in Settings, or enter a new credential of your own.',
+      en: 'Ask an administrator to add the host’s address to the credential’s allowed addresses in Settings, or enter a new credential of your own.',
       zh: '请管理员在“设置”中将该地址加入此凭据，或新建凭据并自行输入密码或私钥。',
     },
   });
@@ -87,7 +87,7 @@ export async function saveAddresses(raw: SaveAddressesInput, actor: Actor): Prom
         en: `Hosts still use this credential: ${cutOff.join(', ')}.`,
         zh: `仍有主机在使用此凭据：${cutOff.join('、')}。`,
         remedy: {
-          en: 'Keep the addresses of those hosts in the list, or first assign another credential to those hosts.',
+          en: 'Leave the addresses of the hosts that use this credential in its list of allowed addresses, or first assign another credential to those hosts.',
           zh: '请保留这些地址，或先为这些主机更换凭据。',
         },
       });

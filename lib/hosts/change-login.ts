@@ -18,10 +18,10 @@ async function freeHosts(hostIds: string[]) {
   if (!used) return hosts;
   const names = used.clusters.map(({ cluster }) => cluster.name).join(', ');
   throw new AppError('HOST-IN-USE', {
-    en: `You cannot change the SSH user of ${used.name}, because Deck manages ${names} there as that user.`,
+    en: `You cannot change the SSH user of ${used.name}, because Deck uses the current user to manage ${names} on that host.`,
     zh: `无法更改 ${used.name} 的 SSH 用户：Deck 正以该用户管理其上的集群 ${names}。`,
     remedy: {
-      en: 'Deck uses one user on each host. Run both clusters as the same user.',
+      en: 'Deck uses only one SSH user on each host. Run all clusters on this host as the same user.',
       zh: 'Deck 在每台主机上只使用一个用户，请以同一用户运行这些集群。',
     },
   });

@@ -42,7 +42,7 @@ export async function targetFor(hostId: string): Promise<SshTarget> {
   const host = await db().host.findUnique({ where: { id: hostId }, include: { credential: true } });
   if (!host)
     throw new AppError('NOT-FOUND', {
-      en: 'This host is no longer in the inventory.',
+      en: 'This host is no longer in Deck’s list of hosts.',
       zh: '该主机已不在清单中。',
     });
   if (!host.hostKey) {
@@ -50,7 +50,7 @@ export async function targetFor(hostId: string): Promise<SshTarget> {
       en: `The host key of ${host.address} has not been accepted yet.`,
       zh: `尚未接受 ${host.address} 的主机密钥。`,
       remedy: {
-        en: 'Open Hosts, compare the fingerprint and accept it.',
+        en: 'On the Hosts page, verify the fingerprint of the SSH host key, then accept the key.',
         zh: '请在“主机”页核对指纹后接受。',
       },
     });

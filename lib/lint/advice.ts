@@ -139,7 +139,7 @@ function controllerMemory(spec: ClusterSpec, facts: readonly HostFacts[]): Sugge
   const [value, gb] = [rounded(tightest.share), rounded(tightest.gb)];
   const { host, count } = tightest;
   const reason = {
-    en: `at most half of ${gb} GB on ${host} for ${count === 1 ? 'its controller' : `its ${count} controllers`}`,
+    en: `at most half of the ${gb} GB of memory on ${host}, for ${count === 1 ? 'its controller' : `its ${count} controllers together`}`,
     zh: `${host} 的内存 ${gb} GB，${count} 个控制节点合计不超过一半`,
   };
   return value > 0 ? [{ file: 'controller.cfg', name: 'maxMemSize', value: String(value), reason }] : [];
@@ -187,7 +187,7 @@ function executors(workers: readonly NodeSpec[]): Suggestion[] {
       name: 'remoteExecutors',
       value,
       reason: {
-        en: `one less than the ${workers.length} data and compute nodes`,
+        en: `the number of data and compute nodes (${workers.length}) minus 1`,
         zh: `数据节点和计算节点共 ${workers.length} 个，减 1`,
       },
     },

@@ -70,7 +70,7 @@ function* sitesFindings(agent: OwnCfg, controllers: readonly Site[], ha: boolean
     if (!ha) return;
     yield finding.error('V-AGT-02', {
       ...locationIn(location),
-      en: 'The sites parameter is missing. In an HA cluster, sites must list this agent and all controllers',
+      en: 'The sites parameter is missing. In a high-availability cluster, that parameter must list this agent and all controllers',
       zh: '缺少 sites：高可用集群中须列出本代理节点和所有控制节点',
       ...more,
     });
@@ -82,7 +82,7 @@ function* sitesFindings(agent: OwnCfg, controllers: readonly Site[], ha: boolean
   if (!startsRight) {
     yield finding.error('V-AGT-03', {
       ...locationIn(location),
-      en: `sites must begin with this agent, ${own}, not ${show(first)}`,
+      en: `The sites parameter must begin with this agent, ${own}, not ${show(first)}`,
       zh: `sites 的第一项应为本代理节点 ${own}，当前为 ${show(first)}`,
       ...more,
     });
@@ -107,7 +107,7 @@ function* sitesFindings(agent: OwnCfg, controllers: readonly Site[], ha: boolean
     .join('，');
   yield finding.error('V-AGT-04', {
     ...locationIn(location),
-    en: `sites must list every controller, and no others, as host:port:alias:controller. It ${en}`,
+    en: `The sites parameter must list every controller, and no others, as host:port:alias:controller. The list ${en}`,
     zh: `sites 须恰好列出所有控制节点（主机:端口:别名:controller）：${zh}`,
     ...more,
   });

@@ -54,13 +54,13 @@ function* commandFaults({ known }: Project, { raw, ports = [] }: Service, report
   });
   if (foreign) {
     yield report('V-CMP-02', 'warning', {
-      en: `Compose replaces $${foreign} with the host's value. To use the container's value, write $$${foreign}`,
+      en: `Compose replaces $${foreign} with the host's environment variable. To use the container's variable, write $$${foreign}`,
       zh: `$${foreign} 会被 Compose 替换为宿主机上的值；如需容器内的值，请写作 $$${foreign}`,
     });
   }
   if (moved) {
     yield report('V-CMP-03', 'error', {
-      en: `port ${show(moved)} differs inside and outside the container, so the node cannot be reached on its own port`,
+      en: `the port mapping ${show(moved)} has different host and container ports, so the node cannot be reached on its configured port`,
       zh: `端口 ${show(moved)} 内外不一致，无法通过节点自身的端口访问`,
     });
   }
@@ -86,7 +86,7 @@ function* mountFaults({ mounts }: Service, report: Report): Iterable<Finding> {
   if (!single) return;
   const name = show(path.posix.basename(single.target));
   yield report('V-CMP-06', 'warning', {
-    en: `${name} is mounted as a single file, so the controller cannot replace it. Mount its directory instead`,
+    en: `${name} is mounted as a single file, so the controller cannot replace the file when it saves changes. Mount the file’s directory instead`,
     zh: `${name} 以单个文件挂载，控制节点无法整体替换；请挂载其所在目录`,
   });
 }

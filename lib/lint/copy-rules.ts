@@ -63,7 +63,7 @@ function* ownedByRaft({ ha, nodesFile, input }: Model): Iterable<Finding> {
   if (!ha || !nodesFile || !input.files) return;
   yield finding.info('V-FIL-11', {
     ...inFile(nodesFile),
-    en: 'An HA cluster reads cluster.nodes and cluster.cfg only at its first start. After that, make changes through the leader, not in the files',
+    en: 'A high-availability cluster reads cluster.nodes and cluster.cfg only at its first start. After that, editing the files has no effect: make changes through the leader controller',
     zh: '高可用集群：cluster.nodes 与 cluster.cfg 仅在首次启动时读取，之后须通过 leader 控制节点修改，直接改文件无效',
   });
 }

@@ -113,13 +113,13 @@ function* names(tree: ConfigFile[], { files = {} }: Files): Iterable<Finding> {
     if (file)
       yield finding.info('V-FIL-19', {
         ...inFile(file),
-        en: `Deck read this file as ${USUAL[file.kind]} because of its content. DolphinDB uses this file only if the node’s start command names it`,
+        en: `Deck treated this file as ${USUAL[file.kind]} because of its content, although its name is different. DolphinDB uses this file only if the node’s start command names it`,
         zh: `已根据内容按 ${USUAL[file.kind]} 读取；启动命令中须指定此文件`,
       });
     else if (dirs.has(dirOf(path)))
       yield finding.warning('V-FIL-19', {
         ...inFile({ path }),
-        en: 'This file was not read. To check it, name it controller.cfg, agent.cfg, cluster.cfg or cluster.nodes',
+        en: 'Deck did not recognise this file. To have the file checked, name it controller.cfg, agent.cfg, cluster.cfg or cluster.nodes',
         zh: '未读取此文件。如需检查，请命名为 controller.cfg、agent.cfg、cluster.cfg 或 cluster.nodes',
       });
   }

@@ -129,7 +129,7 @@ function* misplaced(file: ConfigFile, entry: CfgEntry, known: Parameter): Iterab
     return;
   yield finding.warning('V-FIL-08', {
     ...locationIn(location),
-    en: `${show(entry.key)}: a node alias prefix works only in cluster.cfg`,
+    en: `${show(entry.key)}: a node’s alias before the parameter name works only in cluster.cfg`,
     zh: `${show(entry.key)}：节点别名前缀仅在 cluster.cfg 中有效`,
   });
 }

@@ -49,7 +49,7 @@ function* lanCluster(sides: readonly Side[]): Iterable<Finding> {
     const how = side.get('lanCluster') ? { en: '', zh: '' } : { en: ' (default)', zh: '（默认值）' };
     yield finding.warning('V-NET-01', {
       ...locationIn(entryLine(side, 'lanCluster')),
-      en: `lanCluster is 1${how.en} in this file and 0 in other files, so heartbeats are lost. Use the same value in controller.cfg, agent.cfg and cluster.cfg`,
+      en: `lanCluster is 1${how.en} in this file and 0 in other files, so heartbeats between nodes are lost. Use the same value in controller.cfg, agent.cfg and cluster.cfg`,
       zh: `此处 lanCluster 为 1${how.zh}，其他文件为 0：心跳会丢失，controller.cfg、agent.cfg、cluster.cfg 须一致`,
       remedy: { en: 'Set lanCluster=0', zh: '设置 lanCluster=0' },
     });
@@ -144,7 +144,7 @@ function* volumeFacts(model: Model, node: Process): Iterable<Finding> {
     if (mount?.fsType.startsWith('nfs') && facts?.user !== undefined && facts.user !== 'root') {
       yield finding.warning('V-PTH-10', {
         ...locationIn(given),
-        en: `${show(path)} on ${node.host} is on NFS, which is slow and works only for root`,
+        en: `${show(path)} on ${node.host} is on NFS, which is slow and works only if DolphinDB runs as root`,
         zh: `${node.host} 上的 ${show(path)} 位于 NFS，仅 root 可用且性能较差`,
         ...aboutNode(node),
       });

@@ -59,7 +59,7 @@ function* settingFindings(
   if (exact && value.includes(MACRO)) {
     yield finding.error('V-PTH-01', {
       ...locationIn(location),
-      en: `<ALIAS> cannot be used in a line that applies only to ${show(qualifier)}. The node will not start`,
+      en: `<ALIAS> cannot be used in a line that applies only to ${show(qualifier)}. That placeholder for the node’s name works only in lines for several nodes. The node will not start`,
       zh: `在明确指定别名 ${show(qualifier)} 时不能使用 <ALIAS>，节点将无法启动`,
       remedy: {
         en: `Change to ${show(value.replaceAll(MACRO, qualifier))}`,
@@ -79,11 +79,11 @@ function cacheDir(location: SourceLocation, name: string, value: string, exact: 
   if (exact !== value.includes(MACRO)) return [];
   const [en, zh] = exact
     ? [
-        `${name} must not contain <ALIAS> when it is set for a single node`,
+        `${name} must not contain <ALIAS> (the placeholder for a node’s name) when the parameter is set for a single node`,
         `为单个节点设置 ${name} 时不能包含 <ALIAS>`,
       ]
     : [
-        `When set for several nodes, ${name} must contain <ALIAS>. Otherwise the nodes share one cache`,
+        `When set for several nodes, ${name} must contain <ALIAS>, which DolphinDB replaces with each node’s name. Otherwise the nodes share one cache`,
         `为多个节点设置 ${name} 时必须包含 <ALIAS>，否则会共用同一缓存目录`,
       ];
   return [finding.error('V-PTH-06', { ...locationIn(location), en, zh })];

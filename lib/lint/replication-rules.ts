@@ -112,7 +112,7 @@ function* recoveryWait(own: OwnCfg): Iterable<Finding> {
   if (wait === undefined || wait <= 0 || wait >= 60_000) return;
   yield finding.info('V-REP-07', {
     ...locationIn(locationOf(own, 'dfsRecoveryWaitTime')),
-    en: `dfsRecoveryWaitTime=${wait} is treated as the minimum, 60000 ms`,
+    en: `dfsRecoveryWaitTime=${wait} is below the minimum, so DolphinDB uses 60000 ms`,
     zh: `dfsRecoveryWaitTime=${wait} 实际按最小值 60000 毫秒生效`,
   });
 }

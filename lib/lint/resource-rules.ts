@@ -101,7 +101,7 @@ const CHECKS: Check[] = [
     severity: 'info',
     name: 'subPort',
     good: before('2.00.9'),
-    en: () => 'subPort is needed only before 2.00.9',
+    en: () => 'subPort is needed only in DolphinDB versions before 2.00.9',
     zh: () => 'subPort 仅在 2.00.9 之前的版本需要',
   },
   {
@@ -113,7 +113,8 @@ const CHECKS: Check[] = [
       !below(version, '2.00.9.4') ||
       (numberOf(value) ?? 0) <= 0 ||
       (numberOf(value) ?? 0) >= 100,
-    en: (value) => `Before 2.00.9.4, datanodeRestartInterval must be at least 100, not ${value}`,
+    en: (value) =>
+      `In DolphinDB versions before 2.00.9.4, datanodeRestartInterval must be at least 100, not ${value}`,
     zh: (value) => `2.00.9.4 之前的版本 datanodeRestartInterval 不能小于 100，当前为 ${value}`,
   },
 ];

@@ -59,7 +59,10 @@ function* shared(model: Model, name: string): Iterable<Finding> {
             en: `${name}: ${who.en} on ${node.host} share ${show(path)}. Each node on a host needs its own directory`,
             zh: `${name}：${node.host} 上的 ${who.zh} 共用 ${show(path)}，同一主机上的节点必须使用不同目录`,
             ...aboutNode(node),
-            remedy: { en: 'Add <ALIAS> to the path', zh: '在路径中加入 <ALIAS>' },
+            remedy: {
+              en: 'Add <ALIAS> to the path. DolphinDB replaces that placeholder with each node’s name',
+              zh: '在路径中加入 <ALIAS>，DolphinDB 会将其替换为各节点的别名',
+            },
           });
         }
       }
@@ -82,8 +85,8 @@ function* fixedPaths(
     if (!second || first.given.value !== second.given.value) continue;
     yield finding.info('V-PTH-03', {
       ...locationIn(first.given),
-      en: `${name} has no <ALIAS>. This is safe only while one node per host uses this path`,
-      zh: `${name} 未使用 <ALIAS>：仅当每台主机只有一个此类节点时才安全`,
+      en: `${name} is the same path for several nodes, which is safe only while they are on different hosts. To give each node its own directory, add <ALIAS>, the placeholder for the node’s name`,
+      zh: `${name} 未使用 <ALIAS>（节点别名占位符），多个节点的路径相同：仅当这些节点位于不同主机时才安全`,
     });
   }
 }
@@ -119,7 +122,7 @@ function* spill(model: Model, node: Process): Iterable<Finding> {
     if (hit !== undefined) {
       yield finding.error('V-PTH-14', {
         ...locationIn(given),
-        en: `tempResultsSpillDir ${show(given.value)} is emptied at every start, but it contains ${name} ${show(hit)}`,
+        en: `tempResultsSpillDir ${show(given.value)} is emptied at every start of the node, which would delete ${name} ${show(hit)} inside it`,
         zh: `tempResultsSpillDir ${show(given.value)} 包含 ${name} ${show(hit)}：该目录每次启动都会被清空`,
         alias: node.alias,
       });
@@ -161,7 +164,7 @@ export function* changeRules(before: Model, after: Model): Iterable<Finding> {
     if (redo[0] !== redo[1]) {
       yield finding.error('V-PTH-13', {
         ...locationIn(after.given(node, 'TSDBRedoLogDir') ?? inFile(after.clusterFile)),
-        en: `TSDBRedoLogDir of ${node.alias} changes. Stop the node, then move both its redo logs and the adjacent TSDBMeta directory`,
+        en: `This change gives ${node.alias} a different TSDBRedoLogDir. Stop the node, then move both its redo logs and the adjacent TSDBMeta directory to the new location`,
         zh: `${node.alias} 的 TSDBRedoLogDir 发生变化：须在节点停止时连同同级的 TSDBMeta 一并迁移`,
         alias: node.alias,
       });

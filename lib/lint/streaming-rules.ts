@@ -102,13 +102,13 @@ function* highAvailability(model: Model, node: Process): Iterable<Finding> {
   if (mode)
     yield finding.error('V-STR-07', {
       ...locationIn(connections ?? mode),
-      en: 'streamingHAMode is set but maxPubConnections is 0, so nothing can be published',
+      en: 'streamingHAMode is set but maxPubConnections is 0, so nodes cannot publish stream data',
       zh: '已启用 streamingHAMode，但 maxPubConnections 为 0，无法发布数据',
     });
   else if (directory && connections)
     yield finding.warning('V-STR-07', {
       ...locationIn(connections),
-      en: 'Stream tables are persisted but maxPubConnections is 0, so nothing can be published',
+      en: 'Stream tables are persisted but maxPubConnections is 0, so nodes cannot publish stream data',
       zh: '已设置流表持久化目录，但 maxPubConnections 为 0，无法发布数据',
     });
 }

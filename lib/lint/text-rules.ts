@@ -50,7 +50,7 @@ function* endings(file: ConfigFile, lines: readonly SourceLine[]): Iterable<Find
   if (first) {
     yield finding.error('V-FIL-02', {
       ...inFile(file, first.number),
-      en: `Windows line endings (CR) on ${returns.length} of ${lines.length} lines. The CR becomes part of the values`,
+      en: `The file has Windows line endings (CR) on ${returns.length} of ${lines.length} lines. DolphinDB reads the CR character as part of each value`,
       zh: `${lines.length} 行中有 ${returns.length} 行使用 Windows 换行符（CR），CR 会成为参数值的一部分`,
       remedy: { en: 'Save with Unix line endings (LF)', zh: '改用 Unix 换行符（LF）保存' },
     });
@@ -82,7 +82,7 @@ function* lineFindings(file: ConfigFile, line: SourceLine): Iterable<Finding> {
       en: '`//` does not start a comment in this file',
       zh: '此文件不支持以 // 开头的注释',
       remedy: {
-        en: 'Use # in .cfg files, and no comments in cluster.nodes',
+        en: 'In .cfg files, start comments with #. Do not put comments in cluster.nodes',
         zh: '.cfg 文件请使用 #，cluster.nodes 中不要写注释',
       },
     });

@@ -91,7 +91,7 @@ function* controllerSpread({ processes, ha }: Model): Iterable<Finding> {
     const names = some(nodes.map(({ alias }) => alias));
     yield finding.warning('V-TOP-13', {
       ...locationIn(second),
-      en: `${names.en} share the host ${first.host} (pseudo-HA)`,
+      en: `The controllers ${names.en} share the host ${first.host}, so they fail together if that host fails (pseudo-HA)`,
       zh: `${names.zh} 位于同一主机 ${first.host}（伪高可用）`,
       host: first.host,
     });
@@ -99,7 +99,7 @@ function* controllerSpread({ processes, ha }: Model): Iterable<Finding> {
     if (left < majority) {
       yield finding.warning('V-TOP-14', {
         ...locationIn(second),
-        en: `If ${first.host} fails, the cluster stops: ${left} of ${controllers.length} controllers is not a majority`,
+        en: `If ${first.host} fails, the cluster stops: the remaining ${left} of ${controllers.length} controllers would not be a majority`,
         zh: `${first.host} 宕机后 ${controllers.length} 个控制节点仅剩 ${left} 个，不足多数，集群将不可用`,
         host: first.host,
       });
@@ -116,7 +116,7 @@ function* controllerListed({ ha, controllers, rows, nodesFile }: Model): Iterabl
     if (!ha && listed.length === 0) {
       yield finding.info('V-TOP-16', {
         ...locationIn(locationOf(own, 'localSite')),
-        en: `${site} is not listed in cluster.nodes. Without HA, listing the controller is optional`,
+        en: `The controller ${site} is not listed in cluster.nodes. Listing it is optional in a cluster without high availability`,
         zh: `cluster.nodes 未列出 ${site}；非高可用集群可以不列出控制节点`,
       });
       continue;
@@ -140,8 +140,8 @@ function* addresses({ processes }: Model): Iterable<Finding> {
     if (byHost.size > 1 && isLoopback(host)) {
       yield finding.error('V-TOP-18', {
         ...locationIn(first),
-        en: `${host} refers to a different machine on each host of this cluster. Use the host's own address`,
-        zh: `${host} 在每台主机上指向不同的机器，多主机集群请使用主机自己的地址`,
+        en: `${host} is a loopback address, so nodes on other hosts cannot connect to it. Use the host's network address`,
+        zh: `${host} 是回环地址，其他主机上的节点无法连接；请使用主机的网络地址`,
         host,
       });
       continue;

@@ -15,7 +15,7 @@ export function missing(location: string, address: string): AppError {
     en: `${address} has no file ${location}.`,
     zh: `${address} 上没有文件 ${location}。`,
     remedy: {
-      en: 'Either the node has never started on this host, its log was removed, or logFile points elsewhere.',
+      en: 'Either the node has never started on this host, its log was removed, or its logFile parameter points to another file.',
       zh: '该节点可能从未启动、日志已被清理，或 logFile 指向了其他位置。',
     },
   });
@@ -27,7 +27,7 @@ export function denied(location: string, address: string): AppError {
     en: `The SSH user has no permission to read ${location} on ${address}.`,
     zh: `凭据对应的用户无权读取 ${address} 上的 ${location}。`,
     remedy: {
-      en: 'Give that user read access, or use a credential for the user that runs DolphinDB.',
+      en: 'Give the SSH user read access to the log, or use a credential for the user that runs DolphinDB.',
       zh: '请为该用户授予读取权限，或改用运行 DolphinDB 的用户的凭据。',
     },
   });

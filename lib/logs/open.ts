@@ -39,7 +39,7 @@ const reasons = {
     zh: `${alias} 可正常应答，使用其日志函数读取。`,
   }),
   agent: (alias: string): Text => ({
-    en: `Agent ${alias} is responding, so Deck reads its nodes’ logs through the agent.`,
+    en: `Agent ${alias} is responding, so Deck asks that agent for the logs of the nodes it manages.`,
     zh: `代理节点 ${alias} 可正常应答，由其读取所管理节点的日志。`,
   }),
   kind: {

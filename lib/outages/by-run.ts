@@ -16,7 +16,7 @@ export type RunOutage = Omit<Outage, 'lines'> & { completed?: boolean };
 
 const unplanned: Pick<Outage, 'why' | 'remedy'> = {
   why: {
-    en: 'The node went down unexpectedly during a run.',
+    en: 'The node went down unexpectedly while Deck was running an operation.',
     zh: '该节点在任务执行期间意外停止，不在计划之内。',
   },
   remedy: {
@@ -72,7 +72,7 @@ function notBack(error: RunError | null): Pick<Outage, 'why' | 'remedy'> {
   if (!error)
     return {
       why: {
-        en: 'A run stopped the node and has not started it again.',
+        en: 'An operation in Deck stopped the node and has not started it again.',
         zh: '任务已停止该节点，尚未将其重新启动。',
       },
     };

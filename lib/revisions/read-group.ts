@@ -44,7 +44,7 @@ async function ask(
 }
 
 const behind = (site: Site): Text => ({
-  en: `Read from ${site.alias ?? site.host}, which is not the leader. The content may be out of date.`,
+  en: `Deck read this file from ${site.alias ?? site.host}, which is not the leader controller. The content may be out of date.`,
   zh: `读取自 ${site.alias ?? site.host}（非 leader），内容可能滞后。`,
 });
 

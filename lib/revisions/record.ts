@@ -35,7 +35,7 @@ export async function keepSpecInStep(
     ? []
     : [
         {
-          en: 'Some config lines cannot be shown in Deck’s forms. Those lines are kept unchanged in the revision',
+          en: 'Some config lines cannot be shown in Deck’s forms. Deck still stores those lines unchanged with this version of the configuration',
           zh: '部分配置行无法写入集群描述，已保留在修订中',
         },
       ];

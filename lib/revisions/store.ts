@@ -58,7 +58,7 @@ export async function newestApplied(clusterId: string): Promise<StoredRevision |
 
 function notDeployed(): AppError {
   return new AppError('CONFIG-NOT-DEPLOYED', {
-    en: 'This cluster is not deployed yet. Edit its configuration in the wizard.',
+    en: 'This cluster is not deployed yet. Edit its configuration in the deployment wizard.',
     zh: '该集群尚未部署，请在向导中修改配置。',
   });
 }

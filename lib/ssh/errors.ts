@@ -42,7 +42,7 @@ export function handshakeTimeout(address: string, timeoutMs: number, seen: strin
     ),
     seen,
     remedy: text(
-      'The host may be overloaded or hung. Try again, or check its console.',
+      'The host may be overloaded or hung. Try again, or check the host from its local console.',
       '主机可能负载过高或已挂起，请重试或在其控制台上查看。',
     ),
   });
@@ -107,7 +107,7 @@ export function lost(address: string, reason: string): AppError {
   return new AppError('SSH-LOST', {
     ...text(`The SSH connection to ${address} was lost.`, `与 ${address} 的 SSH 连接已中断。`),
     seen: reason,
-    remedy: text('Check the host and the network, then resume.', '请检查主机和网络后继续。'),
+    remedy: text('Check the host and the network, then resume the operation.', '请检查主机和网络后继续。'),
   });
 }
 
@@ -217,7 +217,7 @@ export function sudoRemedy(username: string, seen = ''): Text {
   const known = SUDO_REMEDIES.find(([words]) => words.test(seen));
   if (known) return known[1](username);
   return text(
-    'Use a credential with sudo permissions, or ask the host’s administrator to do this step.',
+    'Use a credential with sudo permissions, or ask the host’s administrator to do the step that needs root.',
     '请使用具有 sudo 权限的凭据，或请主机管理员完成该步骤。',
   );
 }

@@ -15,7 +15,7 @@ const CAUSES = {
     en: 'This is a public key. Deck needs the private key.',
     zh: '这是公钥，Deck 需要的是私钥。',
     remedy: {
-      en: 'Paste the private key file, which has the same name without .pub. If you use PuTTY, paste the .ppk file.',
+      en: 'Paste the private key file. It has the same name as the public key file, without .pub. If you use PuTTY, paste the .ppk file.',
       zh: '请粘贴不带 .pub 后缀的同名文件，或 PuTTY 的 .ppk 文件。',
     },
   },

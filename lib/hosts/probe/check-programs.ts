@@ -65,7 +65,7 @@ function* checkTools({ tools, python, root }: HostFacts, { containers }: Planned
       zh: '未安装 wget 或 curl。',
       why: { en: 'The host cannot download a package itself.', zh: '主机无法自行下载安装包。' },
       remedy: {
-        en: 'Let Deck distribute the package, or install wget.',
+        en: 'Let Deck upload the package to the host, or install wget.',
         zh: '请由 Deck 分发安装包，或安装 wget。',
       },
     });
@@ -105,11 +105,11 @@ function* checkRunning(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
       zh: '该主机上还有其他 DolphinDB 进程在运行。',
       seen: others.map(describe).join('; '),
       why: {
-        en: 'These processes share memory, disks and ports with the new nodes. Deck does not use DolphinDB’s stopAllNode.sh, because that script stops every DolphinDB process on the host.',
+        en: 'The other DolphinDB processes share memory, disks and ports with the new nodes. Deck does not use DolphinDB’s stopAllNode.sh, because that script stops every DolphinDB process on the host.',
         zh: '它们共享内存、磁盘和端口；官方 stopAllNode.sh 会将其一并停止，因此 Deck 不使用该脚本。',
       },
       remedy: {
-        en: 'Allow for the other DolphinDB processes when you plan memory and ports.',
+        en: 'When you choose memory limits and ports for the new nodes, take the other DolphinDB processes on this host into account.',
         zh: '规划内存和端口时请将其计入。',
       },
     });
@@ -134,9 +134,12 @@ function* checkPorts(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
             zh: `端口 ${port} 已被占用，当前用户无法查看占用者。`,
           }),
       seen: `${taken.address}:${port}${owner ? ` ${owner}` : ''}`,
-      why: { en: 'The node would fail to start with bind error 98.', zh: '节点会因端口绑定错误 98 而退出。' },
+      why: {
+        en: 'The node would fail to start with “address already in use” (bind error 98).',
+        zh: '节点会因端口绑定错误 98 而退出。',
+      },
       remedy: {
-        en: 'Choose another port or stop that process.',
+        en: 'Choose another port, or stop the process that uses this port.',
         zh: '请更换端口，或停止占用该端口的进程。',
       },
     });

@@ -44,7 +44,10 @@ function checkPath(installDir: string): Finding[] {
       en: `The installation path ${installDir} must be absolute and contain no spaces or non-ASCII characters.`,
       zh: `安装路径 ${installDir} 必须为绝对路径，且不能包含空格或中文等非 ASCII 字符。`,
       seen: installDir,
-      why: { en: 'Data nodes cannot start from such a path.', zh: '否则数据节点无法启动。' },
+      why: {
+        en: 'Data nodes cannot start from a path that is relative or contains spaces or non-ASCII characters.',
+        zh: '否则数据节点无法启动。',
+      },
       remedy: { en: 'Choose a path such as /opt/dolphindb.', zh: '请改用如 /opt/dolphindb 的路径。' },
     }),
   ];
@@ -156,7 +159,7 @@ function* checkFileSystem({ user }: HostFacts, { path, fsType }: Directory): Ite
       zh: `${path} 位于网络文件系统上。`,
       seen: fsType,
       why: {
-        en: 'Network file systems are slow and their locks are unreliable. DolphinDB supports them only for processes that run as root.',
+        en: 'Network file systems are slow and their locks are unreliable. DolphinDB supports network file systems only when it runs as root.',
         zh: '网络文件系统性能差且锁不可靠，官方仅允许以 root 运行的进程使用。',
       },
       remedy:

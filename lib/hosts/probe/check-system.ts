@@ -70,7 +70,7 @@ function* checkMemory({ memory }: HostFacts): Iterable<Finding> {
       zh: '主机内存不足 4 GB。',
       seen: `${(memory.totalBytes / GB).toFixed(1)} GB`,
       why: {
-        en: 'All nodes on the host share its memory. Queries and caches would soon use it up.',
+        en: 'All nodes on the host share its memory. With less than 4 GB, queries and caches would soon use all of it.',
         zh: '该主机上所有节点共用内存，查询和缓存很快会耗尽。',
       },
       remedy: {
@@ -89,7 +89,7 @@ function* checkMemory({ memory }: HostFacts): Iterable<Finding> {
         zh: '节点被换出后响应变慢，可能被控制节点判为离线。',
       },
       remedy: {
-        en: 'Turn swap off on production hosts (swapoff -a and /etc/fstab).',
+        en: 'Turn swap off on production hosts: run swapoff -a and remove the swap entry from /etc/fstab.',
         zh: '生产集群的主机建议关闭 swap（swapoff -a，并修改 /etc/fstab）。',
       },
     });
@@ -103,7 +103,7 @@ function* checkOpenFiles({ openFiles, user, root }: HostFacts): Iterable<Finding
     zh: `用户 ${user.name} 最多可同时打开 ${openFiles.soft} 个文件，建议不少于 ${MIN_OPEN_FILES}。`,
     seen: `soft ${openFiles.soft}, hard ${openFiles.hard ?? 'unlimited'}`,
     why: {
-      en: 'Partitions and connections use file descriptors. Nodes inherit the limit from their agent.',
+      en: 'Partitions and connections use file descriptors. Nodes inherit the open files limit from the agent that starts them.',
       zh: '分区和连接都会占用文件句柄，节点从代理节点继承该限制。',
     },
     remedy: {
@@ -147,7 +147,7 @@ function* checkRights({ root, refusal, user }: HostFacts): Iterable<Finding> {
     severity: root === 'wrong-password' || refusal ? 'warning' : 'info',
     ...(refusal ? { seen: refusal } : {}),
     why: {
-      en: 'Without root access, Deck has only a partial view of port owners, firewalls and limits, and cannot apply fixes that need root.',
+      en: 'Without root access, Deck may not see which processes use the ports, or all firewall rules and resource limits. Deck also cannot apply fixes that need root.',
       zh: '端口属主、防火墙规则和系统限制只能部分看到，Deck 也无法执行需要 root 权限的修复。',
     },
     ...rightsAdvice(root, refusal, user.name),
@@ -172,7 +172,7 @@ function rightsAdvice(
   return {
     message,
     remedy: {
-      en: 'You can ignore this if the installation directory and the user’s resource limits (ulimit) are already set up. Otherwise, use a credential with sudo.',
+      en: 'You do not need root access if the installation directory and the user’s resource limits (ulimit) are already set up. Otherwise, use a credential with sudo.',
       zh: '若目录和系统限制已准备好，则无需处理；否则请使用具有 sudo 权限的凭据。',
     },
   };

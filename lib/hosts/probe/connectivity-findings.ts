@@ -83,7 +83,10 @@ function causeOf(to: string, firewalls: string[], ownedByOther: boolean): Text {
   if (names)
     return { en: `the firewall on ${to} (${names}) blocks it`, zh: `被 ${to} 的防火墙（${names}）拦截` };
   if (ownedByOther)
-    return { en: 'the process listens only on a different address', zh: '占用该端口的程序只监听了其他地址' };
+    return {
+      en: 'the process on that port listens only on another IP address',
+      zh: '占用该端口的程序只监听了其他地址',
+    };
   return { en: 'a firewall between the hosts blocks it', zh: '被中间网络的防火墙拦截' };
 }
 
@@ -103,7 +106,7 @@ function untested(reaches: Reach[]): Finding[] {
         ? 'the user may not listen there'
         : [...new Set(group.map((one) => `${one.from}: ${one.seen}`))].join('; '),
       why: {
-        en: 'If a port is blocked, you will find out only when the nodes start.',
+        en: 'Without the port test, you will find out about a blocked port only when the nodes start.',
         zh: '端口若被拦截，只有在启动节点时才会暴露。',
       },
       remedy: denied

@@ -90,7 +90,7 @@ function* storageFindings({ engine }: EngineFacts): Iterable<Finding> {
     en: 'The container engine uses the vfs storage driver, which makes a full copy of the image for every container.',
     zh: '容器引擎的存储驱动为 vfs：每个容器都会完整复制一份镜像。',
     remedy: {
-      en: 'Move the engine’s data directory to ext4 or xfs, which support overlay2.',
+      en: 'Move the container engine’s data directory to an ext4 or xfs file system, so that the engine can use the overlay2 storage driver.',
       zh: '请将其数据目录放在支持 overlay2 的 ext4 或 xfs 上。',
     },
   });
@@ -109,7 +109,7 @@ export function engineFindings(facts: EngineFacts): Finding[] {
   if (root.length > 0) return root;
   const silent = { en: 'The container engine is not responding.', zh: '容器引擎没有响应。' };
   const start = {
-    en: 'Start it: systemctl enable --now docker',
+    en: 'Start Docker: systemctl enable --now docker',
     zh: '请启动：systemctl enable --now docker',
   };
   const give = {

@@ -67,7 +67,7 @@ function checked<T>(schema: z.ZodType<T>, value: unknown): T {
   const result = schema.safeParse(value);
   if (result.success) return result.data;
   throw new AppError('HOST-FIX-ARGS', {
-    en: 'This fix cannot be applied, because a value passed to it is not valid.',
+    en: 'Deck cannot apply this automatic fix, because one of its parameters is not valid.',
     zh: '该修复操作不适用于当前参数。',
     seen: quote(String(value)),
   });
@@ -79,7 +79,7 @@ const REASONS: Record<number, Text> = {
     zh: '未找到可用的包管理器（apt、dnf、yum、zypper）。',
   },
   82: {
-    en: 'This host does not allow such a high limit, even for root. Nothing was changed.',
+    en: 'This host does not allow such a high open files limit, even for root. Nothing was changed.',
     zh: '该主机即使 root 也不允许如此高的限制，未作任何更改。',
   },
   83: {
@@ -87,7 +87,7 @@ const REASONS: Record<number, Text> = {
     zh: '目录不为空；Deck 只会更改空目录的属主。',
   },
   84: {
-    en: 'Neither firewalld nor ufw is active. Change the rules of any other firewall yourself.',
+    en: 'Deck can open ports only in firewalld or ufw, and neither is active. If the host has another firewall, change its rules yourself.',
     zh: 'firewalld 与 ufw 均未启用；其他防火墙的规则请由管理员处理。',
   },
 };

@@ -19,7 +19,7 @@ function rowsElsewhere({ hosts }: ClusterSpec, documents: Documents): { host: st
 }
 
 const removeOrAdd = {
-  en: 'If a node change in Deck was interrupted, resume or revert it in Nodes Setup. Otherwise, either remove these nodes with the tool that added them, or stop them and add their host in Nodes Setup with the same aliases and ports.',
+  en: 'If Deck was interrupted while adding or removing these nodes, resume or revert that change in Nodes Setup. Otherwise, you have two options. Remove the nodes with the tool that added them. Or stop the nodes, then add their host in Nodes Setup and give the nodes the same aliases and ports.',
   zh: '若是 Deck 中的节点变更中断所致，请在“节点管理”中继续或撤回该变更；否则请在添加这些节点的地方将其从列表中移除；或停止这些节点，再在“节点管理”中添加该主机，并使用相同的别名和端口。',
 };
 
@@ -41,7 +41,7 @@ function unreadable(unread: readonly Pick<CurrentDocument, 'key' | 'problem'>[])
   const keys = unread.map(({ key }) => key);
   const [{ problem } = {}] = unread;
   return new AppError('CONFIG-DRIFT-UNREAD', {
-    en: `Deck cannot read ${keys.join(', ')}, so it cannot look for changes made outside Deck or undo them. ${problem?.en ?? ''}`,
+    en: `Deck cannot read ${keys.join(', ')}, so it cannot detect or undo changes made outside Deck. ${problem?.en ?? ''}`,
     zh: `无法读取 ${keys.join('、')}，因此无法比对或同步。${problem?.zh ?? ''}`,
   });
 }
@@ -76,7 +76,7 @@ export function adoptRefusal(spec: ClusterSpec, stored: Documents, after: Docume
   const elsewhere = rowsElsewhere(spec, after);
   if (elsewhere.length === 0)
     return new AppError('CONFIG-DRIFT-UNREADABLE', {
-      en: 'Deck cannot parse the node list in these config files, so it cannot adopt the files.',
+      en: 'Deck cannot parse the node list in these config files, so it cannot adopt the files as its stored configuration.',
       zh: 'Deck 无法解析这些配置文件中的节点列表，因此无法采纳。',
       seen: textOf(after, 'cluster.nodes'),
       remedy: {
@@ -86,7 +86,7 @@ export function adoptRefusal(spec: ClusterSpec, stored: Documents, after: Docume
     });
   const hosts = [...new Set(elsewhere.map(({ host }) => host))];
   return new AppError('CONFIG-DRIFT-HOST', {
-    en: `The node list has nodes on hosts that are not part of this cluster in Deck: ${hosts.join(', ')}. If you adopted the list, Deck would be unable to monitor or remove those nodes.`,
+    en: `The node list has nodes on hosts that are not part of this cluster in Deck: ${hosts.join(', ')}. If you adopted the list (saved it in Deck), Deck would be unable to monitor or remove those nodes.`,
     zh: `列表中有节点位于 ${hosts.join('、')}，Deck 中该集群没有此主机。采纳后将无法监控或移除这些节点。`,
     seen: elsewhere.map(({ raw }) => raw).join('\n'),
     remedy: removeOrAdd,

@@ -35,7 +35,7 @@ export async function editConflict(
     ...text,
     ...(seen.length > 0 ? { seen: seen.join('\n') } : {}),
     remedy: {
-      en: 'Review the change again. Deck merges the edits that do not conflict.',
+      en: 'Review your change again. Deck merges your edits with the other changes to the file, unless they conflict.',
       zh: '请重新审阅此次修改，Deck 会合并不冲突的部分。',
     },
   });

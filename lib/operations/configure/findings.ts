@@ -29,11 +29,14 @@ export function lossyLines({ key, text }: DocumentChange): Finding[] {
     .lines.filter((line) => hasUndecodable(line.text))
     .map(({ number }) =>
       finding.error('CONFIG-ENCODING', {
-        en: `Line ${number} of ${key} is not UTF-8. Saving the file through the leader would corrupt that line.`,
+        en: `Line ${number} of ${key} is not UTF-8. Saving the file through the leader controller would corrupt that line.`,
         zh: `${key} 的第 ${number} 行不是 UTF-8 编码，通过 leader 保存会损坏其内容。`,
         file: key,
         line: number,
-        remedy: { en: 'Retype or remove the line in this change.', zh: '请在本次修改中重新输入或删除该行。' },
+        remedy: {
+          en: 'Retype or remove the line that is not UTF-8 before you apply your change.',
+          zh: '请在本次修改中重新输入或删除该行。',
+        },
       }),
     );
 }

@@ -60,11 +60,11 @@ function refused(key: GroupKey, cause: unknown, restored: boolean): AppError {
   return new AppError('CONFIG-REFUSED', {
     ...(restored
       ? {
-          en: `The leader rejected ${key}. Deck restored the previous content.`,
+          en: `The leader controller rejected ${key}. Deck restored the previous content.`,
           zh: `leader 拒绝了 ${key}，已恢复原内容。`,
         }
       : {
-          en: `The leader rejected ${key}. Nothing was saved.`,
+          en: `The leader controller rejected ${key}. Nothing was saved.`,
           zh: `leader 拒绝了 ${key}，未保存任何内容。`,
         }),
     seen,
@@ -89,7 +89,7 @@ async function reload(
   } catch (error) {
     if (isDdbError(error, 'DDB-UNKNOWN-FUNCTION')) {
       ctx.log({
-        en: 'this version has no reloadClusterConfig, so the server validates the change when the nodes start',
+        en: 'this DolphinDB version has no reloadClusterConfig function, so the change is not validated until the nodes start',
         zh: '此版本没有 reloadClusterConfig，节点启动时才会校验',
       });
       return;
@@ -123,11 +123,11 @@ async function putBack(
 /** The worst case: the group holds what its leader refuses; the step's next try puts the old content back. */
 function stands(key: GroupKey, cause: unknown): AppError {
   return new AppError('CONFIG-REFUSED-STANDS', {
-    en: `The leader rejected ${key}, and the connection was lost before Deck could restore the previous content.`,
+    en: `The leader controller rejected ${key}, and the connection was lost before Deck could restore the previous content.`,
     zh: `leader 拒绝了 ${key}，且在恢复原内容之前连接中断。`,
     ...(isDdbError(cause) ? { seen: cause.detail.seen ?? cause.text.en } : {}),
     remedy: {
-      en: 'Resume the run to restore the previous content.',
+      en: 'Resume the run to restore the previous content of the config file.',
       zh: '请继续执行该任务，以恢复原内容。',
     },
     cause,

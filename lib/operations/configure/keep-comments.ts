@@ -68,7 +68,10 @@ async function saveCopies(ctx: ActionContext, args: ControllersArgs): Promise<Co
       const { text } = toAppError(error);
       const where = `${copy.host}:${copy.path}`;
       ctx.log(
-        { en: `${where}: comments cannot be kept. ${text.en}`, zh: `${where}：无法保留注释。${text.zh}` },
+        {
+          en: `${where}: Deck cannot preserve the comments in this file. ${text.en}`,
+          zh: `${where}：无法保留注释。${text.zh}`,
+        },
         'err',
       );
       return [];
@@ -95,7 +98,7 @@ async function restore(ctx: ActionContext, copy: Copy, committed: string): Promi
       });
       ctx.log({ en: `${where}: comments restored from ${saved}`, zh: `${where}：已从 ${saved} 恢复注释` });
     } else if (rewritten === undefined) {
-      const en = `${where}: the controller has not rewritten this file yet. If it does and drops the comments, you can find them in ${saved}`;
+      const en = `${where}: the controller has not rewritten this file yet. If the rewrite removes the file’s comments, you can find them in ${saved}`;
       ctx.log({ en, zh: `${where}：尚未被重写。若控制节点之后清除了注释，可从 ${saved} 找回` }, 'err');
     }
   });
@@ -124,7 +127,7 @@ async function notices(args: ControllersArgs): Promise<Finding[]> {
   if (commented.length === 0) return [];
   return [
     finding.info('CONFIG-COMMENTS', {
-      en: 'DolphinDB rewrites these files without their comments. Deck first copies each to .deck-comments in its directory, then restores the comments.',
+      en: 'DolphinDB rewrites these config files without their comments. Deck first copies each file to .deck-comments in the same directory, and restores the comments afterwards.',
       zh: 'DolphinDB 重写以下文件时会丢弃注释。Deck 会先将其复制到同目录下的 .deck-comments，保存后再恢复注释。',
       seen: commented.map(({ host, path }) => `${host}:${path}`).join('\n'),
     }),

@@ -41,7 +41,7 @@ const notOnline = (text: Text): AppError =>
   new AppError('CONFIG-NOT-ONLINE', {
     ...text,
     remedy: {
-      en: 'Save the change without setting it on running nodes, then restart the node.',
+      en: 'Save the new value in the configuration only, without setting it on running nodes. Then restart the node.',
       zh: '请保存配置但不在线生效，然后重启该节点。',
     },
   });
@@ -126,7 +126,7 @@ export async function changeValue(node: OnlineNode, setting: Setting): Promise<s
     seen = `${error.code}: ${error.detail.seen ?? error.text.en}`;
   }
   throw new AppError('CONFIG-ONLINE-UNSEEN', {
-    en: `${node.alias} accepted ${name}=${value}, but does not report that value.`,
+    en: `${node.alias} accepted ${name}=${value}, but Deck could not read that value back from the node.`,
     zh: `${node.alias} 接受了 ${name}=${value}，但未能读回该值。`,
     seen,
     remedy: await restore(node, set, { name, value: before || String(found?.default ?? '') }),

@@ -31,7 +31,7 @@ async function inspect(ctx: ActionContext, args: SaveGroupArgs): Promise<Found[]
 
 function unknown(keys: string, cause: unknown): AppError {
   return new AppError('CONFIG-UNKNOWN', {
-    en: `Deck lost the connection to the leader while saving ${keys} and has not reached a leader since then. The change may or may not have been saved.`,
+    en: `Deck lost the connection to the leader controller while saving ${keys} and has not reached any leader since then. The change may or may not have been saved.`,
     zh: `保存 ${keys} 时与 leader 的连接中断，此后没有 leader 可供确认：是否已保存尚不清楚。`,
     remedy: {
       en: 'Start a majority of the controllers, then resume the run. Deck checks what was already saved and saves only what is missing.',
@@ -47,7 +47,7 @@ async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): 
   const why = isDdbError(cause) ? cause.code : 'error';
   ctx.log(
     {
-      en: `no response from the leader (${why}); checking with the current leader`,
+      en: `no response from the leader controller (${why}); asking the current leader whether the change was saved`,
       zh: `leader 应答丢失（${why}），正在向当前 leader 确认结果`,
     },
     'err',
@@ -65,7 +65,7 @@ async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): 
     if (standing === 'target') ctx.log(savedBy(document.key, by));
     else {
       ctx.log({
-        en: `${document.key}: ${by} reports it was not saved; saving again`,
+        en: `${document.key}: ${by} reports that the file was not saved; saving again`,
         zh: `${document.key}：${by} 确认未保存，将重新保存`,
       });
     }
