@@ -64,7 +64,7 @@ export function TopologyPicture({ spec, shown = spec.nodes, mark }: Props) {
               zh: `${controllers} 个控制节点组成一个 Raft 组，可容忍 ${Math.floor((controllers - 1) / 2)} 个故障。`,
             })
           : t({
-              en: 'One controller, no Raft group. If it fails, the cluster is unavailable.',
+              en: 'The cluster has one controller and no Raft group. If that controller fails, the cluster is unavailable.',
               zh: '单控制节点，无 Raft 组：其故障将导致集群停止服务。',
             })}
       </figcaption>

@@ -37,7 +37,7 @@ export function DeleteClusterDialog({ id, name, remove, onClose }: Props & { onC
     >
       <p>
         {t({
-          en: 'Deck deletes its record of the cluster, including runs and their logs. Nothing is stopped or deleted on the hosts.',
+          en: 'Deck deletes its record of the cluster, including the history and logs of the operations run on the cluster. Nothing is stopped or deleted on the hosts.',
           zh: '该集群在 Deck 中的记录、任务及任务日志将被删除；主机上的进程和文件不受影响。',
         })}
       </p>

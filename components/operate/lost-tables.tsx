@@ -29,7 +29,9 @@ function Lost({ clusterId, nodes, reassures }: Props) {
   );
   if (!reassures && !hit?.length) return null;
   if (error || !hit)
-    return <Pending error={error} label={{ en: 'querying the leader…', zh: '正在查询 leader…' }} />;
+    return (
+      <Pending error={error} label={{ en: 'querying the leader controller…', zh: '正在查询 leader…' }} />
+    );
   if (hit.length === 0)
     return (
       <Notice

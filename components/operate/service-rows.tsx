@@ -28,7 +28,7 @@ function notesOf({ file, active, differs, process, other }: ServiceState): Text[
     ...(differs
       ? [
           {
-            en: 'the unit file differs from the one Deck generates: install the service again to update the file',
+            en: 'the systemd unit file differs from the one Deck generates: install the service again to update the file',
             zh: '服务文件与 Deck 生成的不一致，可重新安装以更新',
           },
         ]
@@ -36,7 +36,7 @@ function notesOf({ file, active, differs, process, other }: ServiceState): Text[
     ...(installed && process?.outside
       ? [
           {
-            en: `process ${process.pid} was started outside systemd; systemd will manage it once the process restarts`,
+            en: `process ${process.pid} was started outside systemd; systemd will manage the process after its next restart`,
             zh: `进程 ${process.pid} 并非由 systemd 启动，下次重启后由其接管`,
           },
         ]

@@ -11,7 +11,7 @@ import { unitWords } from './words';
 
 const leads: Record<UnitOperation, Text> = {
   install: {
-    en: 'Writes a unit file for each controller and agent, and sets each service to start at boot. Running processes are not affected. systemd manages each process once that process restarts. Requires root on the host.',
+    en: 'Writes a systemd unit file for each controller and agent, and sets each service to start at boot. Running processes are not affected. systemd manages each process once that process restarts. Requires root on the host.',
     zh: '为每个控制节点和代理节点写入服务文件，并设置为开机启动。正在运行的进程不受影响，下次重启后由 systemd 接管。需要主机的 root 权限。',
   },
   enable: { en: 'Starts the services at boot.', zh: '设置服务开机启动。' },
@@ -20,7 +20,7 @@ const leads: Record<UnitOperation, Text> = {
     zh: '取消服务开机启动；正在运行的进程不受影响。',
   },
   remove: {
-    en: 'Removes the unit files. Running nodes keep running, but systemd no longer manages them.',
+    en: 'Removes the systemd unit files. Running nodes keep running, but systemd no longer manages them.',
     zh: '移除服务文件；正在运行的进程继续运行，但不再由 systemd 看护。',
   },
 };

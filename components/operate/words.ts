@@ -22,7 +22,7 @@ export const operationLeads: Record<Operation, Text> = {
     zh: '同时进行：先安全关闭，再重新启动。',
   },
   'rolling-restart': {
-    en: 'Deck restarts one node at a time. Before each restart, Deck waits for three conditions: the controllers can keep their majority without the node, no chunk is recovering, and the node’s data has another up-to-date replica.',
+    en: 'Deck restarts one node at a time. Before each restart, Deck waits for three conditions: a majority of the controllers would still be running without the node, no data chunk is being recovered, and the node’s data has another up-to-date replica.',
     zh: '逐个进行。每个节点重启之前，Deck 会等待控制节点保持多数、没有 chunk 正在恢复且其数据另有最新的在线副本。',
   },
 };

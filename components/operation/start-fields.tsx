@@ -36,11 +36,11 @@ function FrozenNotice({ freeze: { to }, onPostpone }: { freeze: Freeze; onPostpo
     >
       {until
         ? t({
-            en: `A freeze blocks this run until ${until}.`,
+            en: `A change freeze blocks this run until ${until}.`,
             zh: `${until} 之前处于冻结期，不能执行该任务。`,
           })
         : t({
-            en: 'A freeze blocks this run for at least five more weeks.',
+            en: 'A change freeze blocks this run for at least five more weeks.',
             zh: '至少五周内处于冻结期，不能执行该任务。',
           })}
     </Notice>
@@ -53,7 +53,7 @@ function AheadNotice({ freeze, estimateMs }: { freeze: Freeze; estimateMs: numbe
   return (
     <Notice kind="warning">
       {t({
-        en: `This run may take ${length}, and a freeze begins at ${begins}. The freeze will not stop a run that has started.`,
+        en: `This run may take ${length}, and a change freeze begins at ${begins}. The freeze will not stop a run that has started.`,
         zh: `该任务可能需要 ${length}，而冻结期从 ${begins} 开始。已开始的任务不会因冻结期而停止。`,
       })}
     </Notice>
@@ -80,7 +80,10 @@ export function StartFields({ control, terms, verdict: { freeze, ahead }, onChan
           <TextField
             type="datetime-local"
             label={t({ en: `Start time (${zone})`, zh: `开始时间（${zone}）` })}
-            help={t({ en: 'Deck repeats all checks at that time.', zh: '届时 Deck 会重新执行全部检查。' })}
+            help={t({
+              en: 'Deck repeats all checks at the scheduled start time.',
+              zh: '届时 Deck 会重新执行全部检查。',
+            })}
             value={terms.when}
             onChange={({ target }) => onChange({ ...terms, when: target.value })}
           />
@@ -93,7 +96,7 @@ export function StartFields({ control, terms, verdict: { freeze, ahead }, onChan
         <TextField
           label={t({ en: 'Reason to override the freeze', zh: '在冻结期内强制执行的原因' })}
           help={t({
-            en: 'Deck writes the reason to the audit log and sends it to the alert channels.',
+            en: 'Deck writes your reason for overriding the change freeze to the audit log and sends the reason to the alert channels.',
             zh: '原因将写入审计记录，并发送到告警渠道。',
           })}
           maxLength={500}

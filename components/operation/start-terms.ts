@@ -30,10 +30,10 @@ export interface Verdict {
 function whyFrozen({ mayOverride }: Control): Text {
   return mayOverride
     ? {
-        en: 'Choose a later time, or give a reason to override the freeze.',
+        en: 'Choose a later start time, or give a reason to override the change freeze.',
         zh: '请选择更晚的时间，或填写强制执行的原因。',
       }
-    : { en: 'Choose a time after the freeze.', zh: '请选择冻结期之后的时间。' };
+    : { en: 'Choose a start time after the change freeze ends.', zh: '请选择冻结期之后的时间。' };
 }
 
 /** Checks the terms against the freezes, as the server will. The run does not start before `earliest`. */

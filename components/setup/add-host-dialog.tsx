@@ -82,7 +82,7 @@ export default function AddHostDialog({ view, nodeChange, onClose, onChange }: N
           }
         >
           {t({
-            en: 'First add the host on the Hosts page, accept its host key and check it.',
+            en: 'First add the host on the Hosts page, accept its SSH host key and run the host check.',
             zh: '请先在“主机”中添加，确认密钥并完成检查。',
           })}
         </Notice>

@@ -25,7 +25,10 @@ export function BroughtBack({ revision, nodeChange, left }: Props) {
         <dt className="text-muted">{t({ en: 'Not reverted', zh: '不恢复' })}</dt>
         <dd>
           {left.length === 0
-            ? t({ en: 'nothing: all other settings match that revision', zh: '无：其余配置与该修订一致' })
+            ? t({
+                en: 'nothing: all other settings match that configuration revision',
+                zh: '无：其余配置与该修订一致',
+              })
             : null}
           <ul>
             {left.map(({ key, names }) => (
@@ -40,7 +43,7 @@ export function BroughtBack({ revision, nodeChange, left }: Props) {
       {left.length > 0 ? (
         <p className="px-4 pb-4">
           {t({
-            en: `These settings keep their current values. To restore their old values, wait until the nodes are back, then revert to revision ${revision} again.`,
+            en: `The settings listed above keep their current values. To restore their old values, wait until this node change has finished, then revert to configuration revision ${revision} again.`,
             zh: `以上条目保持现状。节点恢复后，可再次恢复修订 ${revision} 以恢复这些条目。`,
           })}
         </p>

@@ -27,7 +27,7 @@ function ofControllers({ spec, claims }: SetupView): Migration {
     return {
       title: { en: 'Enable high availability', zh: '启用高可用' },
       about: {
-        en: `Several controllers share the metadata, so the cluster keeps working if one fails. One controller will run on ${except[0]}.`,
+        en: `Several controllers share the cluster’s metadata, so the cluster keeps working if one controller fails. One controller will run on ${except[0]}.`,
         zh: `多个控制节点共同维护元数据，单个控制节点故障时集群仍可用。${except[0]} 上保留一个。`,
       },
       counts: [2, 4],
@@ -48,7 +48,7 @@ function ofControllers({ spec, claims }: SetupView): Migration {
   return {
     title: { en: `Grow to ${count + 2} controllers`, zh: `扩展到 ${count + 2} 个控制节点` },
     about: {
-      en: 'With the added controllers, the cluster tolerates one more controller failure. The new controllers get the metadata from the existing ones.',
+      en: 'With the added controllers, the cluster tolerates one more controller failure. The new controllers copy the cluster’s metadata from the existing controllers.',
       zh: '扩展后可多容忍一个控制节点故障。新控制节点从现有控制节点同步元数据。',
     },
     counts: [2],
@@ -71,7 +71,7 @@ export function migrationsOf(view: SetupView): Migration[] {
       ...oneForOne,
       title: { en: 'Retire a server', zh: '替换待下线的服务器' },
       about: {
-        en: 'All of the server’s nodes move to a new host with their data, names and paths.',
+        en: 'All of the server’s nodes move to a new host with their data. The nodes keep their names and directory paths.',
         zh: '该服务器上的全部节点连同数据迁移到新主机，名称和路径不变。',
       },
       nodeChange: ([to], from) => retired(spec, from, to),
@@ -80,7 +80,7 @@ export function migrationsOf(view: SetupView): Migration[] {
       ...oneForOne,
       title: { en: 'Replace a lost server', zh: '替换已失效的服务器' },
       about: {
-        en: 'Deck recreates the lost server’s nodes on a new host under new aliases and restores replicas from the other data nodes. Settings specific to the old aliases are not carried over.',
+        en: 'Deck recreates the lost server’s nodes on a new host under new aliases (node names) and restores replicas from the other data nodes. Settings specific to the old aliases are not carried over.',
         zh: '在新主机上以新别名重建其节点，并从其他数据节点补齐副本。针对原别名的单独配置不会沿用。',
       },
       nodeChange: ([to], from) => rebuilt(spec, from, to),

@@ -180,7 +180,7 @@ function Notices({ view, change, onOpen, mayEdit }: Editing & { mayEdit: boolean
         }
       >
         {t({
-          en: 'A run is in progress on this cluster. You can apply a change when it has finished.',
+          en: 'A run is in progress on this cluster. You can apply a change when that run has finished.',
           zh: '该集群有任务正在执行，结束后才能执行变更。',
         })}
       </Notice>
@@ -198,7 +198,7 @@ function Notices({ view, change, onOpen, mayEdit }: Editing & { mayEdit: boolean
           action={<Button onClick={() => onOpen('move-finalize')}>{`${t(upkeep['move-finalize'])}…`}</Button>}
         >
           {t({
-            en: `Old copies of moved nodes are kept on ${oldCopies.join(', ')}. Once you have checked the cluster, finalize the move to free the disk space.`,
+            en: `Old copies of the moved nodes’ data are still stored on ${oldCopies.join(', ')}. Once you have checked the cluster, finalize the move to delete these copies and free the disk space.`,
             zh: `${oldCopies.join('、')} 上仍保留已迁出节点的旧数据。确认集群正常后，可确认完成迁移以释放空间。`,
           })}
         </Notice>

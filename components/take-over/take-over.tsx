@@ -59,7 +59,7 @@ export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOve
     <div className="flex flex-col gap-4">
       {hosts.length === 0 ? (
         addFirst({
-          en: 'Add every server of the cluster. Log in as the user that runs DolphinDB.',
+          en: 'Add every server of the cluster. Give Deck the SSH login of the user that runs DolphinDB.',
           zh: '请添加集群的所有服务器，并使用运行 DolphinDB 的用户登录。',
         })
       ) : (

@@ -102,7 +102,7 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
     <Notice
       kind="warning"
       title={t({
-        en: `Deck does not send the stored password of ${consoleUser} to ${addresses.join(', ')} yet.`,
+        en: `Deck will not send the stored password of ${consoleUser} to ${addresses.join(', ')} without confirmation.`,
         zh: `${consoleUser} 的已存密码尚不会发送到 ${addresses.join('、')}。`,
       })}
       action={
@@ -115,11 +115,11 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
     >
       {confirm
         ? t({
-            en: 'Deck has not signed in at these addresses before. Confirm them if the nodes there belong to this cluster.',
+            en: 'These addresses are new to Deck. Confirm them if their nodes belong to this cluster.',
             zh: '这些是新地址。如其上的节点确属本集群，请确认。',
           })
         : t({
-            en: 'Deck has not signed in at these addresses before. Type the password again, or ask an administrator to confirm the addresses here.',
+            en: 'These node addresses are new to Deck. Retype the cluster password, or ask an administrator to confirm the addresses.',
             zh: '这些是新地址。请重新输入密码，或由管理员在此确认。',
           })}
       <ErrorNotice error={confirming.error} />

@@ -52,7 +52,7 @@ export function NewCluster({ create, ...forHosts }: Props) {
           {chosen.length < 3 ? (
             <Notice kind="warning">
               {t({
-                en: 'With fewer than three hosts, the cluster is not highly available. Losing one host can stop it.',
+                en: 'With fewer than three hosts, the cluster is not highly available. Losing one host can stop the cluster.',
                 zh: '少于三台主机无法实现真正的高可用：一台服务器故障即可能导致集群停止服务。',
               })}
             </Notice>

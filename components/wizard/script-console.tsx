@@ -57,7 +57,7 @@ export function ScriptConsole({ clusterId, step, nodes, scripts, started }: Prop
             busy={console.running === script.id}
             blocked={
               alias === ''
-                ? t({ en: 'No node to run it on.', zh: '没有可用节点。' })
+                ? t({ en: 'No node can run the script.', zh: '没有可用节点。' })
                 : console.running !== undefined && t({ en: 'A script is running.', zh: '脚本正在执行。' })
             }
             onRun={async (source) => {

@@ -27,7 +27,7 @@ export function goneFindings(
         ...about,
         rule: 'SETUP-HOST-UNSEEN',
         message: {
-          en: `Deck cannot confirm that ${host} is permanently lost. The host is not responding, and there is no leader to report the state of ${names.en}`,
+          en: `Deck cannot confirm that ${host} is permanently lost. The host is not responding, and no leader controller can report the state of ${names.en}`,
           zh: `${host} 对 Deck 无响应，且没有 leader 可确认 ${names.zh} 是否仍在运行，无法认定主机已失效`,
         },
       };
@@ -38,7 +38,7 @@ export function goneFindings(
         rule: 'SETUP-HOST-LIVES',
         seen: seen.join(', '),
         message: {
-          en: `${host} is still running. The host is not responding to Deck, but the leader still sees ${list(seen).en} running`,
+          en: `${host} is still running. Deck cannot reach the host, but the leader controller still sees ${list(seen).en} running`,
           zh: `${host} 对 Deck 无响应，但 leader 仍检测到 ${list(seen).zh} 在运行，主机并未失效`,
         },
       };
@@ -48,7 +48,7 @@ export function goneFindings(
         ...about,
         rule: 'SETUP-HOST-NEEDED',
         message: {
-          en: `This change restarts the whole cluster, but ${host} is down and would still have nodes. Remove all of that host’s nodes, or bring the host back online first`,
+          en: `This change restarts the whole cluster, but ${host} is down, so its nodes cannot restart. Remove all of those nodes, or bring the host back online first`,
           zh: `${host} 上仍保留节点，而该变更需停止并重启整个集群；请移除该主机的全部节点或先恢复该主机`,
         },
       };
@@ -65,7 +65,7 @@ export function goneFindings(
         zh: `${host} 无响应，仅当该主机已永久失效时才能移除 ${names.zh}。`,
       },
       remedy: {
-        en: 'If you expect the host to come back, wait until it does. Deck can then stop the host’s nodes before removing them from the cluster.',
+        en: 'If the host will come back online, wait for it. Deck can then stop the host’s nodes before removing them.',
         zh: '若主机还会恢复，请先等其恢复，以便在集群移除节点之前停止其进程。',
       },
     };

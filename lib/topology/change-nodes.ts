@@ -98,7 +98,7 @@ export function changeWay(spec: ClusterSpec, nodeChange: NodeChange): { way: Cha
   const joining = of(nodeChange.add, 'agent', 'datanode', 'computenode');
   if (joining.length > 0) {
     reasons.push({
-      en: `The leader adds ${namesOf(joining)} immediately, while the cluster is running.`,
+      en: `The leader controller adds ${namesOf(joining)} immediately, without downtime.`,
       zh: `${namesOf(joining)}：由 leader 在线加入，立即生效。`,
     });
   }
@@ -112,7 +112,7 @@ export function changeWay(spec: ClusterSpec, nodeChange: NodeChange): { way: Cha
   const later = of(removed, 'datanode', 'agent');
   if (later.length === 0) return { way: 'online', reasons };
   reasons.push({
-    en: `Deck removes ${namesOf(later)} from cluster.nodes now. Until the controllers restart, they keep listing removed nodes.`,
+    en: `Deck removes ${namesOf(later)} from cluster.nodes now. The controllers still list removed nodes until restarted.`,
     zh: `${namesOf(later)}：立即从 cluster.nodes 中删除；控制节点重启之前仍会列出该节点。`,
   });
   return { way: 'restart', reasons };

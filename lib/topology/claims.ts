@@ -178,12 +178,12 @@ function remedyFor(owner: Owner, choose: Text): Text {
   const { kind, name } = owner;
   if (kind === 'draft' && name)
     return {
-      en: `${choose.en}, or delete the draft ${name}, which reserved it first.`,
+      en: `${choose.en}, or delete the draft ${name}, which reserved this value first.`,
       zh: `${choose.zh}，或删除先占用它的草稿 ${name}。`,
     };
   if (kind === 'program')
     return {
-      en: `${choose.en}, or stop that program and check the host again.`,
+      en: `${choose.en}, or stop the conflicting program and check the host again.`,
       zh: `${choose.zh}，或停止该程序后重新检查主机。`,
     };
   return { en: `${choose.en}.`, zh: `${choose.zh}。` };

@@ -19,7 +19,7 @@ function copiedFinding(host: string, surveys: Survey[]): Finding[] {
   if (lines.length === 0) return [];
   const message = surveys.some(({ isUncompared }) => isUncompared)
     ? {
-        en: `Deck will copy each of these files to ${host} if it differs from the same file in the downloaded package`,
+        en: `Deck will compare each of these files with the original in the downloaded package, and copy the files that differ to ${host}`,
         zh: `以下文件中与下载的安装包不同的部分将复制到 ${host}`,
       }
     : {
@@ -55,7 +55,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
         en: `The configuration refers to files that Deck has no permission to create on ${host}`,
         zh: `配置中引用了以下文件，但 Deck 无权在 ${host} 上创建`,
         remedy: {
-          en: 'Do one of the following: copy the files to that host yourself, make their directories writable for the SSH user, or allow that user to use sudo.',
+          en: 'Do one of the following: copy the listed files to the new host yourself, make their directories writable for the SSH user, or allow that user to use sudo.',
           zh: '请手动复制这些文件，或授予 SSH 用户对其所在目录的写权限，或允许使用 sudo。',
         },
       }),
@@ -67,7 +67,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
         zh: `以下内容不会复制到 ${host}：其中含有节点数据或另一套安装、超过 ${limit}、文件过多或无法读取`,
         accept: 'read',
         remedy: {
-          en: 'If the nodes need these paths, copy the paths yourself.',
+          en: 'If the nodes need the skipped files or directories, copy them to the new host yourself.',
           zh: '如节点需要这些内容，请手动复制。',
         },
       }),

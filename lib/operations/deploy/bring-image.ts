@@ -17,7 +17,7 @@ async function areClaimed(ctx: HostContext, args: ImageArgs): Promise<boolean> {
 }
 
 const elsewhere = {
-  en: 'Check that the image name is correct and that the host can reach the registry. Alternatively, upload a saved image to Deck.',
+  en: 'Check that the image name is correct and that the host can reach the registry. Alternatively, export the image with docker save and upload the file to Deck.',
   zh: '请检查镜像名称以及主机能否访问镜像仓库，或改为将导出的镜像上传到 Deck。',
 };
 
@@ -35,7 +35,7 @@ const CAUSES: { pattern: RegExp; code: string; text: Text; remedy: Text }[] = [
   {
     pattern: /manifest unknown|not found|access denied|no matching manifest|unauthorized/i,
     code: 'IMAGE-NONE',
-    text: { en: 'the registry did not provide it', zh: '镜像仓库未提供该镜像' },
+    text: { en: 'the registry did not provide the image', zh: '镜像仓库未提供该镜像' },
     remedy: elsewhere,
   },
 ];

@@ -38,7 +38,7 @@ interface Facts extends Pick<DeployInput, 'documents'> {
 const missing = (en: string, zh: string) => finding.error('DEPLOY-INCOMPLETE', { en, zh });
 
 const samePassword = finding.info('DEPLOY-PASSWORD', {
-  en: 'The password set in the previous deployment attempt still applies.',
+  en: 'The cluster password set in the previous deployment attempt still applies.',
   zh: '沿用上次部署时设置的密码。',
 });
 
@@ -87,7 +87,12 @@ export const deploy: Operation<Input, Facts, Pick<Facts, 'renewed'>> = {
   validate: ({ input: { until }, facts }) => [
     ...(facts.package
       ? []
-      : [missing('Choose a package or an image in the first step.', '请先在第一步选择安装包或镜像。')]),
+      : [
+          missing(
+            'Choose a DolphinDB package or a container image in the first step.',
+            '请先在第一步选择安装包或镜像。',
+          ),
+        ]),
     ...(facts.licence || until === 'download' || (facts.package?.image && until !== 'licence')
       ? []
       : [missing('Choose a licence in the second step.', '请先在第二步选择授权许可文件。')]),

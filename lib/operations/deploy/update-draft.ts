@@ -22,14 +22,14 @@ const stale = () =>
     en: 'Another user changed this cluster while you were editing.',
     zh: '在此期间其他人修改了该集群。',
     remedy: {
-      en: 'Reload the page to see their change, then make yours again.',
+      en: 'Reload the page to see the other user’s change, then make your change again.',
       zh: '请刷新页面查看对方的修改，再重新提交。',
     },
   });
 
 const busy = () =>
   new AppError('CLUSTER-BUSY', {
-    en: 'A run is in progress on this cluster. You can change its settings when the run has finished.',
+    en: 'A run is in progress on this cluster. You can change the cluster’s settings when the run has finished.',
     zh: '该集群有正在执行的任务，结束之前不能修改。',
   });
 
@@ -38,7 +38,7 @@ const deployed = () =>
     en: 'This cluster is deployed. You can no longer change its topology, config files or package in the wizard.',
     zh: '该集群已部署，不能再通过向导修改其拓扑、配置文件和安装包。',
     remedy: {
-      en: 'Open the cluster. Change parameters in Config, hosts and nodes in Config → Nodes Setup, and the package in Upgrade.',
+      en: 'Open the cluster. To change parameters, go to Config. To change hosts and nodes, go to Config → Nodes Setup. To change the DolphinDB version, go to Upgrade.',
       zh: '请打开该集群：在“配置”中修改参数，在其中的“节点管理”中增减主机和节点，在“升级”中更换安装包。',
     },
   });

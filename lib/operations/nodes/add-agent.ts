@@ -80,6 +80,6 @@ export const addAgent: Action<AddAgentArgs> = {
     await takeIn(ctx, args);
     const online = await poll(ctx, patienceOf(ctx), async () => ((await isIn(ctx, args)) ? true : undefined));
     if (!online) throw startError(node, 'silent', await collectEvidence(remote, node));
-    ctx.log({ en: `the leader sees ${node.alias} online`, zh: `leader 确认 ${node.alias} 在线` });
+    ctx.log({ en: `the leader controller sees ${node.alias} online`, zh: `leader 确认 ${node.alias} 在线` });
   },
 };

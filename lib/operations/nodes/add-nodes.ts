@@ -54,9 +54,12 @@ export const addNodes: Action<AddNodesArgs> = {
       await saveRows(ctx, session, { add: rowsOf(args), remove: [], settings: args.settings });
       if (await areIn(session, args)) return;
       throw new AppError('SETUP-NOT-LISTED', {
-        en: 'The leader does not list every new node.',
+        en: 'The leader controller does not list every new node.',
         zh: 'leader 的节点列表中缺少部分新节点。',
-        remedy: { en: 'Resume the run. No node is added twice.', zh: '请继续执行，不会重复添加。' },
+        remedy: {
+          en: 'Resume the run. Deck skips the nodes that it has already added.',
+          zh: '请继续执行，不会重复添加。',
+        },
       });
     });
   },

@@ -34,7 +34,7 @@ export async function awaitEveryController(ctx: ActionContext, args: ChangingArg
   });
   if (complete) return;
   throw new AppError('SETUP-CONTROLLER-DOWN', {
-    en: `No response from ${names(down)}. A controller that is down keeps the old node list. If that controller became the leader, the new nodes would be lost.`,
+    en: `No response from ${names(down)}. A controller that is down keeps the old node list. If that controller later became the Raft leader, the new nodes would drop out of the cluster.`,
     zh: `${names(down)} 无响应：它会保留旧的节点列表，一旦成为 leader，新节点就会丢失。`,
     remedy: {
       en: 'Start the cluster, then resume this run. Nodes that are already running are not affected.',
@@ -72,7 +72,7 @@ export async function behindWith(
   for (const { alias, missing } of behind)
     ctx.log(
       {
-        en: `${alias} does not list ${missing.join(', ')} yet, so Deck marks this controller as needing a restart`,
+        en: `${alias} does not list ${missing.join(', ')} yet among the cluster’s nodes, so Deck marks this controller as needing a restart`,
         zh: `${alias} 尚未列出 ${missing.join('、')}，已标记为需要重启`,
       },
       'err',

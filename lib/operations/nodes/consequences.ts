@@ -46,7 +46,7 @@ function left(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
     });
   if (of('datanode').length > 0)
     said.push({
-      en: 'Deck moves the replicas off a running data node before stopping it. Any replicas still missing afterwards are copied from the other data nodes.',
+      en: 'Before Deck stops and removes a running data node, it moves that node’s replicas to other data nodes. Any replicas still missing afterwards are copied from the other data nodes.',
       zh: '运行中的数据节点先迁出副本再停止；最后仍缺少的副本从其他数据节点补齐。',
     });
   if (removed.length > 0)
@@ -57,14 +57,14 @@ function left(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
   const controllers = of('controller');
   if (controllers.length > 0 && !nodeChange.ha)
     said.push({
-      en: `Do not start ${namesOf(controllers)} again from the files that remain on the hosts.`,
+      en: `Do not start ${namesOf(controllers)} again from the files that remain on the hosts: a removed controller must stay stopped.`,
       zh: `请勿再用主机上保留的文件启动 ${namesOf(controllers)}。`,
     });
   const after = changedSpec(spec, nodeChange).hosts;
   const gone = spec.hosts.filter(({ address }) => !after.some((host) => host.address === address));
   if (gone.length > 0)
     said.push({
-      en: `No nodes will remain on ${gone.map(({ address }) => address).join(', ')}. A host without nodes leaves the cluster but stays on the Hosts page.`,
+      en: `No nodes will remain on ${gone.map(({ address }) => address).join(', ')}. A host without nodes is removed from the cluster but is still listed on the Hosts page.`,
       zh: `${gone.map(({ address }) => address).join('、')} 上已无本集群的节点，将退出集群，但仍保留在主机清单中。`,
     });
   return said;
@@ -80,11 +80,11 @@ export function downtimeConsequences(bytes: number): Text[] {
   const rate = bytes > 0 && `${COPY_MB_A_SECOND} MB/s`;
   return [
     {
-      en: `Estimated downtime: about ${minutes} minutes${rate ? `, if copies run at ${rate}` : ''}. Nodes with a lot of data take longer to start.`,
+      en: `Estimated downtime: about ${minutes} minutes${rate ? `, if data is copied at ${rate}` : ''}. Nodes with a lot of data take longer to start.`,
       zh: `预计停机约 ${minutes} 分钟${rate ? `（按复制速度 ${rate} 估算）` : ''}，数据量大的节点启动更慢。`,
     },
     {
-      en: 'Deck backs up the metadata and configuration. Deck also counts databases, tables, rows and users before and after the change, and compares the counts.',
+      en: 'Deck backs up the cluster’s metadata and configuration. Deck also counts databases, tables, rows and users before and after the change, and compares the counts.',
       zh: '将备份元数据和配置；变更前统计数据库、表、行数和用户，变更后逐项核对。',
     },
   ];
@@ -96,7 +96,7 @@ export function returnConsequences({ add }: NodeChange): Text[] {
   if (data.length === 0) return [];
   return [
     {
-      en: `${namesOf(data)} will reuse any data left on the host from before.`,
+      en: `${namesOf(data)} will reuse any data left on the host when the node was removed earlier.`,
       zh: `${namesOf(data)} 将沿用其遗留在主机上的数据（如仍存在）。`,
     },
   ];
@@ -104,7 +104,7 @@ export function returnConsequences({ add }: NodeChange): Text[] {
 
 /** Returns what happens to removed compute nodes on a server without `removeNode`. */
 export const stillListed = (aliases: string[]): Text => ({
-  en: `This DolphinDB version still lists ${aliases.join(', ')} as stopped after the removal, until the controllers restart.`,
+  en: `After the removal, this DolphinDB version still lists ${aliases.join(', ')} as stopped nodes until the controllers restart.`,
   zh: `该版本的 DolphinDB 在控制节点重启前仍会将 ${aliases.join('、')} 显示为已停止。`,
 });
 
@@ -125,7 +125,7 @@ export function consequencesOf(spec: ClusterSpec, nodeChange: NodeChange): Text[
     ...(data
       ? [
           {
-            en: 'Existing data stays where it is. Only new data uses the new nodes. To spread existing data afterwards, choose “Rebalance” under Replicas on the Data tab.',
+            en: 'Existing data stays on its current nodes. Only new data is written to the new nodes. To spread existing data afterwards, choose “Rebalance” under Replicas on the Data tab.',
             zh: '已有数据不会自动迁移，新数据会使用新节点；如需迁移已有数据，请在完成后到“数据”页的“副本”中执行“再平衡”。',
           },
         ]

@@ -70,7 +70,7 @@ export const deleteMoved: Action<CarryNodeArgs> = {
     // The directory may now belong to another cluster, whose old copies have the same names.
     if (!remote || found?.kind !== 'marked' || found.marker.cluster.id !== ctx.clusterId)
       return ctx.log({
-        en: `${location}: not deleted, because the installation is unreachable or no longer belongs to this cluster`,
+        en: `${location}: not deleted, because the DolphinDB installation there is unreachable or no longer belongs to this cluster`,
         zh: `${location}：未删除，该安装无法访问或已不属于本集群`,
       });
     const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `old copy of ${move.alias}` };
@@ -87,7 +87,7 @@ interface Facts {
 
 const unreached = (move: CarryNodeArgs) =>
   finding.warning('MOVE-HOST-SILENT', {
-    en: `Deck cannot reach ${move.from.address}. The old copy of ${move.alias} stays there until you delete it`,
+    en: `Deck cannot reach ${move.from.address}. The old copy of the data of ${move.alias} stays on that host until you delete the copy yourself`,
     zh: `Deck 无法连接 ${move.from.address}，${move.alias} 的旧数据将保留在该主机上，需手动删除`,
     accept: 'read',
     alias: move.alias,
@@ -96,7 +96,7 @@ const unreached = (move: CarryNodeArgs) =>
 
 const doubtful = (alias: string) =>
   finding.error('MOVE-LAST-COPY', {
-    en: `${alias} has left the cluster or its move was not verified, so the old copy of its data may be the only copy. I no longer need that copy.`,
+    en: `${alias} has left the cluster, or its move to the new host was not verified. The data on its old host may therefore be the only copy. I no longer need that copy.`,
     zh: `${alias} 已退出集群或其迁移未通过核对，旧数据可能是最后一份。我确认不再需要。`,
     accept: 'answer',
     alias,
@@ -104,7 +104,7 @@ const doubtful = (alias: string) =>
 
 const incomplete = (count: number) =>
   finding.error('MOVE-INCOMPLETE', {
-    en: `Still recovering: ${counted(count, 'chunk')}. Keep the old copies until recovery has finished`,
+    en: `Still recovering: ${counted(count, 'chunk')}. Keep the old copies of the moved nodes’ data until recovery has finished`,
     zh: `当前有 ${count} 个 chunk 正在恢复，恢复完成前请保留旧数据`,
     accept: 'read',
   });
@@ -136,7 +136,10 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
   validate({ cluster, facts: { moves, health } }) {
     if (moves.length === 0)
       return [
-        finding.error('SETUP-NOTHING', { en: 'There is no move to finalize.', zh: '没有待确认的迁移。' }),
+        finding.error('SETUP-NOTHING', {
+          en: 'There is no move to finalize: no old copies of moved nodes’ data are waiting to be deleted.',
+          zh: '没有待确认的迁移。',
+        }),
       ];
     const locations = moves.flatMap((move) =>
       move.reached ? pathsLeft(move).map((path) => `${move.from.address}:${path}`) : [],
@@ -146,7 +149,7 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
       moves.flatMap(({ alias, reached, proven }) => (reached && !(proven && isIn(alias)) ? [alias] : [])),
     );
     const harm = finding.warning('MOVE-FINALIZE', {
-      en: 'These old copies will be deleted permanently. Binaries, licence, configuration, logs and backups stay on the old host.',
+      en: 'These old copies of the moved nodes’ data will be deleted permanently. Binaries, licence, configuration, logs and backups stay on the old host.',
       zh: '以下旧数据将被永久删除。程序、授权许可、配置、日志和备份仍保留在原主机上。',
       accept: 'word',
       seen: locations.join('\n'),

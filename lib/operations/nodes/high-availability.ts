@@ -91,11 +91,11 @@ export function canGather(version: string): boolean {
 
 function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean): Finding[] {
   const risk = finding.warning('SETUP-HA-RISK', {
-    en: 'DolphinDB rates this change as high risk: partitions may go missing, become inconsistent, or reappear after deletion. Deck verifies the result and keeps the previous controller so that you can return to it',
+    en: 'DolphinDB rates the switch to high availability as high risk: partitions may go missing, become inconsistent, or reappear after deletion. Deck verifies the result and keeps the files of the previous single controller so that you can switch back',
     zh: 'DolphinDB 将此变更列为高风险操作：变更后可能出现分区丢失、不一致或垃圾分区。Deck 会逐项核对，并保留原控制节点以便回退',
     accept: 'read',
     remedy: {
-      en: 'Stop all writers first. The backup contains metadata and configuration, not data.',
+      en: 'First stop all applications that write to the cluster. The backup that Deck takes during this change contains metadata and configuration, not table data.',
       zh: '请先停止写入。备份包含元数据和配置，不包含数据。',
     },
   });
@@ -104,7 +104,7 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
     ...(old
       ? [
           finding.error('SETUP-HA-VERSION', {
-            en: `DolphinDB ${version} does not support this change. Upgrade the cluster to 2.00.12.8, 2.00.13.5, 3.00.1.4 or later first`,
+            en: `DolphinDB ${version} does not support switching to high availability. Upgrade the cluster to 2.00.12.8, 2.00.13.5, 3.00.1.4 or later first`,
             zh: `${version} 版本不支持此变更，需 2.00.12.8、2.00.13.5、3.00.1.4 或更高版本，请先升级集群`,
             seen: version,
           }),
@@ -124,7 +124,7 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
       ? []
       : [
           finding.warning('SETUP-HA-REHEARSAL', {
-            en: 'I have tested this change on a copy of the cluster. (To test it, run a rehearsal first.)',
+            en: 'I have tested this change on a copy of the cluster. (You can also run a rehearsal here first: Deck makes the change and then undoes it.)',
             zh: '已在本集群的副本上演练过。（也可先在此处演练。）',
             accept: 'answer',
           }),
@@ -136,7 +136,7 @@ function goingBack({ written }: NonNullable<HaFacts['back']>): Finding[] {
   if (!written)
     return [
       finding.warning('SETUP-HA-WRITTEN', {
-        en: 'I confirm that no data has been written since high availability was enabled. The previous controller would not recognise such data.',
+        en: 'I confirm that no data has been written since high availability was enabled. The previous single controller would not recognise such data.',
         zh: '启用高可用后没有写入过数据（原控制节点无法识别这些数据）。',
         accept: 'answer',
       }),
@@ -145,7 +145,7 @@ function goingBack({ written }: NonNullable<HaFacts['back']>): Finding[] {
   const names = written.map(({ database }) => database).join(', ');
   return [
     finding.error('SETUP-HA-WRITTEN', {
-      en: 'Data has been written to these databases since high availability was enabled. The previous controller has no record of that data, so the data would be lost or unreadable if you switch back',
+      en: 'Data has been written to these databases since high availability was enabled. The previous single controller has no record of that data, so the data would be lost or unreadable if you switch back',
       zh: '以下数据库在启用高可用后有写入，原控制节点无法识别这些内容，回退后将丢失或无法读取',
       accept: 'read',
       seen: names,
@@ -168,7 +168,7 @@ export function offlineFindings({ spec }: ResolvedCluster, online: readonly stri
     .filter(({ alias }) => !online.includes(alias))
     .map(({ alias, host }) =>
       finding.error('SETUP-HA-OFFLINE', {
-        en: `${alias} is not running. The new controllers need the metadata of every data node: start the cluster first`,
+        en: `${alias} is not running. The new controllers rebuild the cluster’s metadata from all data nodes, so start the cluster first`,
         zh: `${alias} 未运行。新控制节点的元数据来自全部数据节点，请先启动集群`,
         alias,
         host,
@@ -192,7 +192,7 @@ export function haConsequences({ ha }: NodeChange, rehearse = false): Text[] {
       zh: `集群将停止并启动${rehearse ? '三' : '两'}次，停机时间约为${rehearse ? '三' : '两'}次重启加一次元数据备份，通常为数分钟。`,
     },
     {
-      en: 'Deck counts databases, tables, rows and users before and after the change, and compares the counts. The previous controller keeps its files and metadata.',
+      en: 'Deck counts databases, tables, rows and users before and after the change, and compares the counts. The files and metadata of the previous single controller are not changed.',
       zh: '变更前统计数据库、表、行数和用户，变更后逐项核对。原控制节点的配置文件和元数据保持不变。',
     },
     {
@@ -202,7 +202,7 @@ export function haConsequences({ ha }: NodeChange, rehearse = false): Text[] {
     ...(rehearse
       ? [
           {
-            en: 'This is a rehearsal: the cluster returns to its single controller at the end.',
+            en: 'This is a rehearsal: Deck enables high availability, then the cluster returns to its single controller at the end.',
             zh: '本次为演练：结束后恢复由原控制节点管理集群。',
           },
         ]

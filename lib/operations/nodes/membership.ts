@@ -23,7 +23,7 @@ export async function onLeaderAgain<T>(
     const { code, text } = error;
     ctx.log(
       {
-        en: `${code}: ${text.en} Retrying on the current leader.`,
+        en: `${code}: ${text.en} Retrying on the current leader controller.`,
         zh: `${code}：${text.zh}将在当前 leader 上重试。`,
       },
       'err',
@@ -49,10 +49,13 @@ export async function listedNodes(
 
 function clash(alias: string, { site }: ClusterNode): AppError {
   return new AppError('SETUP-CLASH', {
-    en: `The leader already lists a node named ${alias} at a different address.`,
+    en: `The leader controller already lists a node named ${alias} at a different address.`,
     zh: `leader 的节点列表中已有同名节点 ${alias}，但地址不同。`,
     seen: site,
-    remedy: { en: 'Choose a different alias and review the change again.', zh: '请更换别名并重新审阅。' },
+    remedy: {
+      en: 'Choose a different alias for the new node and review the change again.',
+      zh: '请更换别名并重新审阅。',
+    },
   });
 }
 
@@ -79,14 +82,14 @@ export async function saveRows(ctx: ActionContext, session: DdbSession, change: 
   const rows = await saveNodeRows(session, change);
   if (rows)
     return ctx.log({
-      en: `cluster.nodes: ${rows.length} rows, read back from the leader`,
+      en: `cluster.nodes: ${rows.length} rows, read back from the leader controller`,
       zh: `cluster.nodes：${rows.length} 行，已从 leader 读回确认`,
     });
   throw new AppError('SETUP-NOT-SAVED', {
-    en: 'The leader accepted the request, but its node list does not show the change.',
+    en: 'The leader controller accepted the request to change the nodes, but its node list does not show the change.',
     zh: 'leader 已应答，但回读的节点列表中没有这次变更。',
     remedy: {
-      en: 'Another user may be editing the node list. Check the list, then resume.',
+      en: 'Another user may be editing the node list. Check the cluster’s node list, then resume the run.',
       zh: '可能有其他人正在修改节点列表，请检查后继续执行。',
     },
   });

@@ -155,7 +155,7 @@ async function weighOne(asked: Move): Promise<Weighed> {
     findings: [
       ...deep.map((path) =>
         finding.error('SETUP-MOVE-MOUNT', {
-          en: `${path} is a mount point nested inside a data directory of ${alias}. Mount that file system directly at a directory that the node’s configuration names instead`,
+          en: `${path} is a mount point nested inside a data directory of ${alias}. Deck cannot move a nested mount. Remount that file system directly on a directory set in the node’s configuration`,
           zh: `${path} 挂载在 ${alias} 数据目录的深层子目录中，请将其挂载到配置所指定的目录`,
           alias,
           seen: path,
@@ -224,7 +224,7 @@ export function moveConsequences(moves: Move[]): Text[] {
         ]
       : []),
     {
-      en: 'The old host keeps its copy in directories ending in .deck-moved until you finalize the move.',
+      en: 'The old host keeps its copy of the data in directories ending in .deck-moved until you finalize the move, which deletes that copy.',
       zh: '原主机上的数据保留在以 .deck-moved 结尾的目录中，确认完成迁移后才会删除。',
     },
   ];

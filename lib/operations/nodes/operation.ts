@@ -60,7 +60,8 @@ function validate({ facts, input }: It): Finding[] {
   if (home?.untouched) return [];
   if (nodeChange.add.length + nodeChange.remove.length === 0)
     return [finding.error('SETUP-NOTHING', { en: 'There is nothing to change.', zh: '没有任何变更。' })];
-  const en = 'This change installs DolphinDB on a host. First add the cluster’s package and licence to Deck.';
+  const en =
+    'This change installs DolphinDB on a host. First add the cluster’s DolphinDB package and licence file to Deck.';
   const zh = '需要在主机上安装新程序：集群须在 Deck 中指定安装包和授权许可。';
   const fresh = () =>
     changedCluster(
@@ -80,7 +81,7 @@ function validate({ facts, input }: It): Finding[] {
     ...(also.length > 0
       ? [
           finding.error('SETUP-MOVE-ALONE', {
-            en: `You cannot remove other nodes in a change that moves nodes, because a move can only be reverted as a whole. Remove ${also.join(', ')} in a separate change afterwards`,
+            en: `You cannot move some nodes and remove others in the same change, because Deck must be able to revert the whole move. Remove ${also.join(', ')} in a separate change afterwards`,
             zh: `迁移只能整体撤回：请在迁移完成后另行移除 ${also.join('、')}`,
           }),
         ]

@@ -29,11 +29,11 @@ const isFull = ({ diskFreeSpaceRatio, diskFreeSpace }: ClusterNode) =>
 
 function stuck(seen: string[]): AppError {
   return new AppError('SETUP-REPLICAS-STUCK', {
-    en: 'Some replicas cannot be placed on another data node.',
+    en: 'Some replicas cannot be moved or copied to another data node.',
     zh: '部分副本无法放置到其他数据节点。',
     seen: seen.join('\n'),
     remedy: {
-      en: 'No data was lost. Stop all writers. Check that the remaining data nodes are running, have free disk space and hold no bad replicas. Then resume.',
+      en: 'No data was lost. Stop all applications that write to the cluster. Check that the remaining data nodes are running, have free disk space and hold no bad replicas. Then resume.',
       zh: '数据未丢失。请停止写入，确认保留的数据节点均在运行、磁盘空间充足且没有异常副本，然后继续执行。',
     },
   });

@@ -19,11 +19,11 @@ import { accountsIn } from './saved-config';
 
 function accountsGone(address: string, file: string): AppError {
   return new AppError('SETUP-HA-ACCOUNTS', {
-    en: `The accounts file exported from the previous controller is missing on ${address}.`,
+    en: `The file of user accounts that Deck exported from the previous controller is missing on ${address}.`,
     zh: `${address} 上找不到原控制节点导出的账户文件。`,
     seen: file,
     remedy: {
-      en: 'Revert the change in Nodes Setup, then apply it again.',
+      en: 'Revert the change on the Nodes Setup page, then apply the same change again.',
       zh: '请在“节点管理”中撤回变更后重新执行。',
     },
   });
@@ -111,7 +111,7 @@ export const rebuildMetadata: Action<RebuildMetadataArgs> = {
     ctx.log(
       outcome === 'done'
         ? { en: 'metadata rebuilt from the data nodes', zh: '已从数据节点重建元数据' }
-        : { en: 'the leader already has the metadata', zh: 'leader 已有元数据' },
+        : { en: 'the leader controller already has the cluster’s metadata', zh: 'leader 已有元数据' },
     );
   },
 };

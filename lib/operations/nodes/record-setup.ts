@@ -48,7 +48,7 @@ export const recordSetup: Action<RecordSetupArgs> = {
     const restart = [...new Set([...args.restart, ...(await behindWith(ctx, args, added))])];
     const number = await setupStore().record({ ...args, restart, runId: ctx.runId });
     ctx.log({
-      en: `${rows.length} rows match the plan; revision ${number}`,
+      en: `${rows.length} rows match the plan; node list saved as configuration revision ${number}`,
       zh: `${rows.length} 行符合预期；修订 ${number}`,
     });
   },
@@ -56,7 +56,7 @@ export const recordSetup: Action<RecordSetupArgs> = {
 
 function differs(missing: string[], left: string[]): AppError {
   return new AppError('SETUP-DIFFERS', {
-    en: 'The leader’s node list does not match the plan.',
+    en: 'The leader controller’s node list does not match the list that Deck expected after this change.',
     zh: 'leader 的节点列表与计划不一致。',
     seen: [...missing.map((site) => `missing: ${site}`), ...left.map((row) => `still there: ${row}`)].join(
       '\n',

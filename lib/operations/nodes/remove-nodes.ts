@@ -37,7 +37,7 @@ async function requireCopies(session: DdbSession, { nodes, staying, lost }: Remo
       zh: `有 ${count} 个 chunk 在保留且运行中的数据节点上没有最新且完好的副本，移除会造成数据丢失。`,
       seen: examples.join('\n'),
       remedy: {
-        en: 'On the Overview tab, start the node that you are removing, then resume. Deck will move its replicas before removing the node.',
+        en: 'On the Overview tab, start the node that you are removing, then resume. Deck will move the node’s replicas to other data nodes before removing the node.',
         zh: '请在概览页启动该节点后继续执行，Deck 会先迁出其副本。',
       },
     });
@@ -60,10 +60,10 @@ async function waitUntilOffline(ctx: ActionContext, args: RemoveNodesArgs): Prom
   });
   if (gone) return;
   throw new AppError('SETUP-STILL-RUNNING', {
-    en: `The leader still sees these nodes online: ${left.join(', ')}.`,
+    en: `The leader controller still sees these nodes online: ${left.join(', ')}.`,
     zh: `leader 仍检测到以下节点在线：${left.join('、')}。`,
     remedy: {
-      en: 'Stop these nodes, make sure that nothing restarts them (datanodeRestartInterval, systemd), then resume.',
+      en: 'Stop the nodes that you are removing. Make sure that neither systemd nor the datanodeRestartInterval setting restarts them, then resume the run.',
       zh: '请停止这些节点，确认没有自动拉起（datanodeRestartInterval、systemd）后继续执行。',
     },
   });
@@ -126,7 +126,7 @@ export const removeNodes: Action<RemoveNodesArgs> = {
     );
     if (!out)
       throw new AppError('SETUP-STILL-LISTED', {
-        en: 'The leader still lists a node that Deck asked it to remove.',
+        en: 'The leader controller still lists a node that Deck asked it to remove.',
         zh: 'leader 仍列出已要求移除的节点。',
       });
   },

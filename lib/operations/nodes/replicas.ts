@@ -41,10 +41,10 @@ export const mustRun = (alias: string) =>
 
 /** Warns that writes and long queries conflict with moving replicas. */
 export const busy = finding.warning('SETUP-REPLICAS-BUSY', {
-  en: 'A chunk that is being written cannot be moved or copied, and long queries may fail while their chunks move',
+  en: 'A chunk that is being written cannot be moved or copied, and long queries may fail while the chunks that they read are being moved',
   zh: '正在写入的 chunk 无法迁移或复制；迁移期间，耗时较长的查询可能报错',
   remedy: {
-    en: 'Stop writers and long queries first. Otherwise Deck retries, and the run fails after ten minutes without progress.',
+    en: 'Stop writes and long queries first. Otherwise Deck keeps retrying the chunks that are in use, and the run fails after ten minutes without progress.',
     zh: '请先停止写入和耗时较长的查询。否则 Deck 会持续重试，十分钟内无进展则失败。',
   },
 });
@@ -55,7 +55,7 @@ const damaged = ({ count, examples }: LoneChunks) =>
     zh: `${count} 个 chunk 正在恢复，或存在版本落后、已损坏的副本。此时移除数据节点可能丢失唯一完好的副本`,
     seen: examples.join(', '),
     remedy: {
-      en: 'Wait until recovery has finished. If a replica stays bad, repair it under Replicas on the Data tab.',
+      en: 'Wait until recovery has finished. If a replica is still stale or corrupted afterwards, repair it under Replicas on the Data tab.',
       zh: '请等待恢复完成。若副本始终异常，请在“数据”页的“副本”中修复。',
     },
   });
@@ -84,7 +84,7 @@ export async function replicaFindings(
     if (lone.count > 0)
       return [
         finding.error('SETUP-LAST-REPLICA', {
-          en: `The last good replica of ${counted(lone.count, 'chunk')} is on ${mute.join(', ')}. Deck can move a replica only while its node and another data node are running`,
+          en: `The last good replica of ${counted(lone.count, 'chunk')} is on ${mute.join(', ')}. Deck can move a replica only while the node that holds it and at least one other data node are running`,
           zh: `${lone.count} 个 chunk 的最后一个完好副本位于 ${mute.join('、')}，须在该节点和另一个数据节点均运行时才能迁出`,
           seen: lone.examples.join(', '),
         }),

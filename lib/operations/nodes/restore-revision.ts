@@ -30,7 +30,7 @@ export async function nodesOfRevision(clusterId: string, number: number, about?:
   const { documents: earlier, status } = await getRevision(clusterId, number);
   if (status !== 'applied')
     throw new AppError('CONFIG-NOT-APPLIED', {
-      en: `Revision ${number} was never applied.`,
+      en: `Revision ${number} of the configuration was never applied, so you cannot revert to it.`,
       zh: `修订 ${number} 从未生效。`,
     });
   const { cluster, documents, candidates } = about ?? (await known(clusterId));
@@ -51,7 +51,7 @@ export async function backOf(input: SetupInput, about: Known): Promise<NodesBack
   const back = await nodesOfRevision(input.clusterId, input.revertOf, about);
   if (names(back.nodeChange) === names(input)) return back;
   throw new AppError('SETUP-BACK-CHANGED', {
-    en: `The nodes have changed since your review, so reverting to revision ${input.revertOf} would now make a different change.`,
+    en: `The nodes have changed since you reviewed this change. Reverting to configuration revision ${input.revertOf} would no longer do what the review showed.`,
     zh: `节点在审阅后已变更，恢复修订 ${input.revertOf} 的内容与所审阅的不同。`,
     remedy: { en: 'Reload the page and review the change again.', zh: '请重新加载页面并再次审阅。' },
   });

@@ -24,7 +24,7 @@ export function revertMoveFindings({ started }: WayHome): Finding[] {
   if (!started) return [];
   return [
     finding.error('SETUP-MOVE-STARTED', {
-      en: 'The nodes have already been started on their new hosts. If you revert, you lose everything written since the nodes started there',
+      en: 'The nodes have already been started on their new hosts. If you revert the move, you lose everything written since the nodes started there',
       zh: '节点已在新位置启动过，撤回后此后写入的内容将丢失',
       accept: 'read',
       remedy: {
@@ -43,6 +43,6 @@ export const homeConsequence: Text = {
 
 /** The same where the change had only prepared hosts. */
 export const untouchedConsequence: Text = {
-  en: 'The interrupted run had only prepared the new hosts, so the cluster keeps running unchanged. The installed binaries stay for your next attempt.',
+  en: 'The interrupted run had only prepared the new hosts, so the cluster keeps running unchanged. The binaries installed on the new hosts stay there for your next attempt.',
   zh: '该变更仅完成了主机准备，集群保持原状运行。已安装的程序会保留，可供再次变更时使用。',
 };

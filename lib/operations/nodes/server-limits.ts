@@ -19,11 +19,11 @@ function undocumented({ cluster: { spec }, nodeChange }: SetupFacts): Finding[] 
   const message =
     nodeChange.ha === undefined
       ? {
-          en: 'This controller change relies on undocumented behaviour: the Raft group must accept its new members and addresses after a restart. This procedure has been tested only on a simulator',
+          en: 'This controller change relies on undocumented behaviour of DolphinDB: after a restart, the controllers’ Raft group must accept its new members and addresses. This procedure has been tested only on a simulator, not on real DolphinDB servers',
           zh: '此次控制节点变更依赖官方文档未说明的行为：Raft 组须在重启后接受新的成员和地址。Deck 仅在模拟器上测试过该流程',
         }
       : {
-          en: 'Switching between a single controller and high availability relies on undocumented behaviour. DolphinDB only outlines the procedure, and Deck restarts the cluster in place of DolphinDB’s “master checkpoint” step. Deck’s procedure has been tested only on a simulator',
+          en: 'Switching between a single controller and high availability relies on undocumented behaviour. DolphinDB’s manual only outlines the procedure. Where the manual calls for a “master checkpoint” (saving the controller’s metadata to disk), Deck restarts the cluster instead. Deck’s procedure has been tested only on a simulator',
           zh: '单控制节点与高可用之间的切换依赖官方文档未说明的行为：官方仅给出概要，其中的 master checkpoint 步骤由重启集群代替。Deck 仅在模拟器上测试过该流程',
         };
   return [finding.warning('SETUP-UNDOCUMENTED', { ...message, remedy })];
@@ -35,7 +35,7 @@ export function moveDefects(ha: boolean, version: string): Finding[] {
     en: `Before version ${MOVE_FIXED}, moving replicas in a high-availability cluster could cause inconsistent query results. This cluster runs ${version}`,
     zh: `在 ${MOVE_FIXED} 之前的版本中，高可用集群迁移副本可能导致查询结果不一致。本集群版本为 ${version}`,
     remedy: {
-      en: 'Upgrade the cluster first. Alternatively, stop all writers before this change and compare row counts afterwards.',
+      en: 'Upgrade the cluster first. Alternatively, stop all writes before this change and compare row counts afterwards.',
       zh: '请先升级，或停止写入并在完成后核对行数。',
     },
   });

@@ -22,7 +22,7 @@ async function chooseRoute(id: string, ports: number[], actor: Actor): Promise<b
 
 const noRoute = () =>
   new AppError('TAKE-UNREACHABLE', {
-    en: 'Deck tried to reach the nodes directly, at their host’s SSH address and through an SSH tunnel. All three attempts failed.',
+    en: 'Deck tried to reach the nodes in three ways: at their configured addresses, at their host’s SSH address and through an SSH tunnel. All three attempts failed.',
     zh: '直接连接、连接主机的 SSH 地址以及经 SSH 转发均无法访问节点。',
     remedy: {
       en: 'Open the node ports to Deck in the firewall, or set AllowTcpForwarding yes in sshd_config.',

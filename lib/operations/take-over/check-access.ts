@@ -35,7 +35,7 @@ export function loginRemedy(
   if (canBecome && UnixUser.safeParse(user).success)
     return {
       remedy: {
-        en: `The SSH user can switch to ${user}. Enter ${user} in the credential’s “DolphinDB user” field.`,
+        en: `The SSH user can switch to ${user}. Enter ${user} in the SSH credential’s “DolphinDB user” field.`,
         zh: `当前登录用户可以切换为 ${user}，请将凭据的“DolphinDB 运行用户”设为 ${user}。`,
       },
       repair: { kind: 'work-as', hosts: [{ id }], user },
@@ -54,7 +54,7 @@ function wrongUser(host: SeenHost, members: Member[]): TakeOverFinding[] {
   if (others.length > 0)
     return [
       finding.error('TAKE-USER', {
-        en: 'Nodes on one host run as different users. Deck supports only one user on each host.',
+        en: 'Nodes on one host run as different users of the operating system. Deck supports only one user on each host.',
         zh: '同一主机上的节点以不同用户运行，而 Deck 在每台主机上只使用一个用户。',
         ...subjectOf(members),
         seen: `${host.name}: ${members.map(({ site, started }) => `${site.alias} (${started.user})`).join(', ')}`,
@@ -84,7 +84,7 @@ function wrongAddress(host: HostAt, nodes: Addressed[]): TakeOverFinding[] {
         ...subjectOf(nodes),
         seen: `${host.name}: ${nodes.map(({ site }) => `${site.alias} (${site.host})`).join(', ')}`,
         remedy: {
-          en: 'Use the same address for all nodes of a host, restart the nodes that changed, then scan again.',
+          en: 'Use the same address for all nodes of a host, restart the nodes whose address you changed, then scan again.',
           zh: '请为同一主机的所有节点配置相同的地址，重启有改动的节点后重新扫描。',
         },
       }),
@@ -105,11 +105,11 @@ function wrongAddress(host: HostAt, nodes: Addressed[]): TakeOverFinding[] {
         },
       })
     : finding.error('TAKE-ADDRESS', {
-        en: 'The host names or addresses in the cluster’s configuration differ from those in Deck’s inventory.',
+        en: 'The host names or addresses in the cluster’s configuration differ from those on Deck’s Hosts page.',
         zh: '集群配置中的主机名或地址与 Deck 主机清单中的不一致。',
         ...about,
         remedy: {
-          en: 'In each host’s “Address for nodes” field, enter the name or address that the cluster’s configuration uses. SSH addresses and the cluster stay unchanged, and Deck does not need to resolve the names.',
+          en: 'In each host’s “Address for nodes” field, enter the name or address that the cluster’s configuration uses. This changes neither the cluster nor the addresses that Deck uses for SSH. The names do not have to be resolvable on Deck’s machine.',
           zh: '请将其设为各主机的节点地址。SSH 地址和集群均保持不变，Deck 所在机器也无需能解析这些主机名。',
         },
       });

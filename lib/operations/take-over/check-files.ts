@@ -24,7 +24,7 @@ function unreadable(
       file: path,
       seen: `${name}: ${unread[path]}`,
       remedy: {
-        en: `Make sure that this path is a file of at most 1 MiB and that ${user} can read the file, then scan again.`,
+        en: `Make sure that the config file is a regular file of at most 1 MiB and that ${user} can read the file, then scan again.`,
         zh: `请确认它是不超过 1 MiB 且用户 ${user} 可读的文件，然后重新扫描。`,
       },
     }),
@@ -48,7 +48,7 @@ export function checkFile(host: SeenHost, kind: FileKind, path: string, blocks: 
   if (host.utf16?.includes(path))
     return [
       finding[blocks ? 'error' : 'warning']('TAKE-ENCODING', {
-        en: `${path} is encoded as UTF-16, which DolphinDB cannot read at its next start.`,
+        en: `${path} is encoded as UTF-16, so DolphinDB will not be able to read the file at its next start.`,
         zh: `${path} 为 UTF-16 编码，DolphinDB 下次启动时将无法读取。`,
         ...about,
         remedy: {

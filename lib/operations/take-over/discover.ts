@@ -108,7 +108,7 @@ export async function discoverClusters(hostIds: readonly string[]): Promise<Seen
   const chosen = all.filter(({ id }) => hostIds.includes(id));
   if (chosen.length < new Set(hostIds).size) {
     throw new AppError('NOT-FOUND', {
-      en: 'A selected host is no longer in the inventory.',
+      en: 'A selected host is no longer listed on the Hosts page.',
       zh: '所选主机已不在清单中。',
     });
   }

@@ -31,7 +31,7 @@ function otherVersion(alias: string, found: string, wanted: string): AppError {
     en: `${alias} now runs version ${found}, not ${wanted}.`,
     zh: `${alias} 当前运行 ${found} 版本，而非 ${wanted}。`,
     remedy: {
-      en: 'The cluster changed during the take-over. Remove the cluster from Deck, and take it over again when the change is complete.',
+      en: 'The cluster changed during the take-over. Remove the cluster from Deck, and take it over again when all its nodes run the same version.',
       zh: '集群正在被他人变更。请先将其从 Deck 移除，待变更完成后重新接管。',
     },
   });

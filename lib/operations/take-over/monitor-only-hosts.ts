@@ -36,7 +36,7 @@ const muteNode = ({ alias, host }: NodeSpec) =>
     host,
     alias,
     remedy: {
-      en: 'Start the node if it is down, or give the host a working credential. Then scan again.',
+      en: 'Start the node if it is down, or give the host a working SSH credential. Then scan again.',
       zh: '若该节点未运行请先启动，或为该主机配置可用的凭据，然后重新扫描。',
     },
   });

@@ -14,7 +14,7 @@ function unplaced(host: SeenHost, process: ServerProcess): TakeOverFinding[] {
   if (container && !hasInstallation(process))
     return [
       finding.info('TAKE-CONTAINER', {
-        en: 'DolphinDB runs in a container without a separate directory for configuration, data and logs. Deck needs such a directory.',
+        en: 'DolphinDB runs in a container without a separate directory for configuration, data and logs. Deck cannot manage the container without such a directory.',
         zh: 'DolphinDB 所在容器没有存放配置、数据和日志的独立目录，Deck 无法管理。',
         ...about,
       }),
@@ -31,7 +31,7 @@ function unplaced(host: SeenHost, process: ServerProcess): TakeOverFinding[] {
   if (mode === 'controller' || mode === 'agent' || mode === 'datanode' || mode === 'computenode') return [];
   return [
     finding.info('TAKE-SINGLE', {
-      en: 'A DolphinDB process was started without a cluster role, so Deck treats it as a standalone server.',
+      en: 'A DolphinDB process was started without a cluster role (the -mode option), so Deck treats it as a standalone server.',
       zh: '有 DolphinDB 进程启动时未指定集群角色，Deck 将其视为单节点服务。',
       ...about,
       ...(!mode && {
@@ -55,7 +55,7 @@ function unidentified(host: SeenHost, { pid, role, user, config, args }: Started
   if (isRead)
     return [
       finding.warning('TAKE-UNREAD', {
-        en: 'The configuration file of a running controller or agent has no valid localSite, so Deck cannot identify that node.',
+        en: 'The configuration file of a running controller or agent has no valid localSite (the node’s host, port and alias), so Deck cannot identify that node.',
         zh: '运行中的控制节点或代理节点的配置文件中没有有效的 localSite，Deck 无法识别该节点。',
         ...about,
         remedy: {
@@ -70,7 +70,7 @@ function unidentified(host: SeenHost, { pid, role, user, config, args }: Started
     zh: 'Deck 无法读取运行中的控制节点或代理节点的配置文件。',
     ...about,
     remedy: {
-      en: `Make sure that -config names a file that ${user} can read, then scan again.`,
+      en: `Make sure that the node’s -config option names a file that ${user} can read, then scan again.`,
       zh: `请确认 -config 指定的文件存在且用户 ${user} 可读，然后重新扫描。`,
     },
   });

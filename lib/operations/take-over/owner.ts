@@ -38,14 +38,14 @@ function readMarker(text: string | undefined): Marker['cluster'][] {
 function replaces(names: string[]): Finding {
   const name = [...new Set(names)].join(', ');
   return finding.warning('TAKE-DECK', {
-    en: `A Deck installation has managed this cluster under the name ${name}. I confirm that it no longer manages the cluster, and that this Deck takes over.`,
+    en: `A Deck installation has managed this cluster under the name ${name}. I confirm that it no longer manages the cluster, and that the Deck I am using now takes over.`,
     zh: `该集群曾由某个 Deck 以名称 ${name} 管理。我确认该 Deck 已不再管理此集群，现由本 Deck 接替。`,
     accept: 'answer',
   });
 }
 
 const lost = finding.info('TAKE-LOST', {
-  en: 'Deck will list the backups that it finds on the hosts. The previous Deck’s runs, revisions, metrics and stored passwords cannot be recovered.',
+  en: 'Deck will list the backups that it finds on the hosts. The run history, configuration history, metrics and stored passwords of the previous Deck installation cannot be recovered.',
   zh: '主机上的备份会重新列出。原 Deck 自身保存的任务、配置修订、监控数据和密码无法恢复。',
 });
 
@@ -58,7 +58,7 @@ function damagedMarkers({ installations }: FoundCluster): Finding[] {
   if (damaged.length === 0) return [];
   return [
     finding.warning('TAKE-RECORD', {
-      en: 'The .deck.json record is damaged, so it is unknown whether another Deck manages this cluster. Take-over replaces the record.',
+      en: 'The file .deck.json, which records which Deck installation manages this cluster, is damaged. Another Deck may still manage the cluster. Taking over the cluster replaces the file.',
       zh: '此处的 Deck 记录文件已损坏，无法确定是否有其他 Deck 在管理该集群。接管将覆盖该文件。',
       seen: damaged.map(({ host, at }) => `${host.name}: ${markerOf(at)}`).join('\n'),
       accept: 'read',
@@ -72,11 +72,11 @@ function heldServices({ installations }: FoundCluster): Finding[] {
     const path = holdPath(ownDirectory(at));
     if (host.files[path] === undefined) return [];
     const message = {
-      en: `An upgrade or restore run by another Deck installation was interrupted on ${host.name}. The systemd services on that host are still blocked from starting nodes.`,
+      en: `An upgrade or restore started by another Deck installation was interrupted on ${host.name}. That operation blocked the host’s systemd services from starting nodes, and the block is still in place.`,
       zh: `其他 Deck 在 ${host.name} 上的升级或恢复被中断，系统服务无法启动节点。`,
     };
     const remedy = {
-      en: `Check that all hosts have the same version of the binaries, then run: rm ${path}`,
+      en: `Check that all hosts have the same version of the binaries, then unblock the systemd services with: rm ${path}`,
       zh: `请先确认各主机的程序版本一致，然后执行：rm ${path}`,
     };
     return [finding.error('TAKE-HELD', { ...message, host: host.address, remedy })];

@@ -106,7 +106,7 @@ export function unknownPackage(
     const name = image ?? versionName(found);
     return [
       finding.warning('TAKE-PACKAGE', {
-        en: `No package matches ${name}, so Deck cannot install this version on new hosts.`,
+        en: `No package in Deck matches ${name}, so Deck cannot install this version on new hosts.`,
         zh: `Deck 没有与 ${name} 对应的安装包，无法在新主机上安装该版本。`,
         why: error.text,
       }),

@@ -58,7 +58,7 @@ export function misfits({ host, at, members }: NamedInstallation): Finding[] {
   const count = (role: Started['role']) => at.started.filter((each) => each.role === role).length;
   if (count('controller') > 1 || count('agent') > 1) {
     const message = {
-      en: `Several controllers or agents run from ${at.programs}. Deck needs a separate installation for each.`,
+      en: `Several controllers or agents run from ${at.programs}. Deck needs a separate installation directory for each controller or agent.`,
       zh: `多个控制节点或代理节点共用 ${at.programs}，Deck 要求每个节点使用独立的安装目录。`,
     };
     const seen = members.map(({ site }) => site.alias).join(', ');
@@ -72,7 +72,7 @@ export function misfits({ host, at, members }: NamedInstallation): Finding[] {
     zh: `Deck 无法确定 ${at.programs} 的文件位置。`,
   };
   const remedy = {
-    en: 'Start the controller and agent with the same -home, and pass -config and -logFile. For the controller, also pass -nodesFile and -clusterConfig.',
+    en: 'Start the controller and agent with the same -home directory, and pass the options -config and -logFile to both. For the controller, also pass -nodesFile and -clusterConfig.',
     zh: '请以相同的 -home 启动控制节点和代理节点，并指定 -config、-logFile，控制节点还需指定 -nodesFile 和 -clusterConfig。',
   };
   const seen = at.started.map(({ args }) => args.join(' ')).join('\n');

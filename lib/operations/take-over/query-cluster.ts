@@ -82,7 +82,7 @@ export function unansweredVersions(cluster: FoundCluster, { versions, errors }: 
       zh: '部分运行中的节点没有响应，Deck 无法检查其版本。',
       seen: silent.map((alias) => `${alias}: ${errors.get(alias)}`).join('\n'),
       remedy: {
-        en: 'Check that they have finished starting and that Deck can reach their ports.',
+        en: 'Check that the unresponsive nodes have finished starting and that Deck can reach their ports.',
         zh: '请确认这些节点已启动完成，且 Deck 可以访问其端口。',
       },
     }),

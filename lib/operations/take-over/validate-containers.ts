@@ -29,7 +29,7 @@ function samePorts({ spec }: FoundCluster): Finding[] {
     const other = spec.nodes.slice(0, at).find((each) => siteOf(each) === siteOf(node));
     if (!other) return [];
     const message = {
-      en: `${node.alias} and ${other.alias} both use port ${node.port}. They would conflict once their containers use the host’s network.`,
+      en: `${node.alias} and ${other.alias} both use port ${node.port}. The two nodes would conflict once Deck recreates their containers on the host’s network.`,
       zh: `${node.alias} 与 ${other.alias} 使用相同的端口 ${node.port}，仅靠容器内部地址区分。`,
     };
     const remedy = {
@@ -74,7 +74,7 @@ function oneAddress({ installations }: FoundCluster): Finding[] {
     const spare = spareSites(host).map(({ alias }) => alias);
     return [
       finding.info('TAKE-AGENTS', {
-        en: `All nodes on ${host.name} will share one address. The agent ${agent} will start these nodes, and Deck will remove ${spare.join(', ')}. As before, replicas of a partition can be on the same server.`,
+        en: `All nodes on ${host.name} will share one address after the take-over, so the host needs only one agent. The agent ${agent} will start these nodes, and Deck will remove ${spare.join(', ')}. As before, several replicas of one partition may be stored on this one server.`,
         zh: `${host.name} 上的节点将共用一个地址：由 ${agent} 启动全部节点，${spare.join('、')} 将移除。分区的多个副本可位于同一服务器（与现状相同）。`,
         host: host.address,
       }),
@@ -91,11 +91,11 @@ function amongPrograms({ spec, documents }: FoundCluster, { host, at }: NamedIns
   );
   return locations.map((location) => {
     const message = {
-      en: `cluster.cfg makes data nodes write to ${location}. That path contains the image’s binaries and is not on a volume.`,
+      en: `cluster.cfg makes data nodes write to ${location}. That path contains the container image’s binaries and is not on a Docker volume, so Deck cannot copy the data to new containers.`,
       zh: `cluster.cfg 让数据节点写入 ${location}，该路径包含镜像内的程序，且不在任何卷上。`,
     };
     const remedy = {
-      en: `Set a directory under ${at.programs}/data in cluster.cfg, restart the data nodes, then scan again.`,
+      en: `In cluster.cfg, make the data nodes write to a directory under ${at.programs}/data. Then restart the data nodes and scan again.`,
       zh: `请改为 ${at.programs}/data 下的目录，重启数据节点后重新扫描。`,
     };
     return finding.error('TAKE-LAYER', { ...message, host: host.address, remedy });
@@ -116,11 +116,11 @@ function remade(apart: NamedInstallation[]): Finding[] {
       accept: 'read',
       seen: locations.join('\n'),
       why: {
-        en: 'Recreating the containers also fixes the container problems listed below (codes V-CMP).',
+        en: 'Recreating the containers also fixes the container problems listed below, whose codes start with V-CMP.',
         zh: '下方以 V-CMP 标识的问题会随原容器一并消除。',
       },
       remedy: {
-        en: 'Deck keeps the stopped old containers and their files, so you can revert to them.',
+        en: 'Deck keeps the stopped old containers and their files, so you can go back to those containers later.',
         zh: '原容器及其文件保持原样（已停止），可用于回退。',
       },
     }),

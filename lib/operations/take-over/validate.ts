@@ -54,7 +54,7 @@ function watched(address: string, aliases: string[]): Finding {
     accept: 'read',
     host: address,
     remedy: {
-      en: 'To manage these nodes, give the host a working credential and scan again.',
+      en: 'To manage the host’s nodes as well as monitor them, give the host a working SSH credential and scan again.',
       zh: '如需完整管理，请为该主机配置可用的凭据后重新扫描。',
     },
   });
@@ -79,11 +79,11 @@ function missingHosts(
       return { ...finding.error('TAKE-HOST', { ...message, ...about }), select: [address] };
     }
     return finding.error('TAKE-HOST', {
-      en: 'The cluster has nodes on hosts that are not in the inventory.',
+      en: 'The cluster has nodes on hosts that are not in the inventory (the Hosts page).',
       zh: '集群有节点位于主机清单之外的主机上。',
       ...about,
       remedy: {
-        en: 'Add those hosts with “Add hosts” above, using any address that Deck can reach. Then scan again.',
+        en: 'Add the missing hosts with “Add hosts” above, using any address that Deck can reach. Then scan again.',
         zh: '请通过上方的“添加主机”，以 Deck 可访问的地址添加这些主机，然后重新扫描。',
       },
     });
@@ -107,7 +107,7 @@ function absent(cluster: FoundCluster, host: SeenHost, node: NodeSpec): Finding[
     zh: '部分控制节点或代理节点未在运行，或 Deck 无法读取其配置文件。',
   };
   const remedy = {
-    en: 'Start these controllers and agents as usual, then scan again. Deck finds their installation directories from their processes. If the nodes are already running, see “Hosts and other processes” below.',
+    en: 'Start the stopped controllers and agents as usual, then scan again. Deck needs their running processes to find their installation directories. If the nodes are already running, see “Hosts and other processes” below.',
     zh: '请按原有方式启动后重新扫描：Deck 根据进程确定安装位置。若节点已在运行，请查看下方的“主机与其他进程”。',
   };
   return [finding.error('TAKE-DOWN', { ...message, ...subject, remedy })];
@@ -142,11 +142,11 @@ function differences(cluster: FoundCluster, { group }: Surroundings): Finding[] 
       if (lines(own) === lines(group?.[key] ?? holds.get(key))) return [];
       const message = group
         ? {
-            en: `${key} of ${site.alias} differs from the cluster’s active configuration. Deck will use the active configuration.`,
+            en: `The copy of ${key} on controller ${site.alias} differs from the configuration that the cluster is using. Deck will use the cluster’s configuration, not that copy.`,
             zh: `${site.alias} 的 ${key} 与集群实际使用的内容不一致，以集群内容为准。`,
           }
         : {
-            en: `${key} of ${site.alias} differs from that of the other controllers.`,
+            en: `The copy of ${key} on controller ${site.alias} differs from the copies on the other controllers.`,
             zh: `${site.alias} 的 ${key} 与其他控制节点不一致。`,
           };
       const file = key === 'cluster.cfg' ? started.clusterConfig : started.nodesFile;
