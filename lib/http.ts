@@ -42,8 +42,8 @@ function ofDatabase(error: unknown): AppError | undefined {
     });
   if (code !== 'P2003') return undefined;
   return new AppError('REFERENCE', {
-    en: 'A related item no longer exists or is still in use.',
-    zh: '所引用的对象已不存在，或仍被使用。',
+    en: 'Either an item that this change refers to no longer exists, or the item that you are removing is still in use.',
+    zh: '所引用的对象已不存在，或要删除的对象仍被使用。',
     remedy,
     cause: error,
   });

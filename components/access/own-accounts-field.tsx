@@ -13,11 +13,11 @@ interface Props {
 export function OwnAccountsField({ on, disabled, onChange }: Props) {
   const t = useT();
   const own = {
-    en: 'Each person logs in to DolphinDB before they run scripts or view rows. DolphinDB’s permissions and audit log apply. Only a Deck administrator can switch back to “Deck’s account”.',
+    en: 'Each person logs in to DolphinDB before they run scripts or view rows. DolphinDB’s permissions and audit log apply. Only a Deck administrator can change this setting back to the shared “Deck’s account”.',
     zh: '每个人须先登录 DolphinDB，才能执行脚本或查看数据，DolphinDB 的权限和审计日志随之生效。只有管理员可以关闭此设置。',
   };
   const shared = {
-    en: 'Every operator runs scripts as the cluster’s administrator.',
+    en: 'Every Deck user with the Operator role runs scripts with the cluster’s DolphinDB administrator account.',
     zh: '所有操作员都以集群管理员的身份执行脚本。',
   };
   return (

@@ -28,7 +28,7 @@ function whyInvalid({ timeZone, windows }: ChangeRules): Text | undefined {
   if (!isZone(timeZone))
     return { en: 'Enter a time zone such as Asia/Shanghai.', zh: '请输入时区，如 Asia/Shanghai。' };
   if (windows.some(({ days }) => days.length === 0))
-    return { en: 'Tick at least one day in each window.', zh: '每个时段至少要勾选一天。' };
+    return { en: 'Tick at least one day of the week in each freeze window.', zh: '每个时段至少要勾选一天。' };
   return undefined;
 }
 
@@ -55,7 +55,7 @@ export function RulesForm({ clusterId, initial, zones, save }: Props) {
       <h3 className="font-semibold">{t({ en: 'Freeze windows', zh: '冻结时段' })}</h3>
       <p className="text-muted">
         {t({
-          en: 'During a freeze, Deck blocks runs that could disturb clients. You can always start a node that is down.',
+          en: 'During a freeze window, Deck blocks operations that could disturb clients, such as a restart or an upgrade. You can always start a node that is down.',
           zh: '冻结期内，Deck 会阻止可能影响业务的任务。启动已停止的节点不受限制。',
         })}
       </p>
@@ -105,7 +105,7 @@ export function RulesForm({ clusterId, initial, zones, save }: Props) {
       <h3 className="mt-2 font-semibold">{t({ en: 'Direct changes', zh: '直接变更' })}</h3>
       <p className="text-muted">
         {t({
-          en: 'Some actions take effect without a run: account changes, closing sessions, fixes from a host’s preflight checks, and Query scripts that use the cluster’s administrator account.',
+          en: 'Some actions change the cluster at once, with no plan to review. These are changing DolphinDB accounts, closing sessions, applying the fixes that host checks offer, and running scripts on the Query tab with the cluster’s administrator account.',
           zh: '部分操作不经任务直接生效：修改账户、关闭会话、修复主机，以及以集群管理员账户执行的查询脚本。',
         })}
       </p>

@@ -32,7 +32,7 @@ export function CredentialAddresses({ row, save, done }: Props) {
         value={addresses}
         onChange={(e) => setAddresses(e.target.value)}
         help={t({
-          en: 'Operators can use this credential only for hosts at these addresses. Write a range as 10.0.0.[80-99]. For a port other than 22, write host:port. When an administrator adds a host, Deck lists its address here automatically.',
+          en: 'Operators can use this credential only for hosts at these addresses. Write a range as 10.0.0.[80-99]. For an SSH port other than 22, write host:port. When an administrator adds a host with this credential, Deck adds the host’s address to this list.',
           zh: '操作员只能在这些地址上使用此凭据添加主机。范围写作 10.0.0.[80-99]；非 22 端口写在冒号之后。管理员添加主机时，其地址会自动加入。',
         })}
       />

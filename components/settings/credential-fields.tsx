@@ -41,7 +41,7 @@ export function CredentialFields({ draft, set }: PartProps) {
       <TextField
         label={t({ en: 'Credential name', zh: '凭据名称' })}
         help={t({
-          en: 'Optional. Defaults to the login.',
+          en: 'Optional. Defaults to the login user name.',
           zh: '可选，默认使用登录用户名。',
         })}
         placeholder={draft.username}
@@ -122,7 +122,7 @@ function SudoFields({ draft, set }: PartProps) {
           {...field('workAs')}
           autoComplete="off"
           help={t({
-            en: 'Set this if the user that runs DolphinDB is not the login user. Deck then runs commands as the user you enter here.',
+            en: 'Fill this in if DolphinDB runs as a different Linux user from the SSH login user. Deck then runs commands as the user you enter here.',
             zh: '仅在与登录用户不同时填写，Deck 将以该用户身份操作。',
           })}
         />

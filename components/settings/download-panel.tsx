@@ -32,7 +32,7 @@ export function DownloadPanel({ mayEdit, save, ...stored }: Props) {
         mono
         label={t({ en: 'Base address', zh: '下载基址' })}
         help={t({
-          en: 'When you add a package by version, hosts download DolphinDB_Linux64_V….zip from this address. On an offline network, enter the address of an internal mirror.',
+          en: 'When you add a package by its version number, hosts download the DolphinDB zip file of that version from this address. On an offline network, enter the address of an internal mirror.',
           zh: '按版本号指定安装包时，主机从此地址下载 DolphinDB_Linux64_V….zip。内网环境可指向内部镜像站。',
         })}
         value={base}
@@ -44,7 +44,7 @@ export function DownloadPanel({ mayEdit, save, ...stored }: Props) {
         mono
         label={t({ en: 'Image repository', zh: '镜像仓库' })}
         help={t({
-          en: 'When you add an image by tag, hosts pull it from here, for example registry.example.com/dolphindb/dolphindb.',
+          en: 'When you add a container image by its tag, hosts pull the image from this repository, for example registry.example.com/dolphindb/dolphindb.',
           zh: '按标签指定镜像时，主机从此仓库拉取，例如 registry.example.com/dolphindb/dolphindb。',
         })}
         value={images}

@@ -30,11 +30,11 @@ export function MetricsPanel({ enabled, create, remove }: Props) {
         <p className="max-w-3xl text-muted">
           {on
             ? t({
-                en: 'Deck serves its own metrics and those of all nodes at /metrics. Send the token in an “Authorization: Bearer” header or in the “?token=” URL parameter.',
+                en: 'Deck serves its own metrics and those of all nodes at /metrics. Prometheus must send the token that you create here, in an “Authorization: Bearer” header or in the “?token=” URL parameter.',
                 zh: '持有令牌者可从 /metrics 获取 Deck 及所有节点的指标（请求头 Authorization: Bearer，或参数 ?token=）。',
               })
             : t({
-                en: '/metrics is off. Create a token to turn it on.',
+                en: '/metrics is off. Create a token to turn this endpoint on.',
                 zh: '/metrics 未启用。生成令牌后即启用。',
               })}
         </p>

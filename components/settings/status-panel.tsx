@@ -13,7 +13,7 @@ const fields: { name: keyof StatusSettings; label: Text; help: Text; min: number
     name: 'watchedS',
     label: { en: 'Interval while watched (s)', zh: '查看时的轮询间隔（秒）' },
     help: {
-      en: 'Polling interval while a user has one of the cluster’s pages open.',
+      en: 'How often Deck polls a cluster’s status while a user has one of that cluster’s pages open.',
       zh: '有人打开该集群页面时。',
     },
     min: 1,
@@ -23,7 +23,7 @@ const fields: { name: keyof StatusSettings; label: Text; help: Text; min: number
     name: 'idleS',
     label: { en: 'Interval otherwise (s)', zh: '平时的轮询间隔（秒）' },
     help: {
-      en: 'Polling interval for clusters whose pages nobody has open. Alerts are evaluated at this interval.',
+      en: 'How often Deck polls a cluster’s status while no user has its pages open. Deck also evaluates alerts at this interval.',
       zh: '适用于其余集群，告警按此间隔判断。',
     },
     min: 2,

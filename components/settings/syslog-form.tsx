@@ -72,7 +72,10 @@ export function SyslogForm({ saved, save, test }: Props) {
               />
               <TextAreaField
                 label={t({ en: 'Client certificate (PEM)', zh: '客户端证书（PEM）' })}
-                help={t({ en: 'Needed only if the server requires one.', zh: '仅在服务器要求时填写。' })}
+                help={t({
+                  en: 'Needed only if the syslog server requires a client certificate.',
+                  zh: '仅在服务器要求时填写。',
+                })}
                 {...pem}
                 {...field('clientCert')}
               />

@@ -112,7 +112,7 @@ export function UsersPanel({ rows, clusters, ownId, create, update, remove }: Pr
         <p>
           {t({
             en: 'The user is signed out of all sessions. Their name remains in the audit trail and on runs.',
-            zh: '该用户的所有会话都将退出。审计记录和任务中仍保留其名称。',
+            zh: 'The user is signed out of all sessions. Their name remains in the audit trail and in the history of runs.',
           })}
         </p>
       </RemoveDialog>

@@ -54,7 +54,7 @@ export function LdapForm(props: ProviderProps<LdapConfig>) {
               <TextField
                 label={t({ en: 'Bind DN', zh: '绑定 DN' })}
                 help={t({
-                  en: 'The account that Deck uses to look up users and groups. Leave it empty to look them up anonymously.',
+                  en: 'The account that Deck uses to look up users and groups. Leave this field empty to search the directory anonymously.',
                   zh: '有权读取用户和用户组的账户。留空则匿名查询。',
                 })}
                 placeholder="cn=deck,ou=services,dc=example,dc=com"
@@ -100,7 +100,7 @@ export function LdapForm(props: ProviderProps<LdapConfig>) {
               <TextField
                 label={t({ en: 'Group base DN', zh: '用户组 Base DN' })}
                 help={t({
-                  en: 'Leave it empty to find groups through each user’s memberOf attribute. Nested groups count whether or not you fill in this field.',
+                  en: 'Leave this field empty to find groups through each user’s memberOf attribute. In both cases, Deck also finds the groups that a user belongs to through nested groups.',
                   zh: '留空则读取用户的 memberOf 属性。两种方式都支持嵌套组。',
                 })}
                 mono

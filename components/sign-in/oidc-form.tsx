@@ -40,7 +40,7 @@ export function OidcForm({ redirectUri, ...props }: ProviderProps<OidcConfig> & 
                 </p>
                 <p className="text-[13px] text-muted">
                   {t({
-                    en: 'Register this address at the provider. If browsers reach Deck at another address, correct DECK_URL first.',
+                    en: 'Register this redirect address at the identity provider. If browsers reach Deck at a different address, correct the DECK_URL environment variable first.',
                     zh: '请在身份提供方登记此地址。如果浏览器通过其他地址访问 Deck，请先更正 DECK_URL。',
                   })}
                 </p>
@@ -90,7 +90,7 @@ export function OidcForm({ redirectUri, ...props }: ProviderProps<OidcConfig> & 
                 className="col-span-full"
                 label={t({ en: 'Scopes', zh: '请求的 Scope' })}
                 help={t({
-                  en: 'Leave it empty to request profile, email, groups and offline_access, where the provider offers them.',
+                  en: 'Leave this field empty to request the scopes profile, email, groups and offline_access, where the provider offers them.',
                   zh: '留空则在 profile、email、groups 和 offline_access 中请求身份提供方支持的项。',
                 })}
                 mono
@@ -102,7 +102,7 @@ export function OidcForm({ redirectUri, ...props }: ProviderProps<OidcConfig> & 
                 </CheckboxField>
                 <p className="text-[13px] text-muted">
                   {t({
-                    en: 'Some providers issue a refresh token only with consent. Turn this off for Microsoft Entra ID.',
+                    en: 'Some identity providers issue a refresh token only if the user is asked for consent at sign-in. Turn this option off for Microsoft Entra ID.',
                     zh: '部分身份提供方仅在用户授权后才签发刷新令牌。使用 Microsoft Entra ID 时请关闭此项。',
                   })}
                 </p>

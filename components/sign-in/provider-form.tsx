@@ -49,7 +49,7 @@ function CaField({ value, onChange }: { value: string; onChange: (ca: string) =>
       className="col-span-full"
       label={t({ en: 'CA certificate', zh: 'CA 证书' })}
       help={t({
-        en: 'Paste your company’s CA certificates in PEM format. Leave it empty if a public CA signed the server’s certificate.',
+        en: 'Paste your company’s CA certificates in PEM format. Leave this field empty if a public CA signed the server’s certificate.',
         zh: '请粘贴企业 CA 证书（PEM 格式）。服务器证书由公共 CA 签发时可留空。',
       })}
       mono
@@ -104,7 +104,11 @@ export function ProviderForm<Config extends { ca: string; mappings: Mapping[] }>
       type="password"
       autoComplete="new-password"
       help={
-        view?.hasSecret && t({ en: 'Leave it empty to keep the stored one.', zh: '留空则沿用已保存的值。' })
+        view?.hasSecret &&
+        t({
+          en: 'Leave this field empty to keep the stored password or secret.',
+          zh: '留空则沿用已保存的值。',
+        })
       }
       value={secret}
       onChange={(event) => setSecret(event.target.value)}

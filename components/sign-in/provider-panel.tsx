@@ -51,7 +51,7 @@ export function ProviderPanel({ id, view, address, check }: Props) {
           <p>
             {failure
               ? t({
-                  en: 'Deck could not check for removed users. Users keep their access until a check succeeds. Last attempt: ',
+                  en: 'Deck could not check whether users were removed from your directory or identity provider. Users keep their access until a check succeeds. Last attempt: ',
                   zh: '未能检查用户是否已被移除。检查成功前，用户保留原有权限。上次尝试：',
                 })
               : t({ en: 'Last check for removed users: ', zh: '上次检查用户是否被移除：' })}

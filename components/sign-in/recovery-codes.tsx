@@ -15,7 +15,7 @@ export function RecoveryCodes({ codes, done }: { codes: string[]; done: () => vo
         title={t({ en: 'Save these recovery codes now.', zh: '请立即保存以下恢复码。' })}
       >
         {t({
-          en: 'Deck shows them only once. If you lose your phone, each code lets you sign in one time.',
+          en: 'Deck shows the recovery codes only once. If you lose your phone, each code lets you sign in one time.',
           zh: '恢复码仅显示这一次。手机丢失时，每个恢复码可用于登录一次。',
         })}
       </Notice>

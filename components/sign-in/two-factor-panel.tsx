@@ -47,7 +47,7 @@ export function TwoFactorPanel({ state, getOffer, enrol, renew, turnOff }: Props
         {hasTwoFactor
           ? t({ en: `Unused recovery codes: ${left}.`, zh: `剩余恢复码：${left} 个。` })
           : t({
-              en: 'When you turn it on, Deck signs you out of your other browsers.',
+              en: 'When you turn on two-factor sign-in, Deck signs you out of your other browsers.',
               zh: '开启后，您在其他浏览器中的会话将退出。',
             })}
       </p>

@@ -46,7 +46,7 @@ export function TokenForm({
         value={input.name}
         onChange={(e) => setInput({ ...input, name: e.target.value })}
         help={t({
-          en: 'The audit trail shows this name next to yours.',
+          en: 'The audit trail shows the token’s name next to your user name.',
           zh: '审计记录会在您的用户名旁显示此名称。',
         })}
       />
@@ -55,7 +55,7 @@ export function TokenForm({
         value={input.role}
         onChange={(e) => setInput({ ...input, role: e.target.value as RoleName })}
         help={t({
-          en: 'A viewer token can only read. An operator token can also start operations. An administrator token can also override a freeze.',
+          en: 'A viewer token can only read. An operator token can also start operations. An administrator token can also start them during a change freeze.',
           zh: '查看者令牌只读；操作员令牌还可发起操作；管理员令牌还可在冻结期内强制执行。',
         })}
       >

@@ -12,7 +12,10 @@ export async function TokensSection() {
           {t({ en: 'API tokens', zh: 'API 令牌' })}
         </Link>
         <span className="ml-3 text-muted">
-          {t({ en: 'Let scripts and the deck command use Deck.', zh: '供脚本和 deck 命令访问 Deck。' })}
+          {t({
+            en: 'Let scripts and the deck command-line tool access Deck.',
+            zh: '供脚本和 deck 命令访问 Deck。',
+          })}
         </span>
       </p>
     </Panel>

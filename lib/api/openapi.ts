@@ -8,17 +8,13 @@ import type { ApiRoute } from './route';
 import { apiRoutes } from './routes';
 import { ErrorResponse } from './schemas';
 
-const OVERVIEW = `Send an API token as a bearer token. You create tokens in Deck under Settings, API tokens.
-
-To change a cluster, call an operation's \`review\`, then its \`start\` with the same input and your confirmations. Then poll \`/runs/{runId}\` until \`active\` is false. To change a parameter, use the operation \`configure\`.
-
-Lists return \`items\` and \`next\`. Pass \`next\` as \`cursor\` until it is null. Requests with unknown fields are rejected. Responses may gain fields and enum values.`;
+const OVERVIEW = `Send an API token as a bearer token. You create tokens in Deck under Settings, API tokens. To change a cluster, call an operation's \`review\` endpoint. Then call its \`start\` endpoint with the same input, and confirm any warnings that the review returned. Then poll \`/runs/{runId}\` until \`active\` is false. To change a parameter, use the operation \`configure\`. Lists return \`items\` and \`next\`. To get the next page, pass \`next\` as \`cursor\`. On the last page, \`next\` is null. Requests with unknown fields are rejected. Responses may gain fields and enum values.`;
 
 const idempotencyKey = {
   name: 'Idempotency-Key',
   in: 'header',
   description:
-    'A unique value, such as a UUID. For 30 days, a retry with the same token, key and request returns the first result and starts nothing.',
+    'A unique value, such as a UUID. For 30 days, a retry with the same API token, idempotency key and request returns the first result and does not start the operation again.',
   schema: jsonSchema(z.string().regex(KEY_PATTERN), 'input'),
 };
 
@@ -81,7 +77,7 @@ function build(): object {
       responses: {
         Error: {
           description:
-            '400: invalid input. 401: no valid token. 403: role too low. 404: not found or not visible. 409: the cluster is busy, frozen or was changed. 422: rejected by a check. 503: try again later.',
+            '400: invalid input. 401: no valid token. 403: the token’s role does not allow this. 404: not found, or the token has no access. 409: the cluster is busy, is in a change freeze, or has changed in the meantime. 422: rejected by a check. 503: try again later.',
           content: json(jsonSchema(ErrorResponse, 'output')),
         },
       },

@@ -2,7 +2,13 @@ import { z } from 'zod';
 import { invalidField } from './parse';
 
 export const Paging = z.object({
-  limit: z.coerce.number().int().min(1).max(500).default(50).describe('The most items to return.'),
+  limit: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .max(500)
+    .default(50)
+    .describe('The maximum number of items to return.'),
   cursor: z.string().max(1000).optional().describe('The value of `next` from the previous page.'),
 });
 export type Paging = z.infer<typeof Paging>;

@@ -21,11 +21,21 @@ export const Text = named(
 export const Problem = named(
   'Problem',
   z.object({
-    code: z.string().describe('Stable. The manual page "Error and finding codes" lists them.'),
+    code: z
+      .string()
+      .describe(
+        'A code that does not change between releases. The manual page "Error and finding codes" lists all codes.',
+      ),
     text: Text,
     remedy: Text.optional(),
-    seen: z.string().optional().describe('What Deck observed, and any further reasons.'),
-    fields: z.record(z.string(), Text).optional().describe('For INVALID: the problem with each field.'),
+    seen: z
+      .string()
+      .optional()
+      .describe('The details that Deck observed, and any further reasons for the error.'),
+    fields: z
+      .record(z.string(), Text)
+      .optional()
+      .describe('If the error code is INVALID, the problem with each input field.'),
   }),
 );
 export type Problem = z.infer<typeof Problem>;
@@ -49,7 +59,7 @@ export const Finding = named(
       .enum(['read', 'word', 'answer'])
       .optional()
       .describe(
-        'Present if you must confirm the finding. `word` also needs the typed word. With `answer`, you confirm a fact that Deck cannot check.',
+        'Present if you must confirm this finding before the operation starts. If the value is `word`, you must also send the confirmation word. If the value is `answer`, you confirm a fact that Deck cannot check.',
       ),
   }),
 );
@@ -58,7 +68,11 @@ export const DiffLine = named(
   'DiffLine',
   z.object({
     op: z.enum(['same', 'add', 'remove', 'skip']),
-    text: z.string().describe('The line. For `skip`, the number of unchanged lines left out.'),
+    text: z
+      .string()
+      .describe(
+        'The text of this line of the diff. If `op` is `skip`, the number of unchanged lines that were left out.',
+      ),
   }),
 );
 
@@ -79,6 +93,8 @@ export const Started = named(
     z.object({ state: z.literal('started'), runId: z.string() }),
     z
       .object({ state: z.literal('waiting'), requestId: z.string() })
-      .describe('A request is waiting for approval or for its start time. It gets a `runId` when it starts.'),
+      .describe(
+        'The operation has not started: its request is waiting for approval or for its start time. The request gets a `runId` when the operation starts.',
+      ),
   ]),
 );

@@ -24,7 +24,7 @@ export async function changeOwnPassword(
   const account = await db().account.findFirst({ where: { userId, providerId: 'credential' } });
   if (!account)
     throw new AppError('PASSWORD-EXTERNAL', {
-      en: 'You sign in with your company account. Change its password in your company’s system.',
+      en: 'You sign in with your company account. Change that account’s password in your company’s system.',
       zh: '您使用企业账户登录，请在企业系统中修改密码。',
     });
   const right = await password.verify({ hash: account.password ?? '', password: input.current });

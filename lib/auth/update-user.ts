@@ -13,7 +13,10 @@ const managedElsewhere = () =>
   new AppError('USER-EXTERNAL', {
     en: 'This user signs in through your company’s directory, which sets their password and roles.',
     zh: '该用户通过企业目录登录，其密码和角色由目录决定。',
-    remedy: { en: 'Change their groups in the directory.', zh: '请在目录中调整其所属的组。' },
+    remedy: {
+      en: 'To change this user’s roles, change their groups in the company directory.',
+      zh: '请在目录中调整其所属的组。',
+    },
   });
 
 /**

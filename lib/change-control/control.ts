@@ -54,7 +54,7 @@ function freezeFindings(control: Control, at: number, zone: string): Finding[] {
   const [length, begins] = [span(control.estimateMs), zoned(freeze.from, zone)];
   return [
     finding.warning('CHANGE-FREEZE-AHEAD', {
-      en: `This run may take ${length.en}, and a freeze begins at ${begins}. The freeze will not stop a run that has started.`,
+      en: `This run may take ${length.en}, and a change freeze begins at ${begins}. The freeze will not stop a run that has started.`,
       zh: `该任务可能需要 ${length.zh}，而冻结期从 ${begins} 开始。已开始的任务不会因冻结期而停止。`,
     }),
   ];

@@ -46,7 +46,7 @@ export const selfApproval = (): AppError =>
 
 export const planChanged = (): AppError =>
   new AppError('CHANGE-PLAN-CHANGED', {
-    en: 'The cluster has changed since this request was made, so the plan is no longer the same.',
+    en: 'The cluster has changed since this request was made, so the operation’s plan is no longer the same as the requested plan.',
     zh: '集群已发生变化，当前计划与申请时的计划不一致。',
     remedy: { en: 'Start the operation again to review the new plan.', zh: '请重新发起操作并检查新的计划。' },
   });
@@ -70,7 +70,7 @@ export const rightsLost = (user: string): AppError =>
 
 export const missed = (): AppError =>
   new AppError('CHANGE-MISSED', {
-    en: 'The run could not start within 15 minutes of its start time. Deck was not running, or the cluster was busy with another run.',
+    en: 'The run could not start within 15 minutes of its scheduled time. Deck was not running, or the cluster was busy with another run.',
     zh: '任务未能在预定时间后的 15 分钟内开始：当时 Deck 未运行，或集群正在执行其他任务。',
     remedy: { en: 'Start the operation again.', zh: '请重新发起操作。' },
   });

@@ -20,9 +20,19 @@ export const StartOptions = z.object({
     .min(1)
     .max(500)
     .optional()
-    .describe('Why the run must start during a freeze. Administrators only.'),
-  startAt: z.iso.datetime({ offset: true }).optional().describe('When to start. At most 30 days ahead.'),
-  note: z.string().trim().max(1000).optional().describe('Stored with the request, such as a ticket number.'),
+    .describe(
+      'Why the operation must start during a change freeze. Only administrators can override a freeze.',
+    ),
+  startAt: z.iso
+    .datetime({ offset: true })
+    .optional()
+    .describe('When to start the operation. The time can be at most 30 days ahead.'),
+  note: z
+    .string()
+    .trim()
+    .max(1000)
+    .optional()
+    .describe('A note to store with the request, such as a ticket number.'),
 });
 export type StartOptions = z.infer<typeof StartOptions>;
 
@@ -53,7 +63,9 @@ export const RequestSummary = z.object({
   id: z.string(),
   clusterId: z.string(),
   clusterName: z.string(),
-  operation: z.string().describe('The name of the operation, or "resume".'),
+  operation: z
+    .string()
+    .describe('The name of the requested operation, or "resume" for a request to resume a run.'),
   title: Sentence,
   state: RequestState,
   note: z.string(),

@@ -65,7 +65,7 @@ export async function insertRequest(tx: Tx, request: NewRequest, actor: Actor): 
     throw new AppError('CHANGE-TOO-MANY', {
       en: 'This cluster already has 100 open requests.',
       zh: '该集群已有 100 个未处理的申请。',
-      remedy: { en: 'Withdraw or reject some of them first.', zh: '请先撤回或驳回部分申请。' },
+      remedy: { en: 'Withdraw or reject some of the open requests first.', zh: '请先撤回或驳回部分申请。' },
     });
   const id = randomUUID();
   const payload: Payload = { intent, consent, fingerprint: subject.fingerprint() };

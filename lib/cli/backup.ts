@@ -35,11 +35,11 @@ export async function backup({ argument, flags, locale }: Invocation): Promise<n
   });
   const note = names.includes('key')
     ? {
-        en: 'The backup includes the key, so anyone who reads it has your SSH credentials. Store it safely.',
+        en: 'The backup includes the key that encrypts Deck’s secrets, so anyone who reads the backup can decrypt your SSH credentials. Store the backup safely.',
         zh: '备份中包含密钥，能读取它的人即可获得 SSH 凭据，请妥善保管。',
       }
     : {
-        en: `The backup does not include the key. To restore the backup, you need ${keyFileOf(dataDir)}.`,
+        en: `The backup does not include the key that encrypts Deck’s secrets. To restore the backup, you need ${keyFileOf(dataDir)}.`,
         zh: `备份中不含密钥，恢复时需要 ${keyFileOf(dataDir)}。`,
       };
   process.stdout.write(`${target}\n`);

@@ -23,7 +23,7 @@ export function dataDirectory({ data }: Flags): string {
   const directory = path.resolve(data || process.env.DECK_DATA || defaultDirectory());
   if (isBuilt && `${real(directory)}/`.startsWith(`${real(installDir)}/`))
     throw new UsageError(
-      `${show(directory)} is inside Deck's installation, which an upgrade replaces. Choose a data directory outside it.`,
+      `${show(directory)} is inside Deck's installation directory, which is replaced when you upgrade Deck. Choose a data directory outside the installation directory.`,
     );
   return directory;
 }

@@ -26,7 +26,7 @@ const ARCHIVE = /^(?:PK\x03\x04|BZh\d1AY|Rar!\x1a|.{0,4}7zXZ)/;
 const REASONS: Record<string, string> = {
   ENOENT: 'no such file or directory',
   ENOTDIR: 'not a directory',
-  EISDIR: 'is a directory; name the log files in it',
+  EISDIR: 'is a directory; give the paths of the log files in it instead',
   EACCES: 'permission denied',
   Z_BUF_ERROR: 'the gzip file is incomplete',
   Z_DATA_ERROR: 'the gzip file is damaged',
@@ -55,7 +55,7 @@ async function scan(file: string, scanner: LogScanner): Promise<string | undefin
   }
   // A log that only starts with damaged bytes is still a log.
   if (hasLogLines || !isBinary(sample)) return undefined;
-  return 'not a text file; unpack archives other than gzip first';
+  return 'not a text file; if it is an archive, unpack it first (only gzip is read directly)';
 }
 
 /** Returns each known problem in a log (`-` is standard input) once, with its last line. With `unreadable`, only a part was read. */

@@ -65,7 +65,7 @@ const REASONS: Record<string, string> = {
   EACCES: 'permission denied',
   EROFS: 'read-only file system',
   ENOSPC: 'no space left on the disk',
-  ELOOP: 'is a symbolic link; nothing is written through links',
+  ELOOP: 'is a symbolic link; Deck does not write files through symbolic links',
 };
 
 function explain(error: unknown): string {

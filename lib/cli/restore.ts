@@ -21,7 +21,7 @@ export async function restore({ argument, flags, locale }: Invocation): Promise<
   lockDirectory(dataDir);
   if (!isSharedDatabase() && existsSync(database) && !flags.force)
     throw new AppError('DECK-RESTORE-EXISTS', {
-      en: `${dataDir} already has a database. Add --force to replace the database. Deck keeps the old database in a subfolder of that directory.`,
+      en: `${dataDir} already has a database. Add --force to replace the database. Deck then moves the old database to a subfolder of that directory.`,
       zh: `${dataDir} 中已有数据库。如需替换请加 --force，原数据库会保留在该目录的子目录中。`,
     });
   const { createdAt, replaced, missingPackages } = await restoreBackup(argument, dataDir, {

@@ -21,11 +21,11 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
       zh: `已用新密钥重新加密 ${values} 项机密信息，所有用户需重新登录。`,
     },
     ...unreadable.map((location) => ({
-      en: `Unreadable values in ${location} were left as they are.`,
+      en: `Values in ${location} that the old key could not decrypt were left as they are.`,
       zh: `${location} 中无法解密的内容保持原样。`,
     })),
     {
-      en: `Earlier backups, including ${backup}, still use the old key. Take a new backup. If the old key was exposed, then delete the earlier backups.`,
+      en: `Earlier backups, including ${backup}, still use the old key. Take a new backup. If the old key was exposed, also delete the earlier backups.`,
       zh: `此前的备份（包括 ${backup}）仍使用旧密钥。请重新备份；如旧密钥已泄露，请删除这些旧备份。`,
     },
     ...(retried > 0

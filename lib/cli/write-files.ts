@@ -23,7 +23,9 @@ async function makeDirectory(directory: string): Promise<void> {
     if (error.code !== 'EEXIST') throw error;
   });
   if (!(await lstat(directory)).isDirectory())
-    throw new UsageError(`${directory}: is not a directory; nothing is written through links`);
+    throw new UsageError(
+      `${directory}: is not a directory; Deck does not write files through symbolic links`,
+    );
 }
 
 async function writeOne(file: string, text: string): Promise<void> {

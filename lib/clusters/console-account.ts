@@ -25,7 +25,7 @@ export function unconfirmed(
 }
 
 const whereConfirmed: Text = {
-  en: 'Type the password again under “Account on the cluster” in step 4 of the wizard, or have an administrator confirm the addresses there.',
+  en: 'Type the password again under “Account on the cluster” in step 4 of the deployment wizard. Or ask an administrator to confirm there that Deck may send the stored password to the new addresses.',
   zh: '请在向导第 4 步的“集群账户”中重新输入密码，或由管理员在该处确认这些地址。',
 };
 
@@ -36,7 +36,7 @@ export function notConfirmed(
   remedy = whereConfirmed,
 ): AppError {
   return new AppError('CLUSTER-ACCOUNT-ADDRESS', {
-    en: `Deck did not send the stored password of ${consoleUser} to ${addresses.join(', ')}. New addresses must be confirmed first.`,
+    en: `Deck did not send the stored password of ${consoleUser} to ${addresses.join(', ')}. For safety, Deck sends a stored password only to addresses that have been confirmed for it.`,
     zh: `${consoleUser} 的已存密码尚未确认可用于 ${addresses.join('、')}，因此不会发送。`,
     remedy,
   });
@@ -50,10 +50,10 @@ export async function consoleAccount(
   const cluster = await db().cluster.findUniqueOrThrow({ where: { id: clusterId } });
   if (!cluster.consolePasswordSealed) {
     throw new AppError('CLUSTER-NO-ACCOUNT', {
-      en: 'No account is stored for this cluster.',
+      en: 'No DolphinDB account is stored for this cluster.',
       zh: '该集群未保存账户。',
       remedy: {
-        en: 'Enter an account under “Account on the cluster” in step 4 of the wizard.',
+        en: 'Enter a DolphinDB account under “Account on the cluster” in step 4 of the deployment wizard.',
         zh: '请在向导第 4 步的“集群账户”中填写。',
       },
     });

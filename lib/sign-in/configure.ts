@@ -48,8 +48,8 @@ export async function testProvider<Id extends ProviderId>(
   if (settings.mappings.length === 0)
     report.findings.push(
       finding.warning('SIGN-IN-NO-MAPPING', {
-        en: 'No group has a role yet, so these users cannot sign in.',
-        zh: '尚未给任何用户组分配角色，这些用户无法登录。',
+        en: 'No group has a role yet, so no user can sign in with this sign-in method.',
+        zh: '尚未给任何用户组分配角色，因此没有用户能通过此方式登录。',
       }),
     );
   const username = cleanName(input.testUser ?? '').toLowerCase();

@@ -31,7 +31,10 @@ function checkShared({ ca, mappings }: { ca: string; mappings: Mapping[] }): voi
     zh: 'CA 证书中包含私钥，请只粘贴证书。',
   });
   for (const { group, clusterIds } of mappings) {
-    check(group, { en: 'Enter a group in every row that assigns a role.', zh: '请为每一行角色填写用户组。' });
+    check(group, {
+      en: 'Enter a group name in every row of the table that assigns roles to groups.',
+      zh: '请为每一行角色填写用户组。',
+    });
     check(clusterIds?.length !== 0, {
       en: `Select at least one cluster for ${show(group)}.`,
       zh: `请为 ${show(group)} 至少选择一个集群。`,
@@ -71,7 +74,7 @@ export function validateLdap(config: WithSecret<LdapConfig>): void {
   checkShared(config);
   for (const { group } of config.mappings)
     check(isDn(group), {
-      en: `Enter the full DN of the group ${show(group)}, such as cn=dba,ou=groups,dc=example,dc=com. To list a user’s groups, test with that user’s name.`,
+      en: `Enter the full DN of the group ${show(group)}, such as cn=dba,ou=groups,dc=example,dc=com. To see the DNs of a user’s groups, enter that user’s name and click Test.`,
       zh: `请输入用户组 ${show(group)} 的完整 DN，例如 cn=dba,ou=groups,dc=example,dc=com。填写用户名后测试，可列出该用户所属的组。`,
     });
 }

@@ -26,7 +26,7 @@ function errorOf(notice: Notice): { code: string; text: Text; remedy: Text } {
       zh: `当前是备用 Deck，主 Deck 是 ${name}。`,
     },
     remedy: {
-      en: 'Use the active Deck. If it fails, a standby takes over automatically.',
+      en: 'Use the active Deck server instead. If the active server fails, a standby server takes over automatically.',
       zh: '请访问主 Deck。主 Deck 故障时，备用 Deck 会自动接替。',
     },
   };

@@ -52,7 +52,7 @@ async function connectionOf({
       zh: 'Deck 无法使用这些证书。',
       seen: failureOf(error),
       remedy: {
-        en: 'Paste them in PEM format. A client certificate needs its own private key, without a passphrase.',
+        en: 'Paste the certificates in PEM format. A client certificate needs its own private key, without a passphrase.',
         zh: '请粘贴 PEM 格式的内容。客户端证书须附带与之匹配且无口令的私钥。',
       },
     });

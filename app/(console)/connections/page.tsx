@@ -24,7 +24,7 @@ export default async function ConnectionsPage() {
       <PageHeader
         title={t({ en: 'Connections', zh: '连接' })}
         lead={t({
-          en: 'After one rejected login, Deck stops using that password or key so that the account does not get locked.',
+          en: 'When a host or cluster rejects a stored password or key, Deck stops using it so that repeated attempts do not lock the account.',
           zh: '登录被拒绝一次后，Deck 即停止使用该密码或密钥，以免账户被锁定。',
         })}
       />

@@ -16,7 +16,9 @@ const Alert = named(
     rule: z.string(),
     severity: z.enum(severities),
     clusterId: z.string().nullable(),
-    subject: z.string().describe('A node or host. It is empty for the cluster itself.'),
+    subject: z
+      .string()
+      .describe('The node or host that the alert is about. Empty if the alert is about the whole cluster.'),
     message: Text,
     seen: z.string(),
     raisedAt: Time,
@@ -47,7 +49,9 @@ export const alertRoutes: ApiRoute[] = [
     on: 'any',
     query: Paging.extend({
       clusterId: z.string().max(100).optional(),
-      open: Flag.optional().describe('Only alerts that are open, or only those that have cleared.'),
+      open: Flag.optional().describe(
+        'True returns only open alerts. False returns only alerts that have cleared.',
+      ),
       severity: z.enum(severities).optional(),
     }),
     response: pageOf(Alert),

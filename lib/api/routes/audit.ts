@@ -42,7 +42,13 @@ export const auditRoutes: ApiRoute[] = [
     on: 'any',
     query: Paging.extend({
       clusterId: z.string().max(100).optional(),
-      action: z.string().max(100).optional().describe('An action or its start, such as `run.`.'),
+      action: z
+        .string()
+        .max(100)
+        .optional()
+        .describe(
+          'Only entries with this action name. A prefix also works: `run.` matches all actions on runs.',
+        ),
       from: Moment.describe('Only entries at or after this time.'),
       to: Moment.describe('Only entries before this time.'),
     }),

@@ -10,8 +10,10 @@ const Location = z.object({ address: z.string(), path: z.string() });
 
 const Backup = z.object({
   id: z.string(),
-  kind: z.string().describe('Why it was taken, such as manual, scheduled or upgrade.'),
-  consistency: z.string().describe('`stopped` if the nodes were stopped, or `quiet` if they were running.'),
+  kind: z.string().describe('Why the backup was taken, such as manual, scheduled or upgrade.'),
+  consistency: z
+    .string()
+    .describe('`stopped` if the nodes were stopped during the backup, or `quiet` if they were running.'),
   version: z.string(),
   sizeBytes: z.number(),
   note: z.string(),

@@ -14,14 +14,14 @@ const Health = named(
   'Health',
   z.object({
     at: Time.describe('When Deck last confirmed this status.'),
-    healthy: z.boolean().describe('Every node is running, and a controller leads the cluster.'),
+    healthy: z.boolean().describe('True if every node is running and the cluster has a leader controller.'),
     running: z.number().describe('The number of running nodes.'),
     total: z.number(),
     leader: z.string().nullable(),
     quorum: z.object({ alive: z.number(), total: z.number() }).optional(),
-    version: z.string().optional().describe('The version that the leader runs.'),
+    version: z.string().optional().describe('The DolphinDB version that the leader controller runs.'),
     licenceExpires: z.string().optional().meta({ format: 'date' }),
-    problems: z.array(Text).describe('What kept Deck from checking everything.'),
+    problems: z.array(Text).describe('The problems that prevented Deck from checking the whole cluster.'),
   }),
 );
 
@@ -36,7 +36,9 @@ const Cluster = named(
     nodes: z.number(),
     version: z.string().optional(),
     activeRun: z.string().optional().describe('The id of a run that is in progress.'),
-    health: Health.nullable().describe('Null for a draft, and until Deck has polled the cluster.'),
+    health: Health.nullable().describe(
+      'Null if the cluster is not deployed yet, or if Deck has not polled its status yet.',
+    ),
   }),
 );
 export type Cluster = z.infer<typeof Cluster>;
@@ -49,10 +51,13 @@ const Node = named(
     host: z.string(),
     port: z.number(),
     health: z.enum(['running', 'starting', 'unresponsive', 'stopped', 'unreachable', 'paused', 'unknown']),
-    since: Time.describe('When Deck first saw this health.'),
+    since: Time.describe('When Deck first observed the node in its current health state.'),
     evidence: Text.optional(),
     isLeader: z.boolean().nullable(),
-    restartFor: z.number().optional().describe('The revision that only takes effect after a restart.'),
+    restartFor: z
+      .number()
+      .optional()
+      .describe('The number of the configuration revision that takes effect only after this node restarts.'),
     figures: z
       .record(z.string(), z.unknown())
       .describe('Metrics, named as in DolphinDB’s getClusterPerf. Each is a number, a string or null.'),
@@ -85,7 +90,7 @@ async function currentStatus(clusterId: string): Promise<Status> {
   if (status) return statusView(status);
   if (!(await shownCluster(clusterId)).deployed)
     throw new AppError('STATUS-DRAFT', {
-      en: 'This cluster is a draft, so it has no status.',
+      en: 'This cluster is a draft that is not deployed yet, so it has no status.',
       zh: '该集群还是草稿，没有状态。',
     });
   throw new AppError('STATUS-UNKNOWN', {

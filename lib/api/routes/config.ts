@@ -11,7 +11,11 @@ import { FileDiff, named, Text, Time } from '../schemas';
 import { existingCluster } from './existing-cluster';
 
 const Document = z.object({
-  key: z.string().describe('cluster.cfg, cluster.nodes, controller.cfg:ALIAS or agent.cfg:ALIAS.'),
+  key: z
+    .string()
+    .describe(
+      'Identifies the file: cluster.cfg, cluster.nodes, controller.cfg:ALIAS or agent.cfg:ALIAS. ALIAS is the name of the controller or agent node.',
+    ),
   kind: z.enum(['controller.cfg', 'agent.cfg', 'cluster.cfg', 'cluster.nodes']),
   alias: z.string().optional(),
   text: z.string().describe('The whole file. A .cfg file has one `name=value` per line.'),
@@ -20,14 +24,18 @@ const Document = z.object({
 const Config = named(
   'Config',
   z.object({
-    revision: z.number().describe('The last applied revision.'),
+    revision: z.number().describe('The number of the last configuration revision that was applied.'),
     ha: z.boolean(),
     documents: z.array(
       Document.extend({
-        hash: z.string().describe('Pass this as `baseHash` when you change the file.'),
+        hash: z
+          .string()
+          .describe('The hash of the file as you read it. Send it as `baseHash` when you change the file.'),
         source: z
           .enum(['group', 'file', 'stored'])
-          .describe('The Raft group, a host, or Deck’s last copy if the file cannot be read now.'),
+          .describe(
+            'Where Deck read the file: `group` is the controllers’ Raft group, and `file` is the disk of a host. `stored` is Deck’s last saved copy, used when the file cannot be read now.',
+          ),
         problem: Text.optional(),
       }),
     ),
@@ -39,7 +47,11 @@ const Revision = named(
   'Revision',
   z.object({
     number: z.number(),
-    kind: z.string().describe('first, change, revert, adopt or setup.'),
+    kind: z
+      .string()
+      .describe(
+        'How the revision arose: `first` (initial configuration), `change` (an edit), `revert`, `adopt` (an edit made outside Deck) or `setup` (a change of nodes).',
+      ),
     status: z.string().describe('pending, applied, failed or discarded.'),
     note: z.string(),
     author: z.string(),
@@ -90,9 +102,15 @@ export const configRoutes: ApiRoute[] = [
     id: 'getConfig',
     path: '/clusters/{clusterId}/config',
     summary: 'Read the current config files',
-    description: 'Viewers get `***` in place of secrets. To change a file, use the operation `configure`.',
+    description:
+      'Tokens with the Viewer role get `***` in place of passwords and other secrets. To change a file, use the operation `configure`.',
     query: z.object({
-      secrets: z.literal('hidden').optional().describe('Mask secrets for operators and administrators too.'),
+      secrets: z
+        .literal('hidden')
+        .optional()
+        .describe(
+          'Masks passwords and other secrets even if the token has the Operator or Administrator role.',
+        ),
     }),
     response: Config,
     async handle({ params, query, actor }) {
@@ -121,9 +139,11 @@ export const configRoutes: ApiRoute[] = [
     ...read,
     id: 'getRevision',
     path: '/clusters/{clusterId}/config/revisions/{number}',
-    summary: 'Get a revision with its changes and files',
+    summary: 'Get a configuration revision with its changes and files',
     response: Revision.extend({
-      restart: z.array(z.string()).describe('The nodes that need a restart for it.'),
+      restart: z
+        .array(z.string())
+        .describe('The nodes that must restart for this configuration revision to take effect.'),
       diffs: z.array(FileDiff),
       documents: z.array(Document),
     }),

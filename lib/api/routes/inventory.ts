@@ -17,7 +17,10 @@ const Host = named(
     name: z.string(),
     address: z.string().describe('The SSH address.'),
     port: z.number(),
-    nodeAddress: z.string().optional().describe('The address of its nodes, if that differs.'),
+    nodeAddress: z
+      .string()
+      .optional()
+      .describe('The address that the DolphinDB nodes on this host use, if it differs from the SSH address.'),
     hostKey: z.string().optional(),
     clusters: z.array(z.object({ id: z.string(), name: z.string() })),
     unreachable: z.boolean().describe('Deck cannot reach any node on this host.'),
@@ -44,7 +47,7 @@ const Package = z.object({
   version: z.string(),
   variant: z.string(),
   arch: z.string(),
-  image: z.boolean().describe('A container image instead of a zip file.'),
+  image: z.boolean().describe('True if the package is a container image instead of a zip file.'),
   sha256: z.string().optional(),
   createdAt: Time,
 });

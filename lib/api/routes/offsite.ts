@@ -10,7 +10,11 @@ const OffsiteCopy = z.object({
   id: z.string(),
   targetId: z.string(),
   pointId: z.string(),
-  sourceClusterId: z.string().describe('The cluster that was backed up. This Deck may not know it.'),
+  sourceClusterId: z
+    .string()
+    .describe(
+      'The cluster that was backed up. That cluster may not be registered in this Deck installation.',
+    ),
   sourceName: z.string(),
   policyName: z.string(),
   serverVersion: z.string(),

@@ -1,5 +1,7 @@
-const nodes = '`aliases` lists the nodes. Without it, the operation applies to the whole cluster.';
-const hosts = '`hostIds` lists the hosts. Without it, the operation applies to all hosts of the cluster.';
+const nodes =
+  '`aliases` lists the names of the nodes to act on. If you omit it, the operation applies to the whole cluster.';
+const hosts =
+  '`hostIds` lists the hosts to act on. If you omit it, the operation applies to all hosts of the cluster.';
 const backup = '`id` is the id of a backup.';
 const point = '`pointId` is the id of a restore point.';
 const upgrade = '`upgradeId` is the id of an upgrade.';
@@ -8,7 +10,7 @@ const upgrade = '`upgradeId` is the id of an upgrade.';
 export const operationHelp: Record<string, [summary: string, input?: string]> = {
   deploy: [
     'Deploy a draft',
-    '`until` is the last wizard step to carry out. `password` replaces DolphinDB’s default admin password.',
+    '`until` names the step of the deployment wizard after which the deployment stops. `password` replaces DolphinDB’s default admin password.',
   ],
   start: ['Start nodes', nodes],
   stop: ['Stop nodes', nodes],
@@ -16,24 +18,24 @@ export const operationHelp: Record<string, [summary: string, input?: string]> = 
   'rolling-restart': ['Restart nodes one at a time', nodes],
   configure: [
     'Change parameters in config files',
-    'Read the files from `/clusters/{clusterId}/config`. For each file that you change, send its `key`, the whole new `text`, and the `hash` that you read as `baseHash`. Parameters of data and compute nodes are in `cluster.cfg`. A secret set to `***` keeps its value. With `restart: "rolling"`, the run restarts the affected nodes one at a time. With `online: true`, it also sets values on running nodes where DolphinDB allows that.',
+    'Read the files from `/clusters/{clusterId}/config`. For each file that you change, send its `key` and the whole new `text`. Also send the file’s `hash` from that response in the field `baseHash`. Parameters of data and compute nodes are in `cluster.cfg`. If you send `***` for a secret, its current value is not changed. With `restart: "rolling"`, the run restarts the affected nodes one at a time. With `online: true`, the run also sets values on running nodes where DolphinDB allows that.',
   ],
   'set-online': ['Set a parameter on running nodes without changing files'],
   setup: ['Add, remove or move nodes'],
-  'move-finalize': ['Delete the old copies of moved nodes'],
+  'move-finalize': ['Delete the data that moved nodes left on their old hosts'],
   'restore-replicas': ['Recreate missing replicas'],
   'repair-replicas': [
     'Repair bad replicas',
-    '`chunkIds` lists the chunks. `keep` names the node whose replica stays where row counts differ.',
+    '`chunkIds` lists the chunks to repair. If the replicas of a chunk have different row counts, `keep` names the node whose replica is treated as the correct one.',
   ],
   rebalance: [
     'Even out the data on the data nodes',
-    '`batchSize` is the number of replicas between two pause points.',
+    '`batchSize` is the number of replicas that Deck moves in one batch. You can pause the operation between batches.',
   ],
   licence: ['Replace the licence', '`licenceId` is an id from `/licences`.'],
   backup: [
     'Back up metadata and configuration',
-    '`mode` is `stop` to stop the cluster for the backup, `stopped` if it is already stopped, or `running`. `programs` includes the binaries.',
+    'Set `mode` to `stop` to stop the cluster for the backup, to `stopped` if the cluster is already stopped, or to `running` to back up while it runs. Set `programs` to also back up the DolphinDB binaries.',
   ],
   'verify-backup': ['Verify a metadata backup', `${backup} \`how: "proof"\` makes a test restore.`],
   'delete-backup': ['Delete a metadata backup', backup],
@@ -42,9 +44,9 @@ export const operationHelp: Record<string, [summary: string, input?: string]> = 
   'delete-restore-point': ['Delete a restore point', point],
   'table-restore': [
     'Restore tables from a restore point',
-    `${point} \`database\`, \`table\` and \`partitions\` narrow what is restored. Without \`newDatabase\` or \`newTable\`, the restore replaces the current data. \`sourceClusterId\` names another cluster that has the restore point.`,
+    `${point} \`database\`, \`table\` and \`partitions\` narrow what is restored. Without \`newDatabase\` or \`newTable\`, the restore replaces the current data. If the restore point belongs to another cluster, give that cluster’s id in \`sourceClusterId\`.`,
   ],
-  'restore-drill': ['Test a restore point in a scratch database', point],
+  'restore-drill': ['Test a restore point by restoring it into a temporary database', point],
   'offsite-copy': [
     'Copy a restore point off-site',
     `${point} \`targetId\` is the \`offsiteTargetId\` of a backup policy.`,

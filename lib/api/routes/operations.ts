@@ -22,19 +22,36 @@ const Review = named(
   'Review',
   z.object({
     title: Text,
-    blocked: z.boolean().describe('A finding blocks the operation, and no confirmation can override it.'),
+    blocked: z
+      .boolean()
+      .describe(
+        'True if a check found a problem that blocks the operation and that you cannot override by confirming it.',
+      ),
     findings: z.array(
       Finding.extend({
-        key: z.string().describe('To confirm the finding, list this in `consent.accepted`.'),
+        key: z
+          .string()
+          .describe(
+            'To confirm this finding, add this key to the `consent.accepted` list when you start the operation.',
+          ),
       }),
     ),
-    word: z.string().optional().describe('If present, you must send it as `consent.word`.'),
+    word: z
+      .string()
+      .optional()
+      .describe(
+        'A confirmation word. If this field is present, send its value as `consent.word` when you start the operation.',
+      ),
     needsApproval: z.boolean().describe('A second user must approve the run before it starts.'),
-    stages: z.array(Stage).describe('The plan. It is empty if the operation cannot be planned.'),
+    stages: z
+      .array(Stage)
+      .describe('The stages of the operation’s plan. The list is empty if the operation cannot be planned.'),
     details: z
       .unknown()
       .optional()
-      .describe('What the console shows for this operation. Its shape may change.'),
+      .describe(
+        'Extra details that the web console shows for this operation. The structure of this field may change.',
+      ),
   }),
 );
 export type Review = z.infer<typeof Review>;
@@ -67,7 +84,7 @@ export type DryRun = z.infer<typeof DryRun>;
 const OperationInfo = z.object({
   name: z.string(),
   summary: z.string(),
-  input: z.record(z.string(), z.unknown()).describe('The JSON Schema of its input.'),
+  input: z.record(z.string(), z.unknown()).describe('The JSON Schema of the operation’s input.'),
 });
 export type OperationInfo = z.infer<typeof OperationInfo>;
 
@@ -100,7 +117,9 @@ function routesOf(kind: Kind): ApiRoute[] {
       id: `review${name}`,
       path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/review`,
       summary: `${summaryOf(kind)}: review`,
-      description: described('Checks the cluster and returns the findings and the plan. It changes nothing.'),
+      description: described(
+        'Checks the cluster and returns the problems found and the plan of the operation. This call changes nothing.',
+      ),
       body: Asked.extend({ startAt: StartOptions.shape.startAt }),
       response: Review,
       async handle(call) {
@@ -120,7 +139,9 @@ function routesOf(kind: Kind): ApiRoute[] {
       id: `dryRun${name}`,
       path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/dry-run`,
       summary: `${summaryOf(kind)}: dry run`,
-      description: described('Returns the commands and file changes of each step. It changes nothing.'),
+      description: described(
+        'Returns the commands and file changes of each step. This call changes nothing.',
+      ),
       body: Asked,
       response: DryRun,
       handle: async (call) => (await dryRun(all[kind], await checkedInput(kind, call))).dryRun,
@@ -131,7 +152,7 @@ function routesOf(kind: Kind): ApiRoute[] {
       path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/start`,
       summary: `${summaryOf(kind)}: start`,
       description: described(
-        'Repeats the review and starts the run. `consent` must confirm every finding that has `accept`.',
+        'Checks the cluster again, as `review` does, and starts the operation. In `consent`, you must confirm every finding (check result) that has an `accept` field.',
       ),
       starts: true,
       body: Asked.extend({ consent: Consent.default({ accepted: [] }), ...StartOptions.shape }),

@@ -8,7 +8,9 @@ import { Text, Time } from '../schemas';
 
 const ReplicaReport = z.object({
   checkedAt: Time.optional(),
-  failure: Text.optional().describe('Why the last check failed. The rest of the report is then older.'),
+  failure: Text.optional().describe(
+    'Why the last replica check failed. If this field is present, the rest of the report comes from an earlier check.',
+  ),
   chunks: z.number(),
   offline: z.array(z.string()).describe('The data nodes that could not be checked.'),
   counts: z
@@ -20,11 +22,13 @@ const ReplicaReport = z.object({
         id: z.string().describe('The chunk id, for the operation `repair-replicas`.'),
         path: z.string(),
         kind: z.enum(problemKinds),
-        repairs: z.array(z.enum(repairKinds)).describe('The repairs that apply, mildest first.'),
+        repairs: z
+          .array(z.enum(repairKinds))
+          .describe('The repair methods that can fix this problem, with the least invasive first.'),
         replicas: z.array(z.object({ alias: z.string(), version: z.number(), state: z.string() })),
       }),
     )
-    .describe('The most serious problems. `counts` covers all of them.'),
+    .describe('Lists only the most serious replica problems. The totals in `counts` include every problem.'),
 });
 
 export const replicaRoutes: ApiRoute[] = [

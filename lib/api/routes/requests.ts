@@ -18,9 +18,11 @@ const Request = named(
         findings: z.array(Finding),
         stages: z.array(Stage),
         diffs: z.array(FileDiff),
-        parameters: z.array(z.array(z.string())).describe('The input, as pairs of name and value.'),
+        parameters: z
+          .array(z.array(z.string()))
+          .describe('The input of the requested operation, as pairs of name and value.'),
       })
-      .describe('What the requester saw.'),
+      .describe('The plan and check results that the requester saw when making the request.'),
   }),
 );
 
@@ -37,7 +39,7 @@ export const requestRoutes: ApiRoute[] = [
     method: 'GET',
     path: '/requests',
     tag,
-    summary: 'List requests for approval or a later start, newest first',
+    summary: 'List requests to run an operation after approval or at a later time, newest first',
     role: 'viewer',
     on: 'any',
     query: Paging.extend({ clusterId: z.string().max(100).optional(), state: RequestState.optional() }),
@@ -59,7 +61,7 @@ export const requestRoutes: ApiRoute[] = [
     tag,
     summary: 'Get a request with its plan',
     description:
-      'A request is open while it is `pending` or `scheduled`. Once it is `started`, follow its `runId`. In any other state it will never run.',
+      'A request is open while it is `pending` or `scheduled`. Once it is `started`, use its `runId` to track the operation. In any other state, the requested operation will never run.',
     role: 'viewer',
     response: Request,
     handle: requestOf,
@@ -69,7 +71,7 @@ export const requestRoutes: ApiRoute[] = [
     id: 'approveRequest',
     path: '/clusters/{clusterId}/requests/{requestId}/approve',
     summary: 'Approve the request of another user',
-    description: 'A token counts as its owner, so it cannot approve its owner’s requests.',
+    description: 'An API token acts as the user who owns it, so it cannot approve that user’s own requests.',
     body: StartOptions,
     response: Started,
     handle: (call) => approveRequest({ ...refOf(call), ...call.body }, call.actor),

@@ -34,7 +34,11 @@ const RunSummary = named(
     clusterId: z.string(),
     clusterName: z.string(),
     status: Status,
-    active: z.boolean().describe('False once the run has ended or paused. It then changes only if you act.'),
+    active: z
+      .boolean()
+      .describe(
+        'False once the run has ended or paused. After that, the run’s status changes only if you act, for example by resuming the run.',
+      ),
     done: z.number().describe('The number of completed steps.'),
     total: z.number(),
     attempt: z.number(),
@@ -74,7 +78,10 @@ const LogLine = z.object({
   stepKey: z.string().optional(),
   stream: z.enum(['out', 'err', 'info']),
   text: z.string(),
-  zh: z.string().optional().describe('The line in Chinese, if Deck wrote it.'),
+  zh: z
+    .string()
+    .optional()
+    .describe('The Chinese text of the log line. Only Deck’s own messages have a Chinese text.'),
 });
 
 const RunQuery = Paging.extend({
@@ -123,7 +130,7 @@ export const runRoutes: ApiRoute[] = [
     id: 'getRun',
     path: '/runs/{runId}',
     summary: 'Get a run with its steps',
-    description: 'To follow a run, poll this about once a second until `active` is false.',
+    description: 'To follow a run, poll this endpoint about once a second until `active` is false.',
     response: Run,
     handle: ({ params }) => runView(params.runId),
   }),
@@ -139,7 +146,9 @@ export const runRoutes: ApiRoute[] = [
         .min(0)
         .max(2 ** 31 - 1)
         .default(0)
-        .describe('Only lines with a higher `seq`. Use it to follow an active run.'),
+        .describe(
+          'Returns only log lines whose `seq` number is higher than this value. Use it to fetch the new lines of an active run.',
+        ),
       stepKey: z.string().max(500).optional(),
     }),
     response: pageOf(LogLine),
@@ -155,7 +164,8 @@ export const runRoutes: ApiRoute[] = [
     id: 'resumeRun',
     path: '/runs/{runId}/resume',
     summary: 'Resume a paused, failed, cancelled or interrupted run',
-    description: 'Freeze windows and second approval apply as they do to a start.',
+    description:
+      'Resuming a run is subject to the same change freezes and the same approval by a second user as starting one.',
     starts: true,
     body: StartOptions,
     response: Started,
@@ -166,7 +176,7 @@ export const runRoutes: ApiRoute[] = [
     ...act,
     id: 'pauseRun',
     path: '/runs/{runId}/pause',
-    summary: 'Pause a run at its next safe point',
+    summary: 'Pause a run at the next point where pausing is safe',
     response: Run,
     async handle({ params: { runId }, actor }) {
       await requestPause({ runId, wish: 'pause', actor });
@@ -182,7 +192,9 @@ export const runRoutes: ApiRoute[] = [
       when: z
         .enum(['now', 'safe-point'])
         .default('now')
-        .describe('`now` interrupts the running steps, which can leave nodes stopped.'),
+        .describe(
+          'Cancelling with `now` interrupts the steps that are running, which can leave nodes stopped.',
+        ),
     }),
     response: Run,
     async handle({ params: { runId }, body, actor }) {

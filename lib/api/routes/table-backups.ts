@@ -15,7 +15,9 @@ const Policy = z.object({
   enabled: z.boolean(),
   selection: z
     .array(z.object({ database: z.string(), tables: z.array(z.string()).optional() }))
-    .describe('Empty for all databases. A database without `tables` includes all its tables.'),
+    .describe(
+      'The databases to back up. An empty list means all databases. A database without `tables` includes all its tables.',
+    ),
   nodeAlias: z.string(),
   directory: z.string(),
   cron: z.string().nullable(),
@@ -42,8 +44,10 @@ const RestorePoint = named(
     path: z.string(),
     serverVersion: z.string(),
     sizeBytes: z.number(),
-    pinned: z.boolean().describe('Retention does not delete it.'),
-    drilled: z.boolean().describe('It has passed a restore drill.'),
+    pinned: z
+      .boolean()
+      .describe('True if the restore point is pinned, so the retention policy does not delete it.'),
+    drilled: z.boolean().describe('True if the restore point has passed a restore drill (a test restore).'),
     databases: z.array(
       z.object({
         path: z.string(),
@@ -55,11 +59,15 @@ const RestorePoint = named(
 
 const Protection = z.object({
   path: z.string(),
-  exists: z.boolean().describe('False if the database only exists in restore points.'),
-  uncovered: z.array(z.string()).describe('The tables that no enabled policy covers.'),
+  exists: z
+    .boolean()
+    .describe('False if the database is no longer in the cluster and exists only in backups.'),
+  uncovered: z.array(z.string()).describe('The tables that no enabled backup policy covers.'),
   lastBackupAt: Time.optional(),
   lastDrillAt: Time.optional(),
-  backupDueAt: Time.optional().describe('The first scheduled time that has no restore point yet.'),
+  backupDueAt: Time.optional().describe(
+    'The earliest scheduled backup time for which no backup has been completed yet.',
+  ),
 });
 
 const Drill = z.object({
@@ -124,7 +132,7 @@ export const tableBackupRoutes: ApiRoute[] = [
     ...list,
     id: 'listProtection',
     path: '/clusters/{clusterId}/protection',
-    summary: 'List databases with their last backup and drill',
+    summary: 'List databases with their last backup and last test restore',
     response: pageOf(Protection),
     async handle(call) {
       const { databases } = await protectionOf(await existingCluster(call.params));

@@ -18,8 +18,13 @@ export const tokenRoutes: ApiRoute[] = [
       name: z.string(),
       owner: z.string(),
       expiresAt: Time,
-      role: z.enum(roles).nullable().describe('The role on all clusters, if the token has one.'),
-      clusters: z.record(z.string(), z.enum(roles)).describe('Roles on single clusters, by cluster id.'),
+      role: z
+        .enum(roles)
+        .nullable()
+        .describe('The role that the token has on all clusters. Null if the token has no such role.'),
+      clusters: z
+        .record(z.string(), z.enum(roles))
+        .describe('The roles that the token has on individual clusters, keyed by cluster id.'),
     }),
     async handle({ actor: { token, access } }) {
       const { expiresAt, tokenOwner } = await db().apiToken.findUniqueOrThrow({

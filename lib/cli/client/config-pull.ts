@@ -16,11 +16,11 @@ function pulledText({ live, local }: ConfigFile): string {
 
 const wouldLoseEdits = (files: string[]) =>
   new AppError('CLIENT-LOCAL-EDITS', {
-    en: 'Deck did not pull, because that would overwrite your edits to these files.',
+    en: 'Deck did not pull, because downloading the cluster’s config files would overwrite your edits to these local files.',
     zh: '未拉取：这会覆盖您对下列文件的修改。',
     seen: files.join('\n'),
     remedy: {
-      en: 'Commit or copy your edits, pull with --force, and then make the edits again.',
+      en: 'Commit your edits or copy them elsewhere. Then run "deck config pull" with --force, and make the edits again.',
       zh: '请先提交或备份您的修改，使用 --force 拉取，再重新修改。',
     },
   });

@@ -35,7 +35,7 @@ async function tokenOf(flags: Flags): Promise<string> {
     );
   if (!/^deck_[\w-]+$/.test(token))
     throw new UsageError(
-      `${file ?? 'DECK_TOKEN'}: not an API token of Deck, which is one word that starts with deck_`,
+      `${file ?? 'DECK_TOKEN'}: not an API token of Deck. A token is one word that starts with deck_`,
     );
   return token;
 }

@@ -37,7 +37,10 @@ function fieldOf(setting: string, { properties = {} }: Schema): [string, unknown
   const field = Object.hasOwn(properties, name) ? properties[name] : undefined;
   if (!field)
     throw new UsageError(`unknown field ${show(name)}: use ${Object.keys(properties).join(', ') || 'none'}`);
-  if (isSecret(name)) throw new UsageError(`other users can read arguments: pass ${name} with --input`);
+  if (isSecret(name))
+    throw new UsageError(
+      `other users can read arguments of a command on this computer: pass ${name} with --input instead`,
+    );
   if (field.type === 'string') return [name, value];
   if (field.items?.type === 'string' && !value.startsWith('['))
     return [name, value.split(',').map((each) => each.trim())];

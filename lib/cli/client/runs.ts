@@ -19,7 +19,7 @@ export const resume: ClientCommand = async (id, context) => {
 export const pause: ClientCommand = async (id, context) => {
   const run = await context.api.post<Run>(`${pathOf(id)}/pause`);
   context.out.line({
-    en: `Run ${id} will pause at its next safe point.`,
+    en: `Run ${id} will pause at the next point where pausing is safe.`,
     zh: `任务 ${id} 将在下一个安全点暂停。`,
   });
   return finish({ run, exitCode: EXIT.ok }, context);

@@ -13,7 +13,7 @@ const badResponse = (seen: string) =>
     zh: 'Deck 无法验证身份提供方的响应。',
     seen,
     remedy: {
-      en: 'Check that the clocks of Deck and the provider agree. The provider must sign ID tokens with a published key, such as with RS256.',
+      en: 'Check that the clocks of Deck and the identity provider agree. Also check that the provider signs ID tokens with a key whose public part it publishes, for example with RS256.',
       zh: '请确认 Deck 与身份提供方的时钟一致，且 ID 令牌使用已公开的密钥签名（如 RS256）。',
     },
   });
@@ -76,7 +76,7 @@ export async function profileOf(
   if (fromIdToken) verify(fromIdToken);
   if ((claims._claim_names as Claims | undefined)?.[config.groupsClaim])
     throw new AppError('OIDC-GROUPS', {
-      en: 'The provider left the groups out of the token, because the user has too many.',
+      en: 'The identity provider left the user’s groups out of the ID token, because the user is in too many groups.',
       zh: '该用户所属的组过多，身份提供方未将其写入令牌。',
       remedy: {
         en: 'Configure the provider to send only the groups that are assigned to Deck.',

@@ -61,7 +61,7 @@ export async function discover(config: Oidc): Promise<Provider> {
       zh: `${show(url)} 不是有效的 OpenID Connect 发现文档，或其端点未使用 HTTPS。`,
       seen: status === 200 ? error.issues.map(({ path }) => path.join('.')).join(', ') : `HTTP ${status}`,
       remedy: {
-        en: 'Copy the issuer from the provider’s settings. It often includes a realm or tenant.',
+        en: 'Copy the issuer URL from the identity provider’s settings. The URL often includes the name of a realm or tenant.',
         zh: '请从身份提供方的设置中复制 Issuer，其中通常包含 realm 或租户。',
       },
     });

@@ -56,7 +56,7 @@ function testOffers(provider: Provider, { findings }: TestReport): void {
   if (!scopesOf(provider).includes('offline_access') || grants?.includes('refresh_token') === false)
     findings.push(
       finding.warning('OIDC-REFRESH', {
-        en: 'The provider might not issue a long-lived refresh token. Without one, Deck cannot notice that the provider removed a user until that user’s session ends.',
+        en: 'The provider might not issue a long-lived refresh token. Without that token, a user who is removed at the provider keeps access to Deck until their session ends.',
         zh: 'Deck 可能无法获得长期有效的刷新令牌。没有刷新令牌时，Deck 在会话结束前无法发现用户已被移除。',
         remedy: {
           en: 'Allow the offline_access scope and the refresh token grant for this client.',

@@ -17,7 +17,7 @@ export default async function TakeOverPage() {
       <PageHeader
         title={t({ en: 'Take over a running cluster', zh: '接管运行中的集群' })}
         lead={t({
-          en: 'Manage a cluster that was set up by hand, or one whose original Deck installation no longer exists. Deck scans the hosts and changes nothing until you confirm the take-over.',
+          en: 'Bring a running cluster under Deck’s management. The cluster may have been set up by hand, or by a Deck installation that no longer exists. Deck scans the hosts and changes nothing until you confirm the take-over.',
           zh: '适用于手工部署的集群，以及原 Deck 已不存在的集群。Deck 仅查看主机上运行的内容，在您确认接管之前不做任何改动。',
         })}
       />

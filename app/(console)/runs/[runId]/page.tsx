@@ -38,7 +38,7 @@ async function UpgradeLink({ clusterId }: { clusterId: string }) {
 async function AfterSetup({ clusterId, moved }: { clusterId: string; moved: boolean }) {
   const t = await getT();
   const kept = {
-    en: 'The nodes have moved. Their data also stays on the old hosts until you finalize the move.',
+    en: 'The nodes have moved. A copy of their data remains on the old hosts until you finalize the move, which deletes that copy.',
     zh: '已完成。旧数据将保留到确认完成迁移为止。',
   };
   return (

@@ -17,7 +17,7 @@ export default async function AuditForwardingPage() {
       <PageHeader
         title={t({ en: 'Audit forwarding', zh: '审计转发' })}
         lead={t({
-          en: 'Deck can send every audit entry to your syslog server. Entries wait in Deck while the server is down.',
+          en: 'Deck can send every audit entry to your syslog server. While that server is down, Deck queues the entries and sends them later.',
           zh: 'Deck 可将每条审计记录发送到 syslog 服务器。服务器不可用期间，记录会在 Deck 中排队等待。',
         })}
       />

@@ -17,7 +17,7 @@ export default async function TokensPage() {
       <PageHeader
         title={t({ en: 'API tokens', zh: 'API 令牌' })}
         lead={t({
-          en: 'A token lets a script or the deck command use Deck on your behalf. It never has more permissions than you have.',
+          en: 'An API token lets a script or the deck command-line tool use Deck on your behalf. A token never has more permissions than you have.',
           zh: '脚本和 deck 命令可凭令牌以您的身份使用 Deck。令牌的权限不会超过您本人的权限。',
         })}
       />

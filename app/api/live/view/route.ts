@@ -11,7 +11,10 @@ export const POST = defineRoute(
   Body,
   ({ stream, aliases }) => {
     if (setVisible(stream, aliases)) return new Response(null, { status: 204 });
-    throw new AppError('NOT-FOUND', { en: 'This stream has ended.', zh: '该事件流已结束。' });
+    throw new AppError('NOT-FOUND', {
+      en: 'This stream of live status updates has ended.',
+      zh: '该实时状态事件流已结束。',
+    });
   },
   { on: 'any' },
 );

@@ -34,7 +34,7 @@ export default async function ClusterRunsPage({ params }: { params: Promise<{ cl
         {runs.length === 0 ? (
           <EmptyState title={t({ en: 'No runs yet', zh: '还没有任务' })}>
             {t({
-              en: 'Runs appear here when you start, stop or change the cluster.',
+              en: 'A run is the record of one operation. Runs appear here when you start, stop or change the cluster.',
               zh: '对集群执行操作或修改后，任务会显示在这里。',
             })}
           </EmptyState>

@@ -59,7 +59,7 @@ export default async function DrillsPage({ params, searchParams }: ClusterPagePr
           }
         >
           {t({
-            en: 'A drill proves that a backup can be restored, and measures how long that takes. It does not change live tables. You can schedule drills in a backup policy.',
+            en: 'A drill is a test restore. It proves that a backup can be restored, and measures how long the restore takes. It does not change live tables. You can schedule drills in a backup policy.',
             zh: '演练用于验证备份能够恢复，并记录恢复耗时，不会改动在用的表。可以在备份策略中设置定期演练。',
           })}
         </EmptyState>

@@ -46,7 +46,7 @@ export default async function RestorePointsPage({ params }: { params: Promise<{ 
           }
         >
           {t({
-            en: 'Each table backup creates a restore point. Later backups never change it.',
+            en: 'Each table backup creates a restore point, which is a copy of the tables at that time. Later backups never change an existing restore point.',
             zh: '每次库表备份都会生成一个恢复点，之后的备份不会改动它。',
           })}
         </EmptyState>

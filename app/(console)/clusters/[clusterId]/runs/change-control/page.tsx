@@ -50,7 +50,7 @@ export default async function ChangeControlPage({ params }: ClusterPageProps) {
         {requests.length === 0 ? (
           <EmptyState title={t({ en: 'No requests yet', zh: '还没有申请' })}>
             {t({
-              en: 'A request appears here when a run needs approval, or when you choose a later start time for it.',
+              en: 'When an operation needs approval, or you choose a later start time for it, Deck creates a request and lists it here.',
               zh: '需要审批或定时执行的任务会显示在这里。',
             })}
           </EmptyState>

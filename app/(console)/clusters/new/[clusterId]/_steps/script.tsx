@@ -51,7 +51,7 @@ export async function ScriptStep({ cluster, done, step, on, scripts, children }:
       {children}
       <WayOn
         about={t({
-          en: 'These scripts are examples. Run your own in the query workspace.',
+          en: 'These scripts are examples. You can run your own scripts in the query workspace.',
           zh: '以上脚本仅为示例，您可在查询工作区执行自己的脚本。',
         })}
       >

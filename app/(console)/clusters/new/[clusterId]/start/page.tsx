@@ -13,7 +13,7 @@ import type { StepData } from '../_steps/data';
 import { WizardFrame } from '../_steps/frame';
 
 const why = {
-  en: 'Deck starts the controllers first, and they elect a leader. It then starts the agents, which manage the processes on each host. Finally, the leader starts the data and compute nodes. Deck verifies each node’s process, port, log and reported state.',
+  en: 'Deck starts the controllers first, and they elect a leader. Deck then starts the agents, which manage the processes on each host. Finally, the leader controller starts the data and compute nodes. Deck verifies each node’s process, port, log and reported state.',
   zh: '先启动控制节点，由它们选举出 leader；再启动代理节点，负责在各服务器上启停进程；最后通过 leader 启动数据节点和计算节点。每个节点都以进程、端口、日志和 leader 报告的状态共同确认。',
 };
 
