@@ -161,7 +161,7 @@ export async function benchReplicas(): Promise<void> {
     console.log(`  ${await page.getByText(/^Deck will move/).textContent()}`);
     answers = prepare(true);
     await check();
-    const damaged = await rounds('page, every chunk damaged', open('The list and its repairs cover'));
+    const damaged = await rounds('page, every chunk damaged', open('chunks with this problem are listed'));
     console.log(`  the review takes ${(planning / baseline).toFixed(1)} times the baseline`);
     console.log(verdict('rebalance review, s', planning, TARGET));
     console.log(verdict('page, s', Math.max(healthy, damaged), TARGET));

@@ -82,7 +82,7 @@ test('a freeze holds back restarts, scripts and Resume, until an administrator g
 
   await open(page, `/runs/${runId}`);
   await button(page, 'Resume').click();
-  await expect(dialog).toContainText('A freeze blocks this run until');
+  await expect(dialog).toContainText('A change freeze blocks this run until');
   await expect(button(page, 'Start now')).toBeDisabled();
   await dialog.getByLabel('Reason to override the freeze').fill('The restart is half done');
   await button(page, 'Start now').click();
@@ -158,7 +158,7 @@ test('a directory user requests an upgrade during a freeze, a second user approv
       await open(hers, `/clusters/${clusterId}/upgrade`);
       await hers.getByLabel('New package').selectOption({ label: `${newer} (uploaded)` });
       await button(hers, 'Check').click();
-      await expect(hers.getByText('A freeze blocks this run until')).toBeVisible();
+      await expect(hers.getByText('A change freeze blocks this run until')).toBeVisible();
       await expect(hers.getByLabel('Reason to override the freeze')).toHaveCount(0);
       await hers.getByLabel('Message to the approver').fill('CHG-1042');
       await hers.getByLabel('Type market-data to confirm').fill('market-data');

@@ -93,7 +93,7 @@ test('GBK comments survive take-over and changes, and command-line options are s
     await expect(parameter(page, 'Value of TSDBCacheEngineSize')).toHaveValue('1');
     await parameter(page, 'Value of subExecutors').fill('3');
     await page.keyboard.press('Control+s');
-    await expect(review(page).getByText(/rewrites these files without their comments/)).toBeVisible();
+    await expect(review(page).getByText(/rewrites these config files without their comments/)).toBeVisible();
     await apply(page);
     expect(await filesIn(dirs.raft)).toEqual(
       before.raft.map((text) =>

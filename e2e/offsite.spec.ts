@@ -97,7 +97,7 @@ database("dfs://market", VALUE, 1..20).createPartitionedTable(t, "ticks", "day")
       await page.goto(`${base}/offsite`);
       await expect(page.getByRole('row', { name: /nightly.*up to date/ })).toBeVisible({ timeout: 60_000 });
       await page.getByRole('button', { name: 'Copy a restore point…' }).click();
-      await expect(dialog).toContainText('The target is on a host of this cluster.');
+      await expect(dialog).toContainText('The off-site target is on a host of this cluster.');
       await submit(page, 'Copy and verify');
       await page.goto(`${base}/offsite`);
       await expect(page.getByRole('row', { name: /dfs:\/\/market/ })).toHaveCount(2);

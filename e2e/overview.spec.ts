@@ -178,7 +178,7 @@ test('a death is shown with its evidence, a new leader with a notice, and a lost
       await page.evaluate(() => Object.assign(window, { unbroken: true }));
       await killNode(hostOf(first), 'controller');
       const notice = page.getByText(
-        new RegExp(`Leader is now controller\\d \\(was ${first}\\), elected \\d\\d:`),
+        new RegExp(`The leader controller is now controller\\d \\(was ${first}\\), elected \\d\\d:`),
       );
       await expect(notice).toBeVisible();
       const now = await leaderShown(page);

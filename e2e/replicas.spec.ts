@@ -68,7 +68,7 @@ test('a corrupted replica is repaired, and three data nodes grow to five that ho
     await page.getByRole('button', { name: 'Check now' }).click();
     await expect(page.getByRole('row').filter({ hasText: bad.file })).toContainText('corrupted');
     await page.getByRole('button', { name: 'Replace the bad replicas…' }).click();
-    await expect(dialog).toContainText('Deck first saves a copy of every replica');
+    await expect(dialog).toContainText('Before the repair, Deck saves a copy of every affected replica');
     await expect(dialog.getByRole('button', { name: 'Replace the bad replicas' })).toBeDisabled();
     await accept(page, 'Replace the bad replicas');
     await runEnds(page);

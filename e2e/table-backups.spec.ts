@@ -64,7 +64,7 @@ database("dfs://scratch", VALUE, 1..2).createPartitionedTable(t, "t", "k")`);
   await dialog.getByLabel('Back up', { exact: true }).selectOption('cron');
   await dialog.getByLabel('Cron expression for backups').fill('0 2 30 2 *');
   await dialog.getByRole('button', { name: 'Save' }).click();
-  await expect(dialog).toContainText('Enter five cron fields');
+  await expect(dialog).toContainText('Enter a five-field cron expression');
   await inspect(page);
   await dialog.getByLabel('Cron expression for backups').fill('0 2 29 2 *');
   await dialog.getByRole('button', { name: 'Save' }).click();

@@ -66,7 +66,9 @@ test('a rolling upgrade under a steady writer and reader, paused after the first
   await page.getByRole('button', { name: 'Check', exact: true }).click();
   const act = page.getByRole('button', { name: `Upgrade to ${newer}` });
   await expect(act).toBeDisabled();
-  await expect(page.getByText('which requires compatibility level 4 or 5')).toBeVisible();
+  await expect(
+    page.getByText('safe only if DolphinDB’s release notes give compatibility level 4 or 5'),
+  ).toBeVisible();
   expect(await findings(page)).toEqual([]);
   const questions = page.getByRole('group', { name: 'What Deck cannot check' });
   await page.getByLabel('Type market-data to confirm').fill('market-data');
@@ -114,7 +116,7 @@ test('a rolling upgrade under a steady writer and reader, paused after the first
   await keeps.check();
   await expect(back).toBeEnabled();
   await keeps.uncheck();
-  await expect(dialog.getByText('This mixes metadata from different points in time')).toBeVisible();
+  await expect(dialog.getByText('This rollback mixes metadata from different points in time')).toBeVisible();
   await expect(dialog.getByLabel('Type market-data to confirm')).toBeVisible();
   await expect(back).toBeDisabled();
   expect(await findingsInBothThemes(page)).toEqual([]);

@@ -81,7 +81,7 @@ export async function open(page: Page, address: string): Promise<void> {
   if (address.includes('/console/')) {
     const stay = page.getByRole('button', { name: /^(Stay here|留在此页)$/ });
     await stay
-      .or(page.getByText(/^(The cluster has no known leader|目前没有已知的 leader)/))
+      .or(page.getByText(/^(Deck found no leader controller|目前没有已知的 leader)/))
       .first()
       .waitFor();
     if (await stay.isVisible()) await stay.click();

@@ -199,7 +199,7 @@ describe('between hosts', () => {
         {
           rule: 'V-NET-09',
           host: sandboxHost(1),
-          message: { en: expect.stringContaining('a different address') },
+          message: { en: expect.stringContaining('another IP address') },
         },
       ]);
     } finally {

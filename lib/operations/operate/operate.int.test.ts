@@ -155,7 +155,7 @@ test('a leader that starts nodes again is pointed out before a stop', async () =
   expect((await facts()).restart).toEqual({ seconds: 60, level: 'CRASH' });
   const { findings } = await decided({ operation: 'stop', aliases: ['datanode1'] });
   expect(findings.map(({ message }) => message.en).join()).toContain(
-    'datanodeRestartInterval is set (60 s, level CRASH)',
+    'datanodeRestartInterval is 60 s, level CRASH',
   );
   await session.call('setDatanodeRestartInterval', [0]);
   session.close();
