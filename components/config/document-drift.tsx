@@ -39,7 +39,7 @@ export function DocumentDrift({ documentKey: key, items, onReport }: Props) {
               small
               busy={checking.busy}
               title={t({
-                en: 'Save this config file in Deck as it is on the cluster now. The cluster does not change.',
+                en: "Replace Deck's copy with the cluster's config file. The cluster does not change.",
                 zh: '以集群现有内容作为保存的配置，不写入任何文件。',
               })}
               onClick={() => checking.run({ clusterId, keys: [key] })}

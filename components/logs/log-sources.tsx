@@ -88,7 +88,7 @@ function Clocks({ logs }: { logs: NodeLog[] }) {
                 zh: `${host} 比 Deck 快 ${seconds(aheadMs)} 秒。`,
               })
             : t({
-                en: `${host} is ${seconds(aheadMs)} s behind Deck.`,
+                en: `The clock on ${host} is ${seconds(aheadMs)} s behind Deck’s clock.`,
                 zh: `${host} 比 Deck 慢 ${seconds(aheadMs)} 秒。`,
               })}
         </p>

@@ -41,7 +41,7 @@ export default function NodeCharts({ clusterId, alias, role }: Props) {
   if (role === 'agent')
     return (
       <p className="text-muted">
-        {t({ en: 'Agents report no metrics over time.', zh: '代理节点不提供随时间变化的指标。' })}
+        {t({ en: 'Metric charts are not available for agents.', zh: '代理节点不提供随时间变化的指标。' })}
       </p>
     );
   return (

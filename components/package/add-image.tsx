@@ -37,7 +37,7 @@ export function AddImage({ repository, registerImage, done }: ForImages & { done
           value={image}
           onChange={(e) => setImage(e.target.value)}
           help={t({
-            en: 'Or a full name, such as registry.example.com/dolphindb:v3.00.5.',
+            en: 'You can also enter a full image name, such as registry.example.com/dolphindb:v3.00.5.',
             zh: '也可填写完整名称，例如 registry.example.com/dolphindb:v3.00.5。',
           })}
         />

@@ -40,7 +40,7 @@ export function BalancePanel({ nodes, measuredAt, onRebalance }: Props) {
   const most = Math.max(0, ...nodes.map(({ bytes }) => bytes ?? 0));
   const uneven = Number.isFinite(ratio)
     ? {
-        en: `The fullest data node holds ${ratio.toFixed(2)} times as much as the emptiest.`,
+        en: `The fullest data node holds ${ratio.toFixed(2)} times as much data as the emptiest.`,
         zh: `数据量最大的节点是最小节点的 ${ratio.toFixed(2)} 倍。`,
       }
     : { en: 'Some data nodes hold no data.', zh: '部分数据节点上没有数据。' };

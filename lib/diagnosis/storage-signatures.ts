@@ -64,7 +64,7 @@ export const storageSignatures: Signature[] = [
       zh: '定时作业或函数视图依赖未加载的插件或模块：$1。',
     },
     {
-      en: 'Add the plugin or module to preloadModules. If an update of the plugin or module renamed a function that the scheduled job or function view calls, first restore the previous version and delete the job or view.',
+      en: 'Add the plugin or module to preloadModules. If an update renamed a function that the scheduled job or function view calls, first restore the previous version of the plugin or module. Then delete that job or view.',
       zh: '请将其加入 preloadModules。若函数在更新后改名，请先回退插件或模块，并删除该作业或视图。',
     },
   ),

@@ -87,7 +87,7 @@ export async function saveAddresses(raw: SaveAddressesInput, actor: Actor): Prom
         en: `Hosts still use this credential: ${cutOff.join(', ')}.`,
         zh: `仍有主机在使用此凭据：${cutOff.join('、')}。`,
         remedy: {
-          en: 'Leave the addresses of the hosts that use this credential in its list of allowed addresses, or first assign another credential to those hosts.',
+          en: 'Keep these hosts in the credential’s allowed addresses, or first give the hosts another credential.',
           zh: '请保留这些地址，或先为这些主机更换凭据。',
         },
       });

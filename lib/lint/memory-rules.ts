@@ -91,7 +91,7 @@ function* needsSync(model: Model, node: Process): Iterable<Finding> {
     if (!given || !(numberOf(given) ?? 0)) continue;
     yield finding.error('V-RES-04', {
       ...locationIn(given),
-      en: `${name} is above 0, which needs dataSync=1 in controller.cfg`,
+      en: `${name} is above 0, so controller.cfg must set dataSync=1`,
       zh: `${name} 大于 0 时，controller.cfg 中必须设置 dataSync=1`,
     });
   }

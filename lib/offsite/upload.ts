@@ -14,7 +14,7 @@ export const notVerified = (files: PointFile[]): AppError =>
       .map(({ path }) => path)
       .join('\n'),
     remedy: {
-      en: 'Check the storage and any proxy in front of it. Then try again.',
+      en: 'Check the off-site storage and any proxy between Deck and that storage. Then try again.',
       zh: '请检查该存储及其前面的代理，然后重试。',
     },
   });

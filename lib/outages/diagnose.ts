@@ -87,7 +87,7 @@ function byShutdown(log: string[], at: number): Found | undefined {
     died: false,
     at,
     why: {
-      en: `The node was shut down cleanly${how.en}. Another operator, a script or a service did this outside Deck.`,
+      en: `The node was shut down cleanly${how.en}. The shutdown came from a person, a script or a service, not from Deck.`,
       zh: `已正常关闭${how.zh}，但并非由 Deck 执行：可能是其他管理员、脚本或系统服务。`,
     },
   };

@@ -67,7 +67,7 @@ async function waitUntilGone(ctx: ActionContext, before: Running[], until: numbe
     if (left().length === 0)
       ctx.log(
         {
-          en: `${node.alias} was restarted as process ${process.pid}, by datanodeRestartInterval or by another user`,
+          en: `${node.alias} was restarted as process ${process.pid}, either automatically (datanodeRestartInterval) or by another user`,
           zh: `${node.alias} 已被重新启动（进程 ${process.pid}）：datanodeRestartInterval 生效，或由他人启动`,
         },
         'err',

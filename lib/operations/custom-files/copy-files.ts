@@ -156,13 +156,13 @@ const LOGGED_FILES = 50;
 function logFiles(ctx: ActionContext, { set, files, kept }: Due): void {
   if (files.length > 0)
     ctx.log({
-      en: `${counted(files.length, 'file')} copied from ${set.address}:${set.from}, SHA-256 compared`,
+      en: `${counted(files.length, 'file')} copied from ${set.address}:${set.from} and verified with SHA-256`,
       zh: `已从 ${set.address}:${set.from} 复制 ${files.length} 个文件并校验 SHA-256`,
     });
   for (const each of files.slice(0, LOGGED_FILES)) ctx.log(destinationOf(set, each));
   for (const path of kept.slice(0, LOGGED_FILES).map((each) => destinationOf(set, each)))
     ctx.log({
-      en: `${path} differs from the file on ${set.address} and was not replaced`,
+      en: `${path} differs from the source file on ${set.address} and was not overwritten`,
       zh: `${path} 与 ${set.address} 上的文件不同，未替换`,
     });
 }

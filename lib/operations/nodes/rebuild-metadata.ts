@@ -23,7 +23,7 @@ function accountsGone(address: string, file: string): AppError {
     zh: `${address} 上找不到原控制节点导出的账户文件。`,
     seen: file,
     remedy: {
-      en: 'Revert the change on the Nodes Setup page, then apply the same change again.',
+      en: 'On the Nodes Setup page, revert the unfinished node change. Then make the same change again.',
       zh: '请在“节点管理”中撤回变更后重新执行。',
     },
   });

@@ -61,7 +61,7 @@ export const restoreTableRights: Action<RightsArgs> = {
 
 const settingsMissing = (file: string) =>
   new AppError('RESTORE-SETTINGS-MISSING', {
-    en: 'The temporary copy of the backup file with users and permissions is missing.',
+    en: 'The temporary copy of the users and permissions backup is missing.',
     zh: '用户和权限文件的临时副本已丢失。',
     seen: file,
     remedy: { en: 'Start the restore again from the restore point.', zh: '请从该恢复点重新发起恢复。' },

@@ -6,7 +6,7 @@ import { findBySubject, findPeople } from './people';
 
 export const noUsersVisible = (): AppError =>
   new AppError('LDAP-NO-USERS', {
-    en: 'The directory shows no users below the user base DN.',
+    en: 'The LDAP search found no users under the user base DN.',
     zh: '在用户 Base DN 下查不到任何用户。',
     remedy: {
       en: 'Check the user base DN and the user filter. Also check that the bind account may read users.',

@@ -54,7 +54,7 @@ export async function replaceImage(ctx: HostContext, args: NewProgramsArgs, proj
   const [wanted, now] = [await imageIdOf(ctx, pkg.fileName), await programsOf(ctx, args)];
   if (!wanted || wanted !== now)
     throw new AppError('UPGRADE-IMAGE', {
-      en: `${project}/.env on ${ctx.conn.address} does not name the new image, or the host does not have that image.`,
+      en: `${project}/.env on ${ctx.conn.address} does not point to the new container image, or the host does not have that image.`,
       zh: `${ctx.conn.address} 上的 ${project}/.env 未指向新镜像，或主机上没有该镜像。`,
       seen: `${pkg.fileName}: ${wanted ?? 'not there'}; .env: ${now ?? 'not there'}`,
       remedy: { en: 'Resume, or roll back.', zh: '请继续执行，或回退。' },
