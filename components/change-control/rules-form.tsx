@@ -105,13 +105,13 @@ export function RulesForm({ clusterId, initial, zones, save }: Props) {
       <h3 className="mt-2 font-semibold">{t({ en: 'Direct changes', zh: '直接变更' })}</h3>
       <p className="text-muted">
         {t({
-          en: 'Some actions change the cluster at once, with no plan to review. These are changing DolphinDB accounts, closing sessions, applying the fixes that host checks offer, and running scripts on the Query tab with the cluster’s administrator account.',
+          en: 'Direct changes take effect at once, with no plan to review. You make one when you change a DolphinDB account, close a session, apply a fix from a host check, or run a script on the Query tab as the cluster’s administrator.',
           zh: '部分操作不经任务直接生效：修改账户、关闭会话、修复主机，以及以集群管理员账户执行的查询脚本。',
         })}
       </p>
       <CheckboxField checked={rules.lockDirect} onChange={(lockDirect) => set({ lockDirect })}>
         {t({
-          en: 'Block these actions during a freeze, and whenever runs need a second user’s approval',
+          en: 'Block direct changes during a change freeze, and whenever runs need a second user’s approval',
           zh: '在冻结期内或启用双人审批时阻止这些操作',
         })}
       </CheckboxField>

@@ -31,7 +31,7 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
     ...(retried > 0
       ? [
           {
-            en: `At its next start, Deck will retry each stored login that a host or cluster had rejected (${retried} in total). It retries each login once.`,
+            en: `Stored logins that a host or cluster had rejected: ${retried}. Deck will try each of them once more when it next starts.`,
             zh: `下次启动时，Deck 会对 ${retried} 个曾被拒绝的登录各重试一次。`,
           },
         ]

@@ -116,7 +116,7 @@ function* limited(findings: readonly Finding[]): Iterable<Finding> {
     if (alike?.[MOST_ALIKE] !== result) continue;
     const rest = alike.length - MOST_ALIKE;
     const text = {
-      en: `Further findings of the same kind in this file, not shown: ${rest}`,
+      en: `This file has ${rest} more of the same kind of problem, not listed here`,
       zh: `此文件中该规则另有 ${rest} 项`,
     };
     yield finding[result.severity](result.rule, { file: result.file, ...text });

@@ -96,7 +96,7 @@ function encryption(sides: readonly Side[]): Finding[] {
     .map((side) =>
       finding.error('V-NET-04', {
         ...locationIn(entryLine(side, side.get('enableRpcSSL') ? 'enableRpcSSL' : 'enableHTTPS')),
-        en: 'enableRpcSSL needs enableHTTPS=true on all nodes, but this file lacks enableHTTPS=true',
+        en: 'enableRpcSSL needs enableHTTPS=true on all nodes. Add enableHTTPS=true to this file',
         zh: 'enableRpcSSL 要求所有节点设置 enableHTTPS=true，此文件未设置',
       }),
     );

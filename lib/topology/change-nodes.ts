@@ -105,14 +105,14 @@ export function changeWay(spec: ClusterSpec, nodeChange: NodeChange): { way: Cha
   const compute = of(removed, 'computenode');
   if (compute.length > 0) {
     reasons.push({
-      en: `Deck stops ${namesOf(compute)} first. The removal from the cluster then takes effect immediately.`,
+      en: `Deck stops ${namesOf(compute)} before removal. The removal takes effect immediately.`,
       zh: `${namesOf(compute)}：先停止，再在线移除，立即生效。`,
     });
   }
   const later = of(removed, 'datanode', 'agent');
   if (later.length === 0) return { way: 'online', reasons };
   reasons.push({
-    en: `Deck removes ${namesOf(later)} from cluster.nodes now. The controllers still list removed nodes until restarted.`,
+    en: `Deck removes ${namesOf(later)} from cluster.nodes now. Controllers show removed nodes until the controllers restart.`,
     zh: `${namesOf(later)}：立即从 cluster.nodes 中删除；控制节点重启之前仍会列出该节点。`,
   });
   return { way: 'restart', reasons };

@@ -57,7 +57,7 @@ const Node = named(
     restartFor: z
       .number()
       .optional()
-      .describe('The number of the configuration revision that takes effect only after this node restarts.'),
+      .describe('The number of the saved configuration revision that this node will load when it restarts.'),
     figures: z
       .record(z.string(), z.unknown())
       .describe('Metrics, named as in DolphinDB’s getClusterPerf. Each is a number, a string or null.'),

@@ -44,7 +44,7 @@ function stranger(node: NodeArgs, found: Said, cluster: string | undefined): Ddb
   const at = `${node.address}:${node.port}`;
   const text = cluster
     ? {
-        en: `${at} belongs to cluster ${cluster}. It is not this cluster’s ${node.alias}.`,
+        en: `The node at ${at} belongs to cluster ${cluster}. Deck expected node ${node.alias} of this cluster at that address.`,
         zh: `${at} 属于集群 ${cluster}，不是本集群的 ${node.alias}。`,
       }
     : {

@@ -52,7 +52,10 @@ export function unresolvedMasks({ key, base, text }: DocumentChange): Finding[] 
         en: `${show(name)} in ${key} is set to ***, which stands for a hidden secret. Deck has no stored value for that secret.`,
         zh: `${key} 中 ${show(name)} 的值为 ***，但 Deck 没有可用来替换它的现有值。`,
         file: key,
-        remedy: { en: 'Enter the real value, or remove the line.', zh: '请填写实际值，或删除该行。' },
+        remedy: {
+          en: 'Replace *** with the real value, or remove the line.',
+          zh: '请填写实际值，或删除该行。',
+        },
       }),
     );
 }

@@ -77,7 +77,7 @@ async function requireMergeable(ctx: HostContext, args: SaveEditsArgs, saved: Sa
     zh: `${ctx.conn.address} 上对 ${path} 的修改与 ${args.to} 版本的该文件冲突。尚未停止任何节点。`,
     seen: `${newPathsOf(args.dir).server}/${INIT_SCRIPT}`,
     remedy: {
-      en: 'In the file that you edited, restore the original lines. Put your additions at the end of that file or in the startup script startup.dos, then resume the run.',
+      en: 'Undo your changes to the file’s original lines. Move your own code to the end of the file or to startup.dos, then resume the run.',
       zh: '请恢复原有内容，将新增内容移至文件末尾或 startup.dos，然后继续执行。',
     },
   });
@@ -134,7 +134,7 @@ export const saveEdits = hostAction<SaveEditsArgs>({
             zh: `已修改的文件：${edited.join('、') || '无'}`,
           }
         : {
-            en: `The ${from} package is not available to compare with, so Deck cannot find your edits and merge them into the new version’s files. The current files are saved in ${copy}`,
+            en: `Deck does not have the original ${from} package, so it cannot find your edits and merge them into the new version’s files. The current files are saved in ${copy}`,
             zh: `没有 ${from} 的安装包，无法合并修改。现有文件已保存到 ${copy}`,
           },
     );

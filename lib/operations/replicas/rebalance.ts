@@ -82,7 +82,7 @@ function outcomeFindings(facts: Planned): Finding[] {
     return room - Math.max(0, after - before) < (Math.max(...facts.after) - after) / 2;
   });
   const details = {
-    en: `Deck found no safe way to even out the data. The fullest node would still hold more than ${BALANCED} times as much as the emptiest`,
+    en: `Deck found no safe way to even out the data. The fullest node would still hold more than ${BALANCED} times as much data as the emptiest node`,
     zh: `没有安全的迁移方案能使各数据节点的数据量之比不超过 ${BALANCED}`,
     why: {
       en: 'When rebalancing, Deck never splits a partition or fills up a disk. Deck also keeps the replicas of each chunk on different hosts and in different zones.',

@@ -145,7 +145,7 @@ function settingsFinding({ input, facts }: RestoreCase): Finding | undefined {
 }
 
 const damaged = finding.warning('RESTORE-FROM-DAMAGED', {
-  en: 'Some files of this restore point are damaged. If the selected data needs a damaged file, the restore stops before it changes any table.',
+  en: 'Some files of this restore point are damaged. If any of the data you selected is in a damaged file, the restore stops before it changes any table.',
   zh: '该恢复点有部分文件已损坏。若所选数据用到这些文件，恢复会在改动任何表之前停止。',
   accept: 'read',
 });

@@ -86,7 +86,7 @@ function renamedExecutables({ name, renamed = [] }: SeenHost): TakeOverFinding[]
       host: name,
       seen: `${name}: PID ${pid}, ${executable} (${mode})`,
       remedy: {
-        en: 'Rename the executable to dolphindb (a link is not enough), restart the nodes from the renamed file, then scan again.',
+        en: 'Rename the executable to dolphindb. A link with that name is not enough. Then restart the nodes with the renamed executable and scan again.',
         zh: '请将该文件本身命名为 dolphindb（仅建立链接无效），用它重启节点后重新扫描。',
       },
     }),

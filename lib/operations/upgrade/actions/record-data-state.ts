@@ -54,7 +54,7 @@ export const noteData: Action<NoteDataArgs> = {
       const { code } = toAppError(error);
       ctx.log(
         {
-          en: `${code}: Deck could not record the current state of the databases. A rollback will compare files instead to detect new data`,
+          en: `${code}: Deck could not record the current state of the databases. If you roll back, Deck will compare files to find out whether new data was written`,
           zh: `${code}：未能记录，回退时将改为比对文件`,
         },
         'err',
@@ -72,7 +72,7 @@ const meanings: Record<RecordUpgradeArgs['state'], Text> = {
     en: 'the upgrade is finalized and can no longer be rolled back',
     zh: '升级已完成，不能再回退',
   },
-  'rolling-back': { en: 'the rollback now starts changing the hosts', zh: '回退从此处开始更改主机' },
+  'rolling-back': { en: 'the rollback is about to change files on the hosts', zh: '回退从此处开始更改主机' },
   'rolled-back': {
     en: 'the cluster is back on its previous version',
     zh: '集群已恢复到升级前的版本',

@@ -136,7 +136,7 @@ export function outsideFindings(
   if (lines.length === 0) return [];
   return [
     finding.warning('UPGRADE-OUTSIDE', {
-      en: 'These settings name files that are not part of the package. Neither the upgrade nor a rollback changes those files',
+      en: 'These settings point to files outside the DolphinDB package. Neither the upgrade nor a rollback changes those files',
       zh: '以下配置引用了安装包之外的文件，升级和回退均不会改动这些文件',
       seen: listed(lines),
       remedy: {

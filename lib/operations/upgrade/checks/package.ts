@@ -49,7 +49,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
   if (found === null)
     return [
       finding.warning('V-UPG-02', {
-        en: `Deck does not know the compatibility level that DolphinDB’s release notes give for an upgrade from ${from.version} to ${to.version}`,
+        en: `Deck does not know the compatibility level of an upgrade from ${from.version} to ${to.version}. Look it up in DolphinDB’s release notes`,
         zh: `Deck 不知道 ${to.version} 相对 ${from.version} 的兼容性等级`,
         seen,
         why: {
