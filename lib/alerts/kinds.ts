@@ -41,7 +41,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'node-down': {
     name: { en: 'Node down', zh: '节点宕机' },
     explanation: {
-      en: 'A node’s process has exited or is not responding. A node that you stopped through Deck raises no alert until it has been started again.',
+      en: 'A node’s process has exited or is not responding. Stopping a node in Deck does not raise this alert.',
       zh: '节点进程不存在，或占用端口但无响应。通过 Deck 主动停止的节点在再次启动前不告警。',
     },
     remedy: {
@@ -53,7 +53,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'host-unreachable': {
     name: { en: 'Host unreachable', zh: '主机不可达' },
     explanation: {
-      en: 'None of the node ports on a host responds. If none of the cluster’s controllers is available, Deck also tries to reach the host over SSH before raising the alert.',
+      en: 'None of the DolphinDB ports on a host responds. If no controller is available, Deck also tries to reach the host over SSH before raising the alert.',
       zh: '主机上所有节点的端口均无任何响应。没有可用的控制节点时，Deck 还会先尝试通过 SSH 连接。',
     },
     remedy: {

@@ -32,13 +32,19 @@ const V3_00_2: Since = ['3.00.2'];
 const FILE_BACKUP: Since = ['1.30.20', '2.00.8'];
 const SETTINGS_BACKUP: Since = ['2.00.12.2', '3.00.0.2'];
 
-const fromConfig: Text = { en: 'Deck reads the value with getConfig.', zh: '改用 getConfig 读取该值。' };
-const byRestart: Text = { en: 'The setting takes effect after a restart.', zh: '该参数在重启后生效。' };
+const fromConfig: Text = {
+  en: 'Without this function, Deck reads the value with getConfig.',
+  zh: '改用 getConfig 读取该值。',
+};
+const byRestart: Text = { en: 'The setting takes effect only after a restart.', zh: '该参数在重启后生效。' };
 const ownSetter: Text = {
   en: 'Without this function, Deck changes each setting with its own setter function, such as setMaxMemSize.',
   zh: '改用各参数专用的设置函数。',
 };
-const overSsh: Text = { en: 'Deck reads the log over SSH.', zh: '改为通过 SSH 读取日志。' };
+const overSsh: Text = {
+  en: 'Without this function, Deck reads the log over SSH.',
+  zh: '改为通过 SSH 读取日志。',
+};
 const noCatalogs: Text = { en: 'There are no catalog permissions.', zh: '没有 catalog 级权限。' };
 
 const any = (names: string): Record<string, ValueKind> =>
@@ -57,7 +63,10 @@ const table = {
   getNodeAlias: anyNode(0),
   getHomeDir: {
     args: [0],
-    fallback: { en: 'Deck identifies the node over SSH.', zh: '改为通过 SSH 确认节点身份。' },
+    fallback: {
+      en: 'Without this function, Deck identifies the node over SSH.',
+      zh: '改为通过 SSH 确认节点身份。',
+    },
   },
   getActiveMaster: controller(0),
   getClusterPerf: {
@@ -102,7 +111,10 @@ const table = {
   saveClusterNodesConfigs: controller(1),
   reloadClusterConfig: {
     ...controller(0),
-    fallback: { en: 'Nodes read saved settings when they start.', zh: '节点在启动时读取已保存的配置。' },
+    fallback: {
+      en: 'Without this function, nodes read saved settings only when they start.',
+      zh: '节点在启动时读取已保存的配置。',
+    },
   },
   getDynamicConfig: { args: [0], since: AFTER_2_00_11, fallback: ownSetter },
   setDynamicConfig: { args: [2], since: AFTER_2_00_11, fallback: ownSetter },

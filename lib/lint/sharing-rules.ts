@@ -122,7 +122,7 @@ function* spill(model: Model, node: Process): Iterable<Finding> {
     if (hit !== undefined) {
       yield finding.error('V-PTH-14', {
         ...locationIn(given),
-        en: `tempResultsSpillDir ${show(given.value)} is emptied at every start of the node, which would delete ${name} ${show(hit)} inside it`,
+        en: `${name} ${show(hit)} is inside tempResultsSpillDir ${show(given.value)}, which is emptied at every start of the node. Its files would be deleted`,
         zh: `tempResultsSpillDir ${show(given.value)} 包含 ${name} ${show(hit)}：该目录每次启动都会被清空`,
         alias: node.alias,
       });

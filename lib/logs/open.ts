@@ -51,10 +51,10 @@ const reasons = {
     en: 'The search runs on the host, which is faster than downloading the file.',
     zh: '由主机直接检索文件，比传回后检索更快。',
   },
-  rotated: { en: 'Deck reads rotated files from the host.', zh: '轮转后的文件从主机读取。' },
+  rotated: { en: 'Deck reads rotated log files directly from the host.', zh: '轮转后的文件从主机读取。' },
   noTeller: { en: 'This node has no agent.', zh: '该节点没有所属的代理节点。' },
   instead: ({ text }: AppError): Text => ({
-    en: `The server cannot provide the log: ${text.en}`,
+    en: `DolphinDB cannot provide the log: ${text.en}`,
     zh: `服务器无法提供：${text.zh}`,
   }),
   unsearched: ({ text }: AppError): Text => ({
@@ -93,7 +93,7 @@ async function throughServer(node: ResolvedNode, options: OpenLogOptions, why?: 
 
 function noSuchKind(node: ResolvedNode): AppError {
   return new AppError('LOG-NO-KIND', {
-    en: `${node.alias} does not write this kind of file.`,
+    en: `${node.alias} does not write this kind of log file.`,
     zh: `${node.alias} 不产生此类文件。`,
   });
 }

@@ -54,7 +54,7 @@ function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
       zh: `正在 ${namesOf(compute)} 上执行的查询会报错终止。`,
     }),
     ...notice(agents.length > 0, 'OPERATE-AWAY', {
-      en: `${long ? 'Without' : 'During the restart of'} ${namesOf(agents)}, the leader controller cannot start or stop nodes on the same hosts, because it does so through the agents. Those nodes keep running.`,
+      en: `${long ? 'Without' : 'During the restart of'} ${namesOf(agents)}, the leader controller cannot start or stop nodes on the affected hosts, because it needs a running agent there. Those nodes keep running.`,
       zh: `${namesOf(agents)} ${long ? '停止后' : '重启期间'}，leader 无法启停这些主机上的节点；节点本身继续运行。`,
     }),
   ];

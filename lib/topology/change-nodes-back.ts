@@ -115,7 +115,7 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
     zh: `该修订中 ${aliases.join('、')} 的地址、类型或所属组与现在不同，同一次变更无法先移除再添加同名节点。`,
     seen: rows.join('\n'),
     remedy: {
-      en: 'Remove the differing nodes in Nodes Setup, then revert the configuration.',
+      en: 'In Nodes Setup, remove the nodes whose address, role or group has changed. Then revert the configuration.',
       zh: '请先在“节点管理”中移除这些节点，再恢复该修订。',
     },
   });

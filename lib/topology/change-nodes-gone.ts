@@ -38,7 +38,7 @@ export function goneFindings(
         rule: 'SETUP-HOST-LIVES',
         seen: seen.join(', '),
         message: {
-          en: `${host} is still running. Deck cannot reach the host, but the leader controller still sees ${list(seen).en} running`,
+          en: `Deck cannot reach ${host}, but the host is still running: the leader controller reports ${list(seen).en} as running`,
           zh: `${host} 对 Deck 无响应，但 leader 仍检测到 ${list(seen).zh} 在运行，主机并未失效`,
         },
       };

@@ -99,7 +99,7 @@ export function watchdogFindings(node: NodeArgs, watchdogs: Watchdog[]): Finding
       .map(({ file, line, schedule, pid }) => (pid ? `${file} (pid ${pid})` : `${file}:${line}: ${schedule}`))
       .join('\n'),
     remedy: {
-      en: 'Comment out the cron line, or stop the script, until the operation has finished.',
+      en: 'Comment out the cron line, or stop the watchdog script, until the operation has finished.',
       zh: '请先注释掉该 cron 任务或结束该脚本，待操作完成后再恢复。',
     },
   };

@@ -6,7 +6,7 @@ const gigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(2)} GB`;
 /** The error for an installation of which nodes run. */
 export function nodesRun(address: string, dir: string, pids: number[]): AppError {
   return new AppError('BACKUP-RUNNING', {
-    en: `DolphinDB is still running on ${address} (processes from ${dir}: ${pids.length}).`,
+    en: `DolphinDB is still running on ${address}: ${counted(pids.length, 'process', 'processes')} started from ${dir}.`,
     zh: `${address} 上该安装的节点正在运行：${dir} 的 ${pids.length} 个进程。`,
     seen: pids.join(', '),
     remedy: {

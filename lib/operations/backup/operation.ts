@@ -31,7 +31,7 @@ interface TakeFacts extends Pick<BackupOptions, 'version' | 'settings'> {
 }
 
 const noCopy = finding.warning('BACKUP-NO-COPY', {
-  en: 'This backup will not be copied, because the host that stores backup copies was removed from Deck.',
+  en: 'Deck will not make a second copy of this backup, because the host that stores the copies was removed from Deck.',
   zh: '存放副本的主机已从 Deck 移除，本次不会复制。',
   remedy: { en: 'Choose another host under “Schedule and location”.', zh: '请在“定时与位置”中另选主机。' },
 });

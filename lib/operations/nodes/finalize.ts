@@ -87,7 +87,7 @@ interface Facts {
 
 const unreached = (move: CarryNodeArgs) =>
   finding.warning('MOVE-HOST-SILENT', {
-    en: `Deck cannot reach ${move.from.address}. The old copy of the data of ${move.alias} stays on that host until you delete the copy yourself`,
+    en: `Deck cannot reach ${move.from.address}, so it cannot delete the old data of ${move.alias} there. Delete that data yourself`,
     zh: `Deck 无法连接 ${move.from.address}，${move.alias} 的旧数据将保留在该主机上，需手动删除`,
     accept: 'read',
     alias: move.alias,
@@ -96,7 +96,7 @@ const unreached = (move: CarryNodeArgs) =>
 
 const doubtful = (alias: string) =>
   finding.error('MOVE-LAST-COPY', {
-    en: `${alias} has left the cluster, or its move to the new host was not verified. The data on its old host may therefore be the only copy. I no longer need that copy.`,
+    en: `The data of ${alias} on its old host may be the only copy, because the node has left the cluster or its move was not verified. I confirm that I no longer need that copy.`,
     zh: `${alias} 已退出集群或其迁移未通过核对，旧数据可能是最后一份。我确认不再需要。`,
     accept: 'answer',
     alias,

@@ -123,7 +123,7 @@ function wrongProject({ host, at, started, site }: Member): Finding[] {
     zh: `${site.alias} 的容器使用的文件位于 ${project ?? '未知位置'}，而不是 ${at.programs}。`,
   };
   const remedy = {
-    en: `Stop the containers. Move their Compose project so that its path on the host matches its path inside the containers. Then run docker compose up -d in that directory.`,
+    en: `Stop the containers. Move their Compose project directory so that it has the same path on the host as inside the containers. Then run docker compose up -d in that directory.`,
     zh: `请停止容器，将项目移至与容器内一致的路径，并在该处执行 docker compose up -d。`,
   };
   return [finding.error('TAKE-PROJECT', { ...message, host: site.host, alias: site.alias, remedy })];
@@ -142,7 +142,7 @@ function differences(cluster: FoundCluster, { group }: Surroundings): Finding[] 
       if (lines(own) === lines(group?.[key] ?? holds.get(key))) return [];
       const message = group
         ? {
-            en: `The copy of ${key} on controller ${site.alias} differs from the configuration that the cluster is using. Deck will use the cluster’s configuration, not that copy.`,
+            en: `The file ${key} on controller ${site.alias} differs from the configuration that the cluster is running with. Deck will use the running configuration and ignore that file.`,
             zh: `${site.alias} 的 ${key} 与集群实际使用的内容不一致，以集群内容为准。`,
           }
         : {

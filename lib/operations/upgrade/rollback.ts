@@ -42,7 +42,7 @@ const said = {
     zh: 'leader 确认自升级开始前以来没有新数据写入。停机前会再次检查，请先停止写入。',
   },
   written: {
-    en: 'Data has been written since the upgrade started. A rollback loses everything written after the backup.',
+    en: 'Data has been written since the upgrade started. A rollback loses everything written after the pre-upgrade backup.',
     zh: '自升级开始前以来有新数据写入。回退会丢失备份之后写入的数据。',
   },
   asked: {
@@ -58,7 +58,7 @@ const said = {
     zh: '尚未替换任何程序：无需恢复，也不会丢失数据。仅以旧版本启动未运行的节点。',
   },
   'never-started': {
-    en: 'No node has been started on the new version. If a backup was taken, Deck first checks that no data has been written since then.',
+    en: 'No node has been started on the new version. Before it rolls back, Deck checks that no data has been written since the pre-upgrade backup, if there is one.',
     zh: 'Deck 尚未启动过新版本节点。改动之前会将主机现状与备份（如有）比对。',
   },
   kept: {
@@ -156,7 +156,7 @@ const mixes = (name: string) =>
     zh: '将混合不同时刻的元数据',
     accept: 'word',
     why: {
-      en: 'Each host was backed up just before it was upgraded, and hosts that were not upgraded keep their current metadata. The restored Raft logs and chunk metadata will therefore be inconsistent. If most controllers have older Raft logs, newer log records on the other controllers can be discarded. Chunks written during the upgrade may be lost. Restore the metadata only if the old version cannot read the current metadata.',
+      en: 'Each host was backed up at a different time, just before its own upgrade. Hosts that were not upgraded keep their current metadata. After the rollback, Raft logs and chunk metadata will therefore be inconsistent between hosts. If most controllers have older Raft logs, the others may lose their newer log records. Chunks written during the upgrade may be lost. Restore the metadata only if the old version cannot read the current metadata.',
       zh: '各主机的备份取自各自升级之前，尚未升级的主机则保留现状。控制节点的 Raft 日志与数据节点的 chunk 元数据因此并非同一时刻：持有较旧日志的多数节点可能使其他节点丢弃较新的条目，期间写入的 chunk 可能缺失。仅在旧版本无法读取当前元数据时使用。',
     },
     remedy: typeName(name),

@@ -16,7 +16,7 @@ async function testSettings(connection: Connection, report: TestReport): Promise
   if (people.every(({ name }) => name === ''))
     report.findings.push(
       finding.warning('LDAP-NAME-ATTRIBUTE', {
-        en: `The first users that Deck found have no ${nameAttribute} attribute.`,
+        en: `The users that Deck sampled from the directory have no ${nameAttribute} attribute.`,
         zh: `Deck 查到的前几个用户没有 ${nameAttribute} 属性。`,
         remedy: {
           en: 'Use sAMAccountName for Active Directory, and uid for most other directories.',
@@ -73,7 +73,7 @@ async function testUser(connection: Connection, typed: string, report: TestRepor
   if (applied.length === 0)
     findings.push(
       finding.error('SIGN-IN-NO-ROLE', {
-        en: `${name} is in no group that has a role, and cannot sign in.`,
+        en: `${name} cannot sign in, because none of this user’s groups has a role in Deck.`,
         zh: `${name} 不属于任何已分配角色的用户组，无法登录。`,
         remedy: {
           en: 'Give one of the user’s groups a role. If groups are missing from the list, enter or correct the group base DN.',

@@ -47,7 +47,7 @@ export async function startOidc(wanted: unknown): Promise<string> {
 async function userOf(query: URLSearchParams, { nonce, codeVerifier }: Challenge): Promise<string> {
   if (query.has('error'))
     throw new AppError('OIDC-DENIED', {
-      en: 'The provider did not sign you in.',
+      en: 'The identity provider did not sign you in.',
       zh: '身份提供方未允许您登录。',
       seen: oauthError(Object.fromEntries(query)),
     });

@@ -2,7 +2,7 @@ import type { Finding } from '@/lib/finding';
 import { finding } from '@/lib/make-finding';
 
 const unanswered = {
-  en: 'You have not ticked this confirmation yet. Run the upgrade checks again, then tick the confirmation.',
+  en: 'This upgrade check needs your confirmation. Run the checks again, then tick its checkbox.',
   zh: '此项尚未确认，请重新检查。',
 };
 
