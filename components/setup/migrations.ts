@@ -27,7 +27,7 @@ function ofControllers({ spec, claims }: SetupView): Migration {
     return {
       title: { en: 'Enable high availability', zh: '启用高可用' },
       about: {
-        en: `Several controllers share the cluster’s metadata, so the cluster keeps working if one controller fails. One controller will run on ${except[0]}.`,
+        en: `Several controllers share the cluster’s metadata, so the cluster keeps working if one controller fails. One of the controllers stays on ${except[0]}.`,
         zh: `多个控制节点共同维护元数据，单个控制节点故障时集群仍可用。${except[0]} 上保留一个。`,
       },
       counts: [2, 4],

@@ -100,7 +100,7 @@ export function LdapForm(props: ProviderProps<LdapConfig>) {
               <TextField
                 label={t({ en: 'Group base DN', zh: '用户组 Base DN' })}
                 help={t({
-                  en: 'Leave this field empty to find groups through each user’s memberOf attribute. In both cases, Deck also finds the groups that a user belongs to through nested groups.',
+                  en: 'Leave this field empty to find groups through each user’s memberOf attribute. Nested groups are included whether or not you fill in this field.',
                   zh: '留空则读取用户的 memberOf 属性。两种方式都支持嵌套组。',
                 })}
                 mono

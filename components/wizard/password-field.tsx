@@ -15,7 +15,7 @@ export function PasswordField(props: { user: string; value: string; onChange: (v
         className="flex-1"
         label={t({ en: `New password for ${user}`, zh: `${user} 的新密码` })}
         help={t({
-          en: 'Copy this password now: Deck stores it encrypted and never shows it again. Or type your own, 6 to 20 characters without spaces.',
+          en: 'Copy this password now. Deck stores it encrypted and never shows it again. You can also type your own: 6 to 20 characters, no spaces.',
           zh: '请立即复制保存：Deck 会加密存储，此后不再显示。也可自行输入 6 至 20 个字符，不含空格。',
         })}
         mono

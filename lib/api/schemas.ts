@@ -35,7 +35,7 @@ export const Problem = named(
     fields: z
       .record(z.string(), Text)
       .optional()
-      .describe('If the error code is INVALID, the problem with each input field.'),
+      .describe('Describes the problem with each input field when the error code is INVALID.'),
   }),
 );
 export type Problem = z.infer<typeof Problem>;
@@ -59,7 +59,7 @@ export const Finding = named(
       .enum(['read', 'word', 'answer'])
       .optional()
       .describe(
-        'Present if you must confirm this finding before the operation starts. If the value is `word`, you must also send the confirmation word. If the value is `answer`, you confirm a fact that Deck cannot check.',
+        'Present if you must confirm this finding (check result) before the operation starts. `word` means that you must also send the confirmation word. `answer` means that you are confirming a fact that Deck cannot check.',
       ),
   }),
 );

@@ -41,12 +41,15 @@ export const selfApproval = (): AppError =>
   new AppError('CHANGE-SELF-APPROVAL', {
     en: 'You cannot approve a request that you or one of your API tokens made.',
     zh: '不能审批您本人或您的 API 令牌提交的申请。',
-    remedy: { en: 'Ask another operator of this cluster.', zh: '请联系该集群的其他操作员审批。' },
+    remedy: {
+      en: 'Ask another operator of this cluster to approve the request.',
+      zh: '请联系该集群的其他操作员审批。',
+    },
   });
 
 export const planChanged = (): AppError =>
   new AppError('CHANGE-PLAN-CHANGED', {
-    en: 'The cluster has changed since this request was made, so the operation’s plan is no longer the same as the requested plan.',
+    en: 'The cluster has changed since this request was made, so the operation would no longer run the steps that were requested.',
     zh: '集群已发生变化，当前计划与申请时的计划不一致。',
     remedy: { en: 'Start the operation again to review the new plan.', zh: '请重新发起操作并检查新的计划。' },
   });

@@ -47,7 +47,7 @@ function head(plan: Plan, hosts: string[]): string {
     '# Stages / 阶段:',
     ...stages,
     `# Hosts / 主机: ${hosts.map(oneLine).join(' ')}`,
-    `# Deck runs the "${LOCAL}" steps itself. Their commands only describe what it does.`,
+    `# Deck runs the "${LOCAL}" steps itself. The commands shown for those steps are only a description.`,
     'set -eu',
     `usage() { echo ${quote('usage: sh THIS_FILE STAGE HOST')} >&2; }`,
     '',

@@ -45,7 +45,7 @@ export function connectionError(address: string, thrown: unknown): AppError {
       },
     });
   return new AppError('SIGN-IN-UNREACHABLE', {
-    en: `Deck cannot reach ${address}, or it did not respond in time.`,
+    en: `Deck cannot reach ${address}, or the connection timed out.`,
     zh: `Deck 无法连接 ${address}，或对方未及时响应。`,
     seen,
     remedy: {

@@ -103,7 +103,7 @@ function untested(reaches: Reach[]): Finding[] {
       zh: `无法测试 ${to} 的端口 ${ports} 是否可达。`,
       host: to,
       seen: denied
-        ? 'the user may not listen there'
+        ? 'the SSH user is not allowed to listen on these ports'
         : [...new Set(group.map((one) => `${one.from}: ${one.seen}`))].join('; '),
       why: {
         en: 'Without the port test, you will find out about a blocked port only when the nodes start.',

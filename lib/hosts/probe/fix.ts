@@ -79,7 +79,7 @@ const REASONS: Record<number, Text> = {
     zh: '未找到可用的包管理器（apt、dnf、yum、zypper）。',
   },
   82: {
-    en: 'This host does not allow such a high open files limit, even for root. Nothing was changed.',
+    en: 'The requested open files limit is higher than this host allows, even for root. Nothing was changed.',
     zh: '该主机即使 root 也不允许如此高的限制，未作任何更改。',
   },
   83: {

@@ -51,7 +51,7 @@ function otherNodes({ cluster, facts: { backup } }: It): Finding[] {
       en: `The cluster’s hosts have changed since the backup was taken: ${hosts}.`,
       zh: `集群的主机与备份时不同：${hosts}。`,
       remedy: {
-        en: 'Choose a backup that was taken after the cluster’s hosts changed, or first change the cluster back to its earlier hosts.',
+        en: 'Choose a backup that was taken after the cluster’s hosts changed, or undo the host change first.',
         zh: '请选择主机变更之后的备份，或先撤销主机变更。',
       },
     }),
@@ -108,7 +108,7 @@ function validate(it: It): Finding[] {
     zh: '此后修改过的参数会出现在“配置 → 配置漂移”中，可在那里重新应用。',
   });
   const damaged = finding.error('BACKUP-DAMAGED', {
-    en: 'The last check found this backup damaged.',
+    en: 'This backup was found to be damaged when it was last verified.',
     zh: '最近一次校验发现该备份已损坏。',
     remedy: { en: 'Choose another backup.', zh: '请选择其他备份。' },
   });

@@ -34,7 +34,7 @@ async function readGroup(ctx: ActionContext, args: TouchedArgs): Promise<void> {
   for (const silent of controllers.filter(({ reachable }) => !reachable))
     ctx.log(
       {
-        en: `${nameOf(silent)} is not responding. That controller will get the change when it is back online`,
+        en: `Controller ${nameOf(silent)} is not responding. It will get the configuration change when it is back online`,
         zh: `${nameOf(silent)} 未应答，恢复后自动同步`,
       },
       'err',

@@ -17,7 +17,7 @@ function refused(text: Text, seen: string): AppError {
     ...text,
     seen,
     remedy: {
-      en: 'Nothing was replaced. Ask DolphinDB support to check the licence file, then replace the licence again.',
+      en: 'Nothing was replaced. Ask DolphinDB support to check the licence file, then try again.',
       zh: '尚未替换任何文件。请与 DolphinDB 官方确认该文件后重新更换。',
     },
   });
@@ -51,7 +51,7 @@ function compare({ node, terms, online }: InspectLicenceArgs, found: LoadedLicen
   if (!sameTerms(found, terms))
     throw refused(
       {
-        en: `The licence terms that ${node.alias} read from the new licence file differ from the terms that Deck read from that file.`,
+        en: `${node.alias} and Deck read different licence terms from the new licence file.`,
         zh: `${node.alias} 读到的授权内容与预期不同。`,
       },
       seen,

@@ -65,7 +65,7 @@ export const verifyLicences: Action<VerifyLicenceArgs> = {
       zh: `${odd.length} 个节点、${files.length} 个文件不是新的授权许可。`,
       seen: [...files, ...licenceLines(odd, args.terms).map(({ en }) => en)].join('\n'),
       remedy: {
-        en: 'Resume, or apply the same licence again on the Licence page. Deck skips completed steps. You can also restore the old licence there.',
+        en: 'Resume the run, or apply the same licence again on the Licence page. Deck skips completed steps. You can also restore the old licence on that page.',
         zh: '可继续执行，或在“授权许可”页用同一授权许可再次更换，已完成的部分会跳过。也可在该页恢复旧的授权许可。',
       },
     });

@@ -155,7 +155,7 @@ async function weighOne(asked: Move): Promise<Weighed> {
     findings: [
       ...deep.map((path) =>
         finding.error('SETUP-MOVE-MOUNT', {
-          en: `${path} is a mount point nested inside a data directory of ${alias}. Deck cannot move a nested mount. Remount that file system directly on a directory set in the node’s configuration`,
+          en: `${path} is a mount point nested inside a data directory of ${alias}, so Deck cannot move it. Remount the file system at one of the directories that the node’s configuration specifies`,
           zh: `${path} 挂载在 ${alias} 数据目录的深层子目录中，请将其挂载到配置所指定的目录`,
           alias,
           seen: path,

@@ -56,7 +56,7 @@ export async function disablePreflight(ctx: PreflightContext, args: UnitArgs): P
   const other = leaves && otherStarter(await inspectNode(remote, node), unit);
   if (!other) return root;
   const left = finding.warning('SERVICES-STILL-STARTED', {
-    en: `${other} may start ${node.alias} on ${node.address} again at the next boot. Deck does not change what ${other} starts.`,
+    en: `${other} may start ${node.alias} on ${node.address} again at the next boot. Deck does not modify ${other}.`,
     zh: `下次开机时，${other} 可能会在 ${node.address} 上再次启动 ${node.alias}。Deck 不会修改其配置。`,
     ...about(node),
     remedy: {

@@ -89,7 +89,7 @@ function over(): AppError {
 
 function startRollbackAgain(): AppError {
   return new AppError('ROLLBACK-ANEW', {
-    en: 'This rollback was interrupted before all nodes had stopped. Clients may have written data since Deck last checked for new data.',
+    en: 'This rollback was interrupted before all nodes had stopped. Clients may have written to the cluster since then, so Deck must check again for new data.',
     zh: '该回退在集群完全停止之前结束：自上次检查新数据以来可能又有写入。',
     remedy: {
       en: 'Click Roll back on the Upgrade page to start again. Deck will repeat the check for new data.',
@@ -103,7 +103,7 @@ function unfinished(to: string): AppError {
     en: `The upgrade to ${to} is unfinished. The hosts may have different binaries, so Deck will not start any nodes.`,
     zh: `到 ${to} 的升级尚未完成也未回退：各主机上的程序可能不一致，不能启动节点。`,
     remedy: {
-      en: 'Resume or roll back on the Upgrade page. You can still stop nodes.',
+      en: 'Resume or roll back on the Upgrade page. Until then, you can still stop nodes.',
       zh: '请在该集群的“升级”页面继续升级或回退。仍可执行停止操作。',
     },
   });
@@ -111,7 +111,7 @@ function unfinished(to: string): AppError {
 
 function notFinalized(to: string): AppError {
   return new AppError('UPGRADE-OPEN', {
-    en: `The upgrade to ${to} has not been finalized, so it can still be rolled back. This operation is blocked because the backup needed for a rollback would no longer match the cluster afterwards.`,
+    en: `The upgrade to ${to} has not been finalized, so it can still be rolled back. This operation is blocked because it would make the backup for that rollback out of date.`,
     zh: `到 ${to} 的升级尚未确认完成：此操作会使升级备份与集群不再匹配。`,
     remedy: {
       en: 'First finalize the upgrade to make it permanent, or roll it back.',

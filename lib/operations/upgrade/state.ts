@@ -55,7 +55,7 @@ const refused = {
   ],
   end: [
     'UPGRADE-END-STATE',
-    'This upgrade cannot be abandoned or ended without a rollback in its current state.',
+    'You cannot abandon or close this upgrade in its current state.',
     '该升级当前不能强制结束。',
   ],
 } as const satisfies Partial<Record<Offer, readonly string[]>>;

@@ -49,7 +49,7 @@ function program({ from }: UpgradeFacts, at: InstallationFacts): Finding[] {
       host,
       seen: `SHA-256 ${binarySha256}`,
       why: {
-        en: 'The executable was replaced outside Deck. If you roll back this upgrade, Deck restores that replacement, not the executable that Deck installed.',
+        en: 'The executable was replaced outside Deck. If you roll back this upgrade, you get the current executable back, not the one that Deck installed.',
         zh: '该文件已被手工替换；回退时恢复的是当前文件。',
       },
     }),
@@ -101,7 +101,7 @@ function plugins({ to, installations }: UpgradeFacts): Finding[] {
         zh: '版本不一致的插件可能无法加载，依赖它的函数将报错。',
       },
       remedy: {
-        en: 'Get these plugins for the new version and replace them after the upgrade.',
+        en: 'Get builds of these plugins for the new version, and install them after the upgrade.',
         zh: '请准备新版本对应的插件，升级后替换。',
       },
     }),
