@@ -33,7 +33,7 @@ export function SyslogForm({ saved, save, test }: Props) {
     success: { en: 'Saved.', zh: '已保存。' },
   });
   const testing = useAction(test, {
-    success: { en: 'The server read the test message.', zh: '服务器已读取测试消息。' },
+    success: { en: 'The syslog server received the test message.', zh: '服务器已读取测试消息。' },
   });
   const start = (action: typeof saving) => {
     saving.clear();

@@ -63,7 +63,7 @@ export default function AddHostDialog({ view, nodeChange, onClose, onChange }: N
   const blocking = forbidsPart(findings);
   const problems = free.filter((each) => each.problem);
   const why = (!choice.address || nodes.length === 0 || blocking) && {
-    en: 'Choose a host and nodes, and fix any errors.',
+    en: 'Choose a host and the nodes to add, and fix any errors.',
     zh: '请选择主机和节点，并修正错误。',
   };
   return (

@@ -20,7 +20,7 @@ export function UnfinishedNotice({ clusterId, half, mayEdit, onAgain }: Props) {
   const t = useT();
   const next = half.held
     ? {
-        en: 'A move of nodes to other hosts is unfinished, so you cannot start the cluster. Resume or revert the move. You can revert even if a new host is lost, because the old hosts still have all the data.',
+        en: 'You cannot start the cluster because Deck has not finished moving nodes to other hosts. Resume or revert the move. You can revert even if a new host is lost, because the old hosts still have all the data.',
         zh: '节点迁移尚未完成，目前不能启动集群。可继续执行或撤回；即使新主机已永久失效也可撤回，原主机上的数据均已保留。',
       }
     : {
@@ -55,7 +55,7 @@ export function UnfinishedNotice({ clusterId, half, mayEdit, onAgain }: Props) {
     >
       {half.takesBack
         ? t({
-            en: `Reverting a node change (${en}) was interrupted. The change may be partly applied. ${next.en}`,
+            en: `Deck was interrupted while reverting a node change (${en}). The change may be partly applied. ${next.en}`,
             zh: `撤回节点变更（${zh}）的过程中断，变更可能部分生效。${next.zh}`,
           })
         : t({

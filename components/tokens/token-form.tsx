@@ -55,7 +55,7 @@ export function TokenForm({
         value={input.role}
         onChange={(e) => setInput({ ...input, role: e.target.value as RoleName })}
         help={t({
-          en: 'A viewer token can only read. An operator token can also start operations. An administrator token can also start them during a change freeze.',
+          en: 'A viewer token can only read. An operator token can also start operations. An administrator token can start operations even during a change freeze.',
           zh: '查看者令牌只读；操作员令牌还可发起操作；管理员令牌还可在冻结期内强制执行。',
         })}
       >

@@ -28,7 +28,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     text: { en: 'failed', zh: '失败' },
     tone: 'failed',
     lead: {
-      en: 'The upgrade stopped before it was complete and will not continue automatically. Resume it, roll it back, or close it to leave the hosts as they are.',
+      en: 'The upgrade stopped before it was complete and will not continue automatically. You can resume the upgrade, roll it back, or close it without changing anything more on the hosts.',
       zh: '任务在升级完成前中止，不会自动继续。请继续执行、回退或强制结束。',
     },
   },
@@ -67,7 +67,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     text: { en: 'rollback failed', zh: '回退失败' },
     tone: 'failed',
     lead: {
-      en: 'The rollback stopped before it was complete. The backup is unchanged, so you can continue the rollback. If you chose “Keep the current metadata” and the nodes do not start, the old version may be unable to read that metadata. In that case, roll back again with that box cleared. If nothing helps, an administrator can close the upgrade without rollback, which leaves the hosts as they are.',
+      en: 'The rollback stopped before it was complete. The backup is unchanged, so you can continue the rollback. If you chose “Keep the current metadata” and the nodes do not start, the old version may be unable to read that metadata. In that case, roll back again without that option. If the rollback still fails, an administrator can close the upgrade without rollback. Closing changes nothing on the hosts.',
       zh: '回退未完成即中止。备份未受影响，请继续回退。如果保留了当前元数据且节点无法启动，旧版本可能无法读取该元数据，请取消勾选后再次回退。若仍无法继续，管理员可强制结束该升级。',
     },
   },

@@ -143,7 +143,7 @@ export function observeRestarts(scene: Scene, { threshold }: Rule): Observed[] {
       subject: alias,
       state: mark && scene.now - mark.since >= longMs ? 'bad' : 'good',
       message: {
-        en: `${alias} has needed a restart for ${Math.floor(hours)} h to apply a configuration change.`,
+        en: `${alias} needs a restart to apply a configuration change. The restart has been pending for ${Math.floor(hours)} h.`,
         zh: `${alias} 已等待重启 ${Math.floor(hours)} 小时。`,
       },
       seen: mark ? minuteOf(mark.since) : '',

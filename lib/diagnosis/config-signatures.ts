@@ -28,14 +28,17 @@ export const configSignatures: Signature[] = [
     'fatal',
     /Failed to load the nodes file \[(.*?)\] with error: The input file is empty/,
     { en: 'The first line of $1 is blank.', zh: '$1 的第一行为空行。' },
-    { en: 'Remove the blank line and start again.', zh: '请删除空行后重新启动。' },
+    { en: 'Remove the blank line, then start the node again.', zh: '请删除空行后重新启动。' },
   ),
   sign(
     'START-NODES-FILE',
     'fatal',
     /Failed to load the nodes file \[(.*?)\]/,
     { en: 'The file $1 cannot be read.', zh: '无法读取 $1。' },
-    { en: 'Correct the line of the file that the error message names.', zh: '请修正提示中指出的行。' },
+    {
+      en: 'Open the file named in the error message and correct the invalid line.',
+      zh: '请修正提示中指出的行。',
+    },
   ),
   {
     ...sign(
@@ -74,7 +77,7 @@ export const configSignatures: Signature[] = [
     'START-LICENCE-VERSION',
     'obstacle',
     /license (?:doesn't|does not) (?:cover|support).*version/i,
-    { en: 'The licence does not cover this version of the server.', zh: '授权许可不支持该 server 版本。' },
+    { en: 'The licence does not cover this DolphinDB version.', zh: '授权许可不支持该 server 版本。' },
     {
       en: 'Use a newer licence, or install an older DolphinDB version.',
       zh: '请更换新的授权许可，或使用较低版本的安装包。',
@@ -85,7 +88,7 @@ export const configSignatures: Signature[] = [
     'obstacle',
     /Failed to retrieve machine fingerprint/,
     {
-      en: 'The server cannot read the host’s hardware fingerprint, which it needs to validate the licence.',
+      en: 'The DolphinDB server cannot read the host’s hardware fingerprint, which is needed to validate the licence.',
       zh: 'server 无法获取授权许可所绑定的机器指纹。',
     },
     {
@@ -108,11 +111,11 @@ export const configSignatures: Signature[] = [
     'startup',
     /^Invalid config.*<ALIAS>|macro <ALIAS>/,
     {
-      en: 'A line in cluster.cfg applies to only one node, but uses <ALIAS>. That placeholder for the node’s name works only in lines for several nodes.',
+      en: 'A line in cluster.cfg uses the node name placeholder <ALIAS>, but applies to only one node. The placeholder works only in lines that apply to several nodes.',
       zh: 'cluster.cfg 中某行指定了节点别名，却又使用了 <ALIAS>。',
     },
     {
-      en: 'Replace the placeholder <ALIAS> with the node’s name (alias). Or make the line apply to several nodes, with a wildcard (%) in its node prefix.',
+      en: 'Replace the placeholder <ALIAS> with the node’s name. Or make the line apply to several nodes: use the wildcard % in the node name at the start of the line.',
       zh: '请直接写出别名，或在前面使用通配符 %。',
     },
   ),
@@ -162,7 +165,7 @@ export const configSignatures: Signature[] = [
       zh: '已设置 dataSync=1，但数据节点未开启缓存引擎。',
     },
     {
-      en: 'Set OLAPCacheEngineSize and TSDBCacheEngineSize to at least 1 (GB) in cluster.cfg, then start again.',
+      en: 'Set OLAPCacheEngineSize and TSDBCacheEngineSize to at least 1 (GB) in cluster.cfg, then start the node again.',
       zh: '请在 cluster.cfg 中将 OLAPCacheEngineSize 和 TSDBCacheEngineSize 设为不小于 1（GB），然后重新启动。',
     },
   ),

@@ -129,7 +129,7 @@ function* misplaced(file: ConfigFile, entry: CfgEntry, known: Parameter): Iterab
     return;
   yield finding.warning('V-FIL-08', {
     ...locationIn(location),
-    en: `${show(entry.key)}: a node’s alias before the parameter name works only in cluster.cfg`,
+    en: `${show(entry.key)}: you can prefix a parameter with a node’s alias only in cluster.cfg`,
     zh: `${show(entry.key)}：节点别名前缀仅在 cluster.cfg 中有效`,
   });
 }
@@ -161,7 +161,7 @@ function* modeFindings(file: ConfigFile, entries: readonly CfgEntry[]): Iterable
   if (!entry) {
     yield finding.warning('V-FIL-12', {
       ...inFile(file),
-      en: `mode=${expected} is missing. Unless the command line has -mode, the process starts as a standalone server`,
+      en: `mode=${expected} is missing. The process will start as a standalone server unless you pass -mode on the command line`,
       zh: `缺少 mode=${expected}；若命令行未指定 -mode，进程会以单节点模式启动`,
     });
     return;

@@ -36,7 +36,7 @@ export function secretKeyFor(
     secretSealed && (JSON.parse(unseal(secretSealed, sealContext(id))) as { endpoint: string; key: string });
   if (saved && saved.endpoint === endpoint) return saved.key;
   throw new AppError('OFFSITE-KEY', {
-    en: `Enter the secret key for ${endpoint}. A saved key is used only for the endpoint that it was entered for.`,
+    en: `Enter the secret key for ${endpoint}. Deck does not reuse a key that was saved for a different endpoint.`,
     zh: `请输入 ${endpoint} 的 Secret Key。已保存的密钥只用于录入时对应的 Endpoint。`,
   });
 }

@@ -92,7 +92,7 @@ export const repairTexts: Record<RepairKind, { name: Text; effect: Text }> = {
   'lower-version': {
     name: { en: 'Give up the last writes', zh: '放弃最后的写入' },
     effect: {
-      en: 'The leader controller rolls its record of the chunk back to the version of the newest replica. The writes after that version are lost.',
+      en: 'The leader controller resets the chunk’s version in its metadata to that of the newest replica. Any later writes are lost.',
       zh: 'leader 将回退到最新副本的版本，该版本之后的写入将丢失。',
     },
   },

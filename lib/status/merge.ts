@@ -145,12 +145,12 @@ function takenAddresses({ calls }: Observed): Text[] {
   if (!first) return [];
   const more = whose.length - 1;
   const others = {
-    en: more > 0 ? ` Other addresses of this cluster that are also occupied: ${more}.` : '',
+    en: more > 0 ? ` Other nodes also occupy ${more} more of this cluster’s addresses.` : '',
     zh: more > 0 ? `本集群另有 ${more} 个地址也被占用。` : '',
   };
   return [
     {
-      en: `${first.en}${others.en} Deck does not read or change nodes that are not part of this cluster. Stop the nodes that occupy this cluster’s ports before you start it, or give this cluster different ports.`,
+      en: `${first.en}${others.en} Deck does not read or change nodes that are not part of this cluster. Before you start this cluster, stop the nodes that occupy its ports, or give it different ports.`,
       zh: `${first.zh}${others.zh}Deck 不会读取或修改这些节点：请先停止占用地址的节点再启动本集群，或更换端口。`,
     },
   ];

@@ -10,7 +10,7 @@ const upgrade = '`upgradeId` is the id of an upgrade.';
 export const operationHelp: Record<string, [summary: string, input?: string]> = {
   deploy: [
     'Deploy a draft',
-    '`until` names the step of the deployment wizard after which the deployment stops. `password` replaces DolphinDB’s default admin password.',
+    '`until` stops the deployment after the given step of the deployment wizard. `password` replaces DolphinDB’s default admin password.',
   ],
   start: ['Start nodes', nodes],
   stop: ['Stop nodes', nodes],

@@ -66,7 +66,7 @@ const Protection = z.object({
   lastBackupAt: Time.optional(),
   lastDrillAt: Time.optional(),
   backupDueAt: Time.optional().describe(
-    'The earliest scheduled backup time for which no backup has been completed yet.',
+    'The time of the earliest scheduled backup that has not been completed yet.',
   ),
 });
 

@@ -130,7 +130,7 @@ function* checkPorts(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
       ...(owner
         ? { en: `Port ${port} is in use by ${owner}.`, zh: `端口 ${port} 已被 ${owner} 占用。` }
         : {
-            en: `Port ${port} is in use by a process that this user cannot see.`,
+            en: `Port ${port} is in use by a process that the SSH user cannot see.`,
             zh: `端口 ${port} 已被占用，当前用户无法查看占用者。`,
           }),
       seen: `${taken.address}:${port}${owner ? ` ${owner}` : ''}`,

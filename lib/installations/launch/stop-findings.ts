@@ -47,7 +47,7 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
   if (!supervision.reachable)
     return blocker(
       {
-        en: 'Deck cannot use supervisorctl on this host. If Deck stopped the node directly, supervisord would restart the node.',
+        en: 'Deck cannot use supervisorctl on this host. Stopping the node’s process directly would not work, because supervisord would restart it.',
         zh: 'Deck 无法通过 supervisorctl 控制它，节点停止后会被重新拉起。',
       },
       {
@@ -78,7 +78,7 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
         zh: `由于 stopasgroup=true，停止它会同时停止 ${namesIn(hit)}。`,
       },
       {
-        en: 'Include the nodes that supervisord would also stop when you stop or restart this node.',
+        en: 'When you stop or restart this node, also select the other nodes that supervisord would stop with it.',
         zh: '请将这些节点与其一并停止或重启。',
       },
     );

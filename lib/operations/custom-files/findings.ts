@@ -19,7 +19,7 @@ function copiedFinding(host: string, surveys: Survey[]): Finding[] {
   if (lines.length === 0) return [];
   const message = surveys.some(({ isUncompared }) => isUncompared)
     ? {
-        en: `Deck will compare each of these files with the original in the downloaded package, and copy the files that differ to ${host}`,
+        en: `Deck will compare these files with the originals in the downloaded DolphinDB package. Only files that differ are copied to ${host}`,
         zh: `以下文件中与下载的安装包不同的部分将复制到 ${host}`,
       }
     : {
@@ -63,7 +63,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
     ...about(
       'leftOut',
       finding.warning('SETUP-FILES-LEFT', {
-        en: `Deck will not copy these paths to ${host}. Each path holds node data or another installation, exceeds ${limit}, has too many files or cannot be read`,
+        en: `Deck will not copy these paths to ${host}. A path is skipped if it is unreadable, is larger than ${limit}, has too many files, or contains node data or another installation`,
         zh: `以下内容不会复制到 ${host}：其中含有节点数据或另一套安装、超过 ${limit}、文件过多或无法读取`,
         accept: 'read',
         remedy: {
@@ -83,7 +83,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
     ...about(
       'missing',
       finding.warning('SETUP-FILES-MISSING', {
-        en: `The configuration refers to files that Deck did not find, so it cannot copy them to ${host}`,
+        en: `The configuration refers to files that Deck could not find. These files will not be copied to ${host}`,
         zh: `未找到配置中引用的以下文件，无法复制到 ${host}`,
       }),
     ),

@@ -31,15 +31,15 @@ function groupOwns(address: string, path: string, now: string, planned: string):
     .split('\n')
     .filter((line) => !lines.has(line));
   return new AppError('DEPLOY-GROUP-OWNS', {
-    en: `${path} on ${address} differs from the file that Deck planned to write. Since the cluster’s first start, the controllers read this configuration from their Raft log, so changing the file would have no effect.`,
+    en: `${path} on ${address} differs from the file that Deck planned to write. Changing the file would have no effect: after a cluster’s first start, the controllers read this configuration from their Raft log instead.`,
     zh: `${address} 上的 ${path} 与计划不同，但集群首次启动后其内容由 Raft 组管理，直接修改文件不会生效。`,
     seen:
       added.length > 0
         ? `not on the host: ${added.slice(0, 10).join(' | ')}`
         : 'the file on the host has lines that are not in the plan',
     remedy: {
-      en: 'Change the configuration on the cluster’s Config page, which saves changes through the leader controller. If the first deployment is unfinished, undo your change and finish the deployment first.',
-      zh: '请在该集群的“配置”页中修改，由 Deck 通过 leader 保存；首次部署完成之前，请先撤回修改并完成部署，再到该页修改。',
+      en: 'Change the configuration on the cluster’s Config page. If the first deployment is unfinished, undo your configuration change and finish the deployment before you use that page.',
+      zh: '请在该集群的“配置”页中修改；首次部署完成之前，请先撤回修改并完成部署，再到该页修改。',
     },
   });
 }

@@ -84,7 +84,7 @@ function restartFindings({ facts: { restart, prediction }, ...it }: It): Finding
   const aliases = waiting(prediction);
   const alias = aliases.join(', ');
   const message = {
-    en: `Nodes need a restart for this licence: ${alias}.`,
+    en: `These nodes need a restart to use this licence: ${alias}.`,
     zh: `以下节点需要重启才能使用该授权许可：${alias}。`,
   };
   const { operation, input } = restartBy(it.input, aliases);

@@ -33,11 +33,11 @@ async function requireCopies(session: DdbSession, { nodes, staying, lost }: Remo
   );
   if (count > 0)
     throw new AppError('SETUP-LAST-REPLICA', {
-      en: `Removing the node would lose ${counted(count, 'chunk')}: none of the remaining data nodes that are running has a good replica.`,
+      en: `Removing the node would lose ${counted(count, 'chunk')} of data, because no good replica exists on the running data nodes that stay in the cluster.`,
       zh: `有 ${count} 个 chunk 在保留且运行中的数据节点上没有最新且完好的副本，移除会造成数据丢失。`,
       seen: examples.join('\n'),
       remedy: {
-        en: 'On the Overview tab, start the node that you are removing, then resume. Deck will move the node’s replicas to other data nodes before removing the node.',
+        en: 'On the Overview tab, start the node that you want to remove, then resume the run. Deck will move the node’s replicas to other data nodes before removing the node.',
         zh: '请在概览页启动该节点后继续执行，Deck 会先迁出其副本。',
       },
     });

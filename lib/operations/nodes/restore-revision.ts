@@ -51,7 +51,7 @@ export async function backOf(input: SetupInput, about: Known): Promise<NodesBack
   const back = await nodesOfRevision(input.clusterId, input.revertOf, about);
   if (names(back.nodeChange) === names(input)) return back;
   throw new AppError('SETUP-BACK-CHANGED', {
-    en: `The nodes have changed since you reviewed this change. Reverting to configuration revision ${input.revertOf} would no longer do what the review showed.`,
+    en: `The cluster’s nodes have changed since you reviewed this revert. Reverting to configuration revision ${input.revertOf} would now make different changes from those you reviewed.`,
     zh: `节点在审阅后已变更，恢复修订 ${input.revertOf} 的内容与所审阅的不同。`,
     remedy: { en: 'Reload the page and review the change again.', zh: '请重新加载页面并再次审阅。' },
   });

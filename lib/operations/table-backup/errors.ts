@@ -20,7 +20,7 @@ export function diskFull(address: string, dir: string, seen: string): AppError {
 
 export function superseded(): AppError {
   return new AppError('TABLE-BACKUP-SUPERSEDED', {
-    en: 'This backup cannot continue because its unfinished files are gone. A later backup may have replaced them.',
+    en: 'This backup cannot continue because the files it had written so far no longer exist. A later backup may have replaced them.',
     zh: '该备份未完成的文件已不存在，可能已被之后的备份替换，因此无法继续。',
     remedy: backUpAgain,
   });

@@ -61,7 +61,7 @@ function awayFindings(installations: InstallationFacts[]): Finding[] {
       zh: `以下主机没有响应，无法规划剩余步骤：${names.join('、')}。`,
       seen: away.map(({ host, error }) => `${host}: ${error?.code} ${error?.text.en}`).join('\n'),
       remedy: {
-        en: 'Bring the hosts back online and try again. If a host is permanently lost, an administrator can close the upgrade without rollback, which leaves the hosts as they are.',
+        en: 'Bring the hosts back online and try again. If a host is permanently lost, an administrator can close the upgrade without rollback. Closing changes nothing on the hosts.',
         zh: '请恢复这些主机后重试。若主机已永久丢失，管理员可强制结束该升级。',
       },
     }),

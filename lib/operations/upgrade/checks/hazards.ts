@@ -25,7 +25,7 @@ const shellIsOff = (version: string) =>
   compareVersions(version, versionLine(version) === '3.00' ? '3.00.0.1' : '2.00.12.1') >= 0;
 
 const stays: Text = {
-  en: 'Deck replaces nothing until every process has exited. If the run reports that a controller has not exited, stop that controller, then resume.',
+  en: 'Deck replaces no files until every DolphinDB process has exited. If Deck reports that a controller is still running, stop that controller yourself, then resume the upgrade.',
   zh: 'Deck 会等待所有进程退出后才替换程序。若有控制节点未退出，任务会给出提示，处理后可继续。',
 };
 
@@ -35,13 +35,13 @@ const HAZARDS: Hazard[] = [
     when: (from, to) => within(from, '3.00.0', '3.00.3') && within(to, '3.00.4', '3.00.4.2'),
     severity: 'warning',
     message: {
-      en: 'On 3.00.4 releases before 3.00.4.2, nodes may fail to start if a function view or scheduled job uses a DolphinDB catalogue (catalog)',
+      en: 'On 3.00.4 releases before 3.00.4.2, nodes may fail to start if a function view or scheduled job uses a DolphinDB catalog',
       zh: '若函数视图或定时作业中使用了 catalog，升级到 3.00.4.2 之前的 3.00.4 后节点可能无法启动',
     },
     remedy: { en: 'Choose 3.00.4.2 or later.', zh: '请选择 3.00.4.2 或更高版本。' },
     question: ask(
       'CATALOGUES',
-      'I have checked that no function view or scheduled job uses a DolphinDB catalogue (catalog).',
+      'I have checked that no function view or scheduled job uses a DolphinDB catalog.',
       '函数视图和定时作业均未使用 catalog。',
     ),
   },
@@ -49,7 +49,7 @@ const HAZARDS: Hazard[] = [
     when: (from, to) => within(from, '2.00.16', '2.00.18') && within(to, '3.00.3', '3.00.4.3'),
     severity: 'warning',
     message: {
-      en: 'Upgrading from 2.00.16 or 2.00.17 to a version before 3.00.4.3 hits a known bug',
+      en: 'A known DolphinDB bug affects upgrades from 2.00.16 or 2.00.17 to a version before 3.00.4.3',
       zh: '从 2.00.16、2.00.17 升级到 3.00.4.3 之前的版本存在已知故障',
     },
     remedy: { en: 'Choose 3.00.4.3 or later.', zh: '请选择 3.00.4.3 或更高版本。' },

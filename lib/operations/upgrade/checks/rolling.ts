@@ -23,7 +23,7 @@ export interface RollingFacts {
 /** Confirming this allows stopping a host that holds the only replica of some data. */
 const loneQuestion = ask(
   'LONE',
-  'I accept that data stored on only one host is unavailable while that host is upgraded.',
+  'I accept that data stored on only one host is unavailable while that host is being upgraded.',
   '仅存于单台主机的数据，在该主机升级期间允许读写失败。',
 );
 
@@ -69,7 +69,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
       zh: '滚动升级期间两个版本的节点会同时工作，仅兼容性等级 4 和 5 允许这样做',
       seen,
       why: {
-        en: 'Below DolphinDB’s compatibility level 4, upgraded nodes may write data that the other nodes cannot read, and the cluster may lose its metadata.',
+        en: 'If the release notes give a compatibility level below 4, upgraded nodes may write data that the other nodes cannot read. The cluster may then lose its metadata.',
         zh: '等级较低时，新版本节点写入的内容旧版本可能无法读取，可能导致集群元数据损坏。',
       },
     }),
@@ -112,7 +112,7 @@ export function loneChecks({ hosts, failure }: RollingFacts): Finding[] {
   if (!unknown && bad.length === 0) return [];
   const findings = bad.map(({ host, count, examples }) =>
     finding.warning('V-UPG-03', {
-      en: `${host} holds the only replica of ${counted(count, 'chunk')}. Clients cannot read or write that data while the host is upgraded`,
+      en: `${host} holds the only replica of ${counted(count, 'chunk')}. Clients cannot read or write that data while the host is being upgraded`,
       zh: `${count} 个 chunk 仅存于 ${host}：该主机停止期间这些数据无法读写，相关客户端会报错`,
       host,
       seen: examples.join('\n'),
