@@ -22,7 +22,7 @@ function confirmation({ listed, columns, unread }: FunctionResult): Text {
     };
   if (unread)
     return {
-      en: `${found.en}. The result columns were not checked, because the server rejected the read call (${unread}).`,
+      en: `${found.en}. The result columns were not checked, because the server rejected Deck’s test call (${unread}).`,
       zh: `${found.zh}。服务器拒绝了读取调用（${unread}）。`,
     };
   return found;

@@ -129,7 +129,7 @@ export default function ChangeDialog(props: Props) {
                 zh: `集群账户 ${shown.account} 的密码`,
               })}
               help={t({
-                en: 'Deck will send this password to the new nodes. You must enter the password because no administrator has approved the addresses of those nodes yet. An administrator can apply the change without entering the password.',
+                en: 'Deck will send this password to the new nodes. You must type it, because Deck needs an administrator’s approval to send its stored password to new addresses. Administrators can apply this change without typing it.',
                 zh: '该密码将发送到管理员尚未确认的地址。由管理员执行变更则无需输入。',
               })}
               type="password"

@@ -37,7 +37,10 @@ function Estimate({ databases, destination, neededBytes, freeBytes }: BackupRevi
                   {t({ en: `Each batch of partitions: about ${batch}`, zh: `每批分区：约 ${batch}` })}
                   <br />
                   {measured
-                    ? t({ en: `Whole database, once: ${final} last time`, zh: `整库一次：上次为 ${final}` })
+                    ? t({
+                        en: `Whole database, once: ${final} in the last backup`,
+                        zh: `整库一次：上次为 ${final}`,
+                      })
                     : t({ en: `Whole database, once: about ${final}`, zh: `整库一次：约 ${final}` })}
                 </Td>
               </tr>
@@ -53,7 +56,7 @@ function Estimate({ databases, destination, neededBytes, freeBytes }: BackupRevi
       </p>
       <p className="text-muted">
         {t({
-          en: 'The backup does not affect queries. A write that the backup blocks fails with error S00002, and the client must retry that write.',
+          en: 'The backup does not affect queries, but it can block writes. A blocked write fails with error S00002, and the client must retry it.',
           zh: '查询不受影响。被阻塞的写入会报错 S00002，需要写入程序重试。',
         })}
       </p>

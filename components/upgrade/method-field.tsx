@@ -21,7 +21,7 @@ const ways: Way[] = [
   {
     id: 'rolling',
     about: {
-      en: 'Deck upgrades one host at a time, and the host of the leader controller last. The cluster stays available to clients that reconnect. This method requires at least three controllers and data replicas on other hosts. The two versions must also be able to run together (DolphinDB compatibility level 4 or 5). This method takes longer than upgrading all hosts at once. You can pause between hosts.',
+      en: 'Deck upgrades one host at a time, ending with the host of the leader controller. The cluster stays available to clients that reconnect. You need at least three controllers, and each host’s data must have replicas on other hosts. The old and new versions must be able to run together (DolphinDB compatibility level 4 or 5). This method takes longer than upgrading all hosts at once. You can pause between hosts.',
       zh: '同上，但逐台主机升级，leader 所在主机最后，其余主机继续工作，支持重连的客户端可继续访问集群。要求至少三个控制节点、数据在其他主机上有副本，且版本兼容性等级为 4 或 5。可在主机之间暂停；总时间较长。',
     },
   },

@@ -115,7 +115,7 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
     >
       {confirm
         ? t({
-            en: 'These addresses are new to Deck. Confirm them if their nodes belong to this cluster.',
+            en: 'These node addresses are new to Deck. Confirm them if they belong to this cluster.',
             zh: '这些是新地址。如其上的节点确属本集群，请确认。',
           })
         : t({

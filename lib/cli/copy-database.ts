@@ -18,7 +18,9 @@ export async function copyDatabase({ flags, locale }: Invocation): Promise<numbe
   const beforeReplacing = async (): Promise<void> => {
     keepOwner(dataDir);
     const file = await writeAutomaticBackup(dataDir, 'before-restore', new Date(), appDir);
-    console.log({ en: `The previous data is in ${file}.`, zh: `原有数据保存在 ${file}。` }[locale]);
+    console.log(
+      { en: `A backup of the previous data is in ${file}.`, zh: `原有数据保存在 ${file}。` }[locale],
+    );
   };
   const { tables, missingPackages } = await copyToPostgresql(dataDir, {
     root: appDir,

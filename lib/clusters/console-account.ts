@@ -36,7 +36,7 @@ export function notConfirmed(
   remedy = whereConfirmed,
 ): AppError {
   return new AppError('CLUSTER-ACCOUNT-ADDRESS', {
-    en: `Deck did not send the stored password of ${consoleUser} to ${addresses.join(', ')}. For safety, Deck sends a stored password only to addresses that have been confirmed for it.`,
+    en: `Deck did not send the stored password of ${consoleUser} to ${addresses.join(', ')}. For safety, each new address must be confirmed before Deck sends the password to it.`,
     zh: `${consoleUser} 的已存密码尚未确认可用于 ${addresses.join('、')}，因此不会发送。`,
     remedy,
   });

@@ -46,11 +46,11 @@ export const hostSignatures: Signature[] = [
     'fatal',
     /^(?!(?:mkdir|touch|cp|mv|rm|ls|Failed to open)\b).*dolphindb['"’”]?[:：] ?(?:Permission denied|cannot execute)|^nohup: .*dolphindb.*Permission denied/,
     {
-      en: 'This user has no permission to run the dolphindb binary.',
+      en: 'The user who starts the node has no permission to run the dolphindb binary.',
       zh: '当前用户没有 dolphindb 文件的执行权限。',
     },
     {
-      en: 'Run `chmod +x server/dolphindb` as its owner, and check that the file system is not mounted noexec.',
+      en: 'Run `chmod +x server/dolphindb` as the file’s owner, and check that the file system is not mounted noexec.',
       zh: '以文件属主身份执行 chmod +x server/dolphindb，并确认所在文件系统未以 noexec 挂载。',
     },
   ),

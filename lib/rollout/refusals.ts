@@ -33,12 +33,12 @@ export function loneRefusal(away: { alias: string }[], lone: { count: number; ex
   const some = lone.examples.slice(0, 3).join(', ');
   const [only, ...more] = away;
   return finding.error('OPERATE-LAST-REPLICA', {
-    en: `${lone.count === 1 ? '1 chunk is' : `${lone.count} chunks are`} online only on ${namesOf(away)}, for example ${some}. Clients cannot read or write that data during this operation.`,
+    en: `${lone.count === 1 ? '1 chunk is' : `${lone.count} chunks are`} online only on ${namesOf(away)}. Clients cannot read or write that data during this operation. Affected chunks include ${some}.`,
     zh: `${lone.count} 个 chunk 仅在 ${namesOf(away)} 上有在线副本（例如 ${some}）。操作期间这些数据无法读写。`,
     accept: 'word',
     ...(only && more.length === 0 && { alias: only.alias }),
     remedy: {
-      en: 'First start the nodes that hold the other replicas of this data. To accept that the data will be unavailable instead, type the name shown below.',
+      en: 'First start the nodes that hold the other replicas of this data. If you accept that the data will be unavailable, type the name shown below to continue.',
       zh: '请先启动其他副本所在的节点；若确认接受，请输入指定内容。',
     },
   });

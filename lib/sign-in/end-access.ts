@@ -8,10 +8,16 @@ import { revokeTokensOf } from '@/lib/tokens/tokens';
 const reasons = {
   removed: { en: 'No longer in the directory', zh: '已不在目录中' },
   disabled: { en: 'Disabled in the directory', zh: '已在目录中停用' },
-  'no-group': { en: 'In no group that has a role', zh: '不属于任何已分配角色的用户组' },
+  'no-group': {
+    en: 'The user is not in any group that has a role in Deck',
+    zh: '不属于任何已分配角色的用户组',
+  },
   rejected: { en: 'The provider rejected the refresh token', zh: '身份提供方拒绝了刷新令牌' },
   'provider-off': { en: 'The sign-in method was turned off or replaced', zh: '该登录方式已关闭或被替换' },
-  unconfirmed: { en: 'Must sign in again to confirm their groups', zh: '需重新登录以确认所属用户组' },
+  unconfirmed: {
+    en: 'The user must sign in again so that Deck can check their group membership',
+    zh: '需重新登录以确认所属用户组',
+  },
 } satisfies Record<string, Text>;
 export type Loss = keyof typeof reasons;
 

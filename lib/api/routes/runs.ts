@@ -193,7 +193,7 @@ export const runRoutes: ApiRoute[] = [
         .enum(['now', 'safe-point'])
         .default('now')
         .describe(
-          'Cancelling with `now` interrupts the steps that are running, which can leave nodes stopped.',
+          'Cancelling with `now` interrupts the steps in progress. Nodes that the run has stopped may then stay stopped.',
         ),
     }),
     response: Run,

@@ -16,7 +16,8 @@ function urlOf(given: string | undefined): URL {
   if (!given)
     throw new UsageError('set DECK_URL or --url to the address of Deck, such as https://deck.example');
   const url = URL.canParse(given) ? new URL(given) : undefined;
-  if (url?.username || url?.password) throw new UsageError('the address of Deck cannot contain a login');
+  if (url?.username || url?.password)
+    throw new UsageError('the address of Deck cannot contain a user name or password');
   if (!url || !/^https?:$/.test(url.protocol))
     throw new UsageError(`${show(given)}: the address of Deck must start with https:// or http://`);
   return new URL(`${url.pathname.replace(/(\/api\/v1)?\/*$/, '')}/api/v1`, url);

@@ -91,7 +91,7 @@ export async function startFromRecord(
   if (lost)
     ctx.log(
       {
-        en: `these recorded limits or environment variables could not be set: ${lost}`,
+        en: `Deck could not apply these saved resource limits or environment variables: ${lost}`,
         zh: `以下各项无法按记录设置：${lost}`,
       },
       'err',

@@ -72,7 +72,7 @@ export async function behindWith(
   for (const { alias, missing } of behind)
     ctx.log(
       {
-        en: `${alias} does not list ${missing.join(', ')} yet among the cluster’s nodes, so Deck marks this controller as needing a restart`,
+        en: `controller ${alias} does not list ${missing.join(', ')} as part of the cluster yet, so Deck marks the controller as needing a restart`,
         zh: `${alias} 尚未列出 ${missing.join('、')}，已标记为需要重启`,
       },
       'err',

@@ -46,7 +46,7 @@ function left(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
     });
   if (of('datanode').length > 0)
     said.push({
-      en: 'Before Deck stops and removes a running data node, it moves that node’s replicas to other data nodes. Any replicas still missing afterwards are copied from the other data nodes.',
+      en: 'Deck moves a running data node’s replicas to other data nodes before it stops and removes the node. If a partition then has too few replicas, Deck copies it from a remaining replica.',
       zh: '运行中的数据节点先迁出副本再停止；最后仍缺少的副本从其他数据节点补齐。',
     });
   if (removed.length > 0)
@@ -96,7 +96,7 @@ export function returnConsequences({ add }: NodeChange): Text[] {
   if (data.length === 0) return [];
   return [
     {
-      en: `${namesOf(data)} will reuse any data left on the host when the node was removed earlier.`,
+      en: `Any data that ${namesOf(data)} left on disk before being removed from the cluster will be used again.`,
       zh: `${namesOf(data)} 将沿用其遗留在主机上的数据（如仍存在）。`,
     },
   ];
@@ -110,7 +110,7 @@ export const stillListed = (aliases: string[]): Text => ({
 
 /** Returns where the password of the cluster's account goes for the first time. */
 export const passwordConsequence = ({ user, addresses }: { user: string; addresses: string[] }): Text => ({
-  en: `To sign in, Deck will send the password of ${user} to ${addresses.join(', ')} for the first time.`,
+  en: `Deck will sign in to ${addresses.join(', ')} for the first time, which sends the password of ${user} there.`,
   zh: `Deck 将首次使用 ${user} 的密码登录 ${addresses.join('、')}。`,
 });
 

@@ -136,7 +136,7 @@ function goingBack({ written }: NonNullable<HaFacts['back']>): Finding[] {
   if (!written)
     return [
       finding.warning('SETUP-HA-WRITTEN', {
-        en: 'I confirm that no data has been written since high availability was enabled. The previous single controller would not recognise such data.',
+        en: 'I confirm that no data has been written since high availability was enabled. After the switch back to the single controller, such data would be lost or unreadable.',
         zh: '启用高可用后没有写入过数据（原控制节点无法识别这些数据）。',
         accept: 'answer',
       }),
@@ -145,7 +145,7 @@ function goingBack({ written }: NonNullable<HaFacts['back']>): Finding[] {
   const names = written.map(({ database }) => database).join(', ');
   return [
     finding.error('SETUP-HA-WRITTEN', {
-      en: 'Data has been written to these databases since high availability was enabled. The previous single controller has no record of that data, so the data would be lost or unreadable if you switch back',
+      en: 'Data has been written to these databases since high availability was enabled. The previous single controller has no record of that data. If you switch back to that controller, the data will be lost or unreadable',
       zh: '以下数据库在启用高可用后有写入，原控制节点无法识别这些内容，回退后将丢失或无法读取',
       accept: 'read',
       seen: names,
@@ -202,7 +202,7 @@ export function haConsequences({ ha }: NodeChange, rehearse = false): Text[] {
     ...(rehearse
       ? [
           {
-            en: 'This is a rehearsal: Deck enables high availability, then the cluster returns to its single controller at the end.',
+            en: 'This is a rehearsal: Deck enables high availability, then switches the cluster back to its single controller.',
             zh: '本次为演练：结束后恢复由原控制节点管理集群。',
           },
         ]

@@ -74,7 +74,7 @@ function oneAddress({ installations }: FoundCluster): Finding[] {
     const spare = spareSites(host).map(({ alias }) => alias);
     return [
       finding.info('TAKE-AGENTS', {
-        en: `All nodes on ${host.name} will share one address after the take-over, so the host needs only one agent. The agent ${agent} will start these nodes, and Deck will remove ${spare.join(', ')}. As before, several replicas of one partition may be stored on this one server.`,
+        en: `After Deck takes over the cluster, all nodes on ${host.name} will share one address and need only one agent. Deck will keep the agent ${agent} and remove ${spare.join(', ')}. The host can still hold several replicas of the same partition.`,
         zh: `${host.name} 上的节点将共用一个地址：由 ${agent} 启动全部节点，${spare.join('、')} 将移除。分区的多个副本可位于同一服务器（与现状相同）。`,
         host: host.address,
       }),
@@ -91,7 +91,7 @@ function amongPrograms({ spec, documents }: FoundCluster, { host, at }: NamedIns
   );
   return locations.map((location) => {
     const message = {
-      en: `cluster.cfg makes data nodes write to ${location}. That path contains the container image’s binaries and is not on a Docker volume, so Deck cannot copy the data to new containers.`,
+      en: `cluster.cfg makes data nodes write to ${location}. Deck cannot copy data from there to new containers. The path is not on a Docker volume, and it also holds the image’s binaries.`,
       zh: `cluster.cfg 让数据节点写入 ${location}，该路径包含镜像内的程序，且不在任何卷上。`,
     };
     const remedy = {
@@ -116,7 +116,7 @@ function remade(apart: NamedInstallation[]): Finding[] {
       accept: 'read',
       seen: locations.join('\n'),
       why: {
-        en: 'Recreating the containers also fixes the container problems listed below, whose codes start with V-CMP.',
+        en: 'Recreating the containers also fixes the problems listed below with a code that starts with V-CMP.',
         zh: '下方以 V-CMP 标识的问题会随原容器一并消除。',
       },
       remedy: {

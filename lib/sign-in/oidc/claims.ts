@@ -13,7 +13,7 @@ const badResponse = (seen: string) =>
     zh: 'Deck 无法验证身份提供方的响应。',
     seen,
     remedy: {
-      en: 'Check that the clocks of Deck and the identity provider agree. Also check that the provider signs ID tokens with a key whose public part it publishes, for example with RS256.',
+      en: 'Check that the clocks of Deck and the identity provider agree. Also check that the provider signs ID tokens with an algorithm such as RS256 and publishes the public key.',
       zh: '请确认 Deck 与身份提供方的时钟一致，且 ID 令牌使用已公开的密钥签名（如 RS256）。',
     },
   });
