@@ -171,7 +171,7 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
     await stop(first, 'controller');
     await open(page, clusterId, 'nodes=controller1');
     await expect(page.getByText('from the host over SSH').first()).toBeVisible();
-    await expect(page.getByText('The server cannot provide the log').first()).toBeVisible();
+    await expect(page.getByText('DolphinDB cannot provide the log').first()).toBeVisible();
     await expect(log(page)).toContainText('Job scheduler initialization completed.');
     await open(page, clusterId, 'nodes=controller1&kind=output');
     await expect(page.getByText('controller.nohup').first()).toBeAttached();

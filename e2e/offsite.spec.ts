@@ -152,7 +152,7 @@ test('a silence is audited, and its audit entries reach syslog after an outage',
     await page.getByLabel('TCP port').fill(String(server.port));
     await page.getByLabel('Use TLS').uncheck();
     await page.getByRole('button', { name: 'Test' }).click();
-    await expect(page.getByText('The server read the test message.')).toBeVisible();
+    await expect(page.getByText('The syslog server received the test message.')).toBeVisible();
     await server.kill();
     await page.getByRole('button', { name: 'Save' }).click();
     await expect(page.getByText(/Entries waiting: 1/)).toBeVisible();

@@ -247,7 +247,8 @@ test('a stopped cluster reaches nothing of the running one that has its hosts, p
       return !/^(queued|running|cancelling)$/.test(found.status) && found;
     });
   };
-  const named = /10\.0\.0\.8\d:88\d\d belongs to cluster market-data\. It is not this cluster’s \w+/;
+  const named =
+    /10\.0\.0\.8\d:88\d\d belongs to cluster market-data\. Deck expected node \w+ of this cluster/;
   const advised = /Stop that node before you start this cluster/;
 
   await test.step('its page says who answers at its addresses, and takes nothing from there', async () => {

@@ -107,9 +107,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   await check(page, id, newer, 'uploaded', 'upgrade.sh, online');
   await expect(page.getByText('V-UPG-02')).toBeVisible();
   await expect(
-    page.getByText(
-      `does not know the compatibility level that DolphinDB’s release notes give for an upgrade from ${old} to ${newer}`,
-    ),
+    page.getByText(`does not know the compatibility level of an upgrade from ${old} to ${newer}`),
   ).toBeVisible();
   await expect(page.getByText('Deck has not backed up this cluster yet')).toBeVisible();
   const plan = page.getByRole('list', { name: 'Order' });

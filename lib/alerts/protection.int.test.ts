@@ -80,7 +80,9 @@ test('unprotected databases raise one alert, and none before the cluster has a p
   expect(await alertsAfter(1000)).toEqual([]);
   expect(await protectionMetricsText(now)).toMatch(/^deck_database_has_backup_policy\{.*dfs:\/\/a"\} 0$/m);
   await policy({ selection: [{ database: 'dfs://a', tables: ['t'] }] });
-  expect(await alertsAfter()).toEqual(['No backup policy covers some or all tables of dfs://a, dfs://b.']);
+  expect(await alertsAfter()).toEqual([
+    'Some or all tables of dfs://a, dfs://b are not covered by a backup policy.',
+  ]);
   await policy({ name: 'all' });
   expect(await alertsAfter()).toEqual([]);
 });

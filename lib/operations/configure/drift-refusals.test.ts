@@ -47,7 +47,7 @@ describe('writing the stored documents back', () => {
       code: 'CONFIG-DRIFT-NODES',
       detail: {
         seen: `${elsewhere},datanode`,
-        remedy: { en: expect.stringContaining('with the tool that added them') },
+        remedy: { en: expect.stringContaining('remove them with that tool') },
       },
     });
   });
