@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { codeSection, remedyFaults } from './code-reference.mjs';
 import { codesIn } from './codes.mjs';
 import { anchorFaults, citationFaults, languageFaults } from './manual-check.mjs';
 
@@ -48,4 +49,37 @@ test('a code is found with its message and remedy, also where these have names',
     },
     { code: 'OTHER-CODE' },
   ]);
+});
+
+const message = { en: 'It is down.', zh: '已停止。' };
+const remedy = { en: 'Start it.', zh: '请启动。' };
+
+test('a code needs a remedy in both languages, and a listed remedy needs a code that has none', () => {
+  const codes = new Map([
+    ['A-OWN', [{ message }, { message, remedy }]],
+    ['A-LISTED', [{ message }]],
+  ]);
+  const missing = ['A-LISTED has no remedy: add one in English and Chinese to scripts/code-remedies.json'];
+  expect(remedyFaults(codes, { 'A-LISTED': remedy })).toEqual([]);
+  expect(remedyFaults(codes, {})).toEqual(missing);
+  expect(remedyFaults(codes, { 'A-LISTED': { en: remedy.en } })).toEqual(missing);
+  expect(remedyFaults(codes, { 'A-GONE': remedy, 'A-LISTED': remedy, 'A-OWN': remedy })).toEqual([
+    'A-GONE is not a code: remove it from scripts/code-remedies.json',
+    'A-OWN already has a remedy: remove it from scripts/code-remedies.json',
+  ]);
+});
+
+test('the section of a code ends with its listed remedy', () => {
+  expect(codeSection('A-B', [{ message }], remedy, 'zh')).toBe(
+    '## A-B\n\n- 已停止。\n\n**处理方法：** 请启动。',
+  );
+});
+
+test('a long section leaves out only messages without a remedy', () => {
+  const plain = [...'1234567'].map((en) => ({ message: { en } }));
+  expect(codeSection('A-B', [...plain, { message, remedy }], undefined, 'en')).toBe(
+    '## A-B\n\n- 1\n- 2\n- 3\n- 4\n- 5\n- It is down.\n  **What to do:** Start it.',
+  );
+  const advised = plain.map((each) => ({ ...each, remedy }));
+  expect(codeSection('A-B', advised, undefined, 'en').match(/What to do/g)).toHaveLength(7);
 });
