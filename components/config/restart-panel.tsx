@@ -31,7 +31,7 @@ export function RestartPanel({ review }: { review: ConfigReview }) {
         {overridden.length > 0 ? (
           <div>
             {t({
-              en: 'These command-line options stay in effect, even after a restart:',
+              en: 'These command-line options override the config files, even after a restart:',
               zh: '以下命令行选项仍然优先，重启后也是如此：',
             })}
             <OverrideList overrides={overridden} />

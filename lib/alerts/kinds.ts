@@ -53,7 +53,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'host-unreachable': {
     name: { en: 'Host unreachable', zh: '主机不可达' },
     explanation: {
-      en: 'None of the DolphinDB ports on a host responds. If no controller is available, Deck also tries to reach the host over SSH before raising the alert.',
+      en: 'A host is not responding on any of its DolphinDB ports. If no controller is available, Deck raises the alert only if SSH to the host also fails.',
       zh: '主机上所有节点的端口均无任何响应。没有可用的控制节点时，Deck 还会先尝试通过 SSH 连接。',
     },
     remedy: {
@@ -179,11 +179,11 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'config-drift': {
     name: { en: 'Configuration drift', zh: '配置漂移' },
     explanation: {
-      en: 'The configuration was changed outside Deck. The configuration that Deck has stored no longer matches what the controllers store in Raft, or the configuration files on the hosts.',
+      en: 'The configuration was changed outside Deck. Deck’s stored copy no longer matches the config files on the hosts or the configuration that the controllers store in Raft.',
       zh: '配置在 Deck 之外被修改，Deck 记录、Raft 组与主机文件不一致。',
     },
     remedy: {
-      en: 'Open the cluster’s configuration. For each difference, adopt the outside change, restore Deck’s stored value, or ignore the difference.',
+      en: 'Open the cluster’s configuration. For each difference, accept the change made outside Deck, restore Deck’s stored value, or ignore the difference.',
       zh: '请打开集群的配置页，对每处差异选择采纳、恢复或忽略。',
     },
     standard: standard('warning', 60, 60),
@@ -204,7 +204,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'backup-missing': {
     name: { en: 'Scheduled backup missing', zh: '定时备份缺失' },
     explanation: {
-      en: 'A scheduled backup failed or cannot start, or no scheduled backup has succeeded for the number of backup intervals set in this rule. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
+      en: 'A scheduled backup failed, cannot start or is overdue. This rule sets how many backup intervals may pass without a successful backup. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
       zh: '最近一次定时备份失败、到期的备份无法开始，或在该数量的备份周期内没有成功的定时备份。下一次备份成功或关闭定时备份后解除。',
     },
     remedy: {
@@ -217,7 +217,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'run-failed': {
     name: { en: 'Run failed', zh: '任务失败' },
     explanation: {
-      en: 'A cluster’s latest run (an operation such as a restart) failed or was interrupted, and has not been resumed. A separate alert rule covers scheduled backups.',
+      en: 'The latest operation on a cluster, such as a restart, failed or was interrupted and has not been resumed. A separate alert rule covers scheduled backups.',
       zh: '集群最近一次任务失败或被中断，且尚未继续执行。定时备份另有规则。',
     },
     remedy: {

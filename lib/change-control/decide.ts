@@ -40,7 +40,7 @@ function approvedTime({ startAt: requested }: ChangeRequest, chosen: string | un
   const at = startTimeOf(chosen);
   if (at && requested && at < requested)
     throw badStartTime({
-      en: 'The start time cannot be earlier than the start time in the request. An approver can only postpone the operation.',
+      en: 'When you approve a request, you can postpone its start time, but you cannot make it earlier.',
       zh: '开始时间不能早于申请的时间。',
     });
   return at ?? (requested && requested > new Date() ? requested : undefined);

@@ -7,7 +7,7 @@ import type { Freeze } from './calendar';
 export function frozenText({ to }: Freeze, zone: string): Text {
   if (to === null)
     return {
-      en: 'A freeze blocks disruptive changes to this cluster for at least five more weeks.',
+      en: 'A change freeze blocks disruptive changes to this cluster for at least the next five weeks.',
       zh: '该集群处于变更冻结期，至少五周内不能执行影响业务的变更。',
     };
   return {
@@ -49,7 +49,7 @@ export const selfApproval = (): AppError =>
 
 export const planChanged = (): AppError =>
   new AppError('CHANGE-PLAN-CHANGED', {
-    en: 'The cluster has changed since this request was made, so the operation would no longer run the steps that were requested.',
+    en: 'The cluster has changed since this request was made, so the operation’s steps would now differ from the steps in the request.',
     zh: '集群已发生变化，当前计划与申请时的计划不一致。',
     remedy: { en: 'Start the operation again to review the new plan.', zh: '请重新发起操作并检查新的计划。' },
   });
@@ -66,14 +66,14 @@ export const badStartTime = (text: Text): AppError =>
 
 export const rightsLost = (user: string): AppError =>
   new AppError('CHANGE-RIGHTS-LOST', {
-    en: `${user} no longer has the permission that this request needs.`,
+    en: `${user} no longer has permission to run the requested operation.`,
     zh: `${user} 已不再具有该申请所需的权限。`,
     remedy: { en: 'Start the operation again.', zh: '请重新发起操作。' },
   });
 
 export const missed = (): AppError =>
   new AppError('CHANGE-MISSED', {
-    en: 'The run could not start within 15 minutes of its scheduled time. Deck was not running, or the cluster was busy with another run.',
+    en: 'The run could not start within 15 minutes of its scheduled time. Either Deck was not running, or the cluster was busy with another operation.',
     zh: '任务未能在预定时间后的 15 分钟内开始：当时 Deck 未运行，或集群正在执行其他任务。',
     remedy: { en: 'Start the operation again.', zh: '请重新发起操作。' },
   });

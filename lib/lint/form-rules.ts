@@ -113,7 +113,7 @@ function* names(tree: ConfigFile[], { files = {} }: Files): Iterable<Finding> {
     if (file)
       yield finding.info('V-FIL-19', {
         ...inFile(file),
-        en: `Deck checked this file as ${USUAL[file.kind]}, based on its content. The file has a non-standard name, so DolphinDB reads it only if the node’s start command gives that name`,
+        en: `Deck checked this file as ${USUAL[file.kind]}, based on its content. The file has a non-standard name, so DolphinDB reads it only if you pass that name in the node’s start command`,
         zh: `已根据内容按 ${USUAL[file.kind]} 读取；启动命令中须指定此文件`,
       });
     else if (dirs.has(dirOf(path)))

@@ -116,7 +116,7 @@ function* limited(findings: readonly Finding[]): Iterable<Finding> {
     if (alike?.[MOST_ALIKE] !== result) continue;
     const rest = alike.length - MOST_ALIKE;
     const text = {
-      en: `This file has ${rest} more of the same kind of problem, not listed here`,
+      en: `Similar problems in this file that are not shown: ${rest}`,
       zh: `此文件中该规则另有 ${rest} 项`,
     };
     yield finding[result.severity](result.rule, { file: result.file, ...text });

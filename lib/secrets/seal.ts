@@ -32,7 +32,7 @@ function key(): Buffer {
       const bytes = parseKey(readFileSync(file, 'utf8'));
       if (!bytes) {
         throw new AppError('SECRET-KEY', {
-          en: `The key file ${file} does not contain 32 bytes in base64. Restore the key file that belongs to Deck’s own database.`,
+          en: `The key file ${file} does not contain 32 bytes in base64. Restore the original key file, which Deck used to encrypt its stored secrets.`,
           zh: `密钥文件 ${file} 的内容不是 32 字节的 base64。请恢复与该数据库对应的密钥文件。`,
         });
       }
@@ -53,7 +53,7 @@ export function unreadable(cause?: unknown): AppError {
     zh: '无法用当前密钥文件解密已保存的机密信息。',
     cause,
     remedy: {
-      en: 'Restore the key file that belongs to Deck’s own database, or enter the secret again.',
+      en: 'Restore the original key file, which Deck used to encrypt its stored secrets, or enter the secret again.',
       zh: '请恢复与该数据库对应的密钥文件，或重新录入该机密信息。',
     },
   });

@@ -9,7 +9,7 @@ export function connectionError(address: string, thrown: unknown): AppError {
   const seen = show(error.message || code);
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
     return new AppError('SIGN-IN-CERTIFICATE', {
-      en: `The certificate of ${address} was issued for another name.`,
+      en: `The certificate of ${address} was issued for another host name.`,
       zh: `${address} 的证书是为其他名称签发的。`,
       seen: error.message.slice(0, 400),
       remedy: { en: 'Use a host name that the certificate lists.', zh: '请使用证书中列出的主机名。' },
@@ -36,7 +36,7 @@ export function connectionError(address: string, thrown: unknown): AppError {
     });
   if (/^ERR_SSL|^EPROTO$|^ECONNRESET$/.test(code) || /Connection closed|Socket error/.test(error.message))
     return new AppError('SIGN-IN-UNREACHABLE', {
-      en: `${address} closed the connection, or does not use TLS as expected.`,
+      en: `${address} closed the connection, or its TLS setup does not match the scheme in the URL.`,
       zh: `${address} 关闭了连接，或未按预期使用 TLS。`,
       seen,
       remedy: {

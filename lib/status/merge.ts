@@ -145,7 +145,7 @@ function takenAddresses({ calls }: Observed): Text[] {
   if (!first) return [];
   const more = whose.length - 1;
   const others = {
-    en: more > 0 ? ` Other nodes also occupy ${more} more of this cluster’s addresses.` : '',
+    en: more > 0 ? ` The same problem affects ${more} more of this cluster’s addresses.` : '',
     zh: more > 0 ? `本集群另有 ${more} 个地址也被占用。` : '',
   };
   return [

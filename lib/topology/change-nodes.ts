@@ -105,14 +105,14 @@ export function changeWay(spec: ClusterSpec, nodeChange: NodeChange): { way: Cha
   const compute = of(removed, 'computenode');
   if (compute.length > 0) {
     reasons.push({
-      en: `Deck stops ${namesOf(compute)} before removal. The removal takes effect immediately.`,
+      en: `Deck stops ${namesOf(compute)} first. Removing a compute node takes effect immediately.`,
       zh: `${namesOf(compute)}：先停止，再在线移除，立即生效。`,
     });
   }
   const later = of(removed, 'datanode', 'agent');
   if (later.length === 0) return { way: 'online', reasons };
   reasons.push({
-    en: `Deck removes ${namesOf(later)} from cluster.nodes now. Controllers show removed nodes until the controllers restart.`,
+    en: `Deck removes ${namesOf(later)} from cluster.nodes now. Until the controllers restart, they still list removed nodes.`,
     zh: `${namesOf(later)}：立即从 cluster.nodes 中删除；控制节点重启之前仍会列出该节点。`,
   });
   return { way: 'restart', reasons };
@@ -123,11 +123,11 @@ function otherControllers({ add, remove, ha }: NodeChange): Text {
   const left = remove.join(', ');
   return ha
     ? {
-        en: `${names} form a Raft group that replaces ${left}. The new controllers start empty and rebuild the metadata from the data nodes.`,
+        en: `${names} form a Raft group that replaces ${left}. The new controllers start with no metadata and rebuild it from the data nodes.`,
         zh: `${names} 组成 Raft 组，取代 ${left}。新控制节点初始没有元数据，将从数据节点恢复。`,
       }
     : {
-        en: `${names} becomes the only controller again, with its previous files and metadata. Deck removes ${left}.`,
+        en: `${names} becomes the only controller again and uses its old files and metadata. Deck removes ${left}.`,
         zh: `恢复由 ${names} 单独管理集群，其配置文件和元数据保持原样；${left} 退出。`,
       };
 }

@@ -27,7 +27,7 @@ export function notInheritedFindings(node: NodeArgs, pid: number, output: string
       ...about(node),
       seen: names.join(', '),
       remedy: {
-        en: 'First add the node’s missing environment variables to the agent’s environment, then restart the agent.',
+        en: 'Before you continue, set the listed environment variables for the node’s agent and restart the agent.',
         zh: '请先在主机上设置这些变量并重启代理节点。',
       },
       accept: 'read',

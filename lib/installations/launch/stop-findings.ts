@@ -51,7 +51,7 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
         zh: 'Deck 无法通过 supervisorctl 控制它，节点停止后会被重新拉起。',
       },
       {
-        en: 'Give the host a credential with sudo or with access to the socket of supervisord, and check that supervisorctl works.',
+        en: 'Give the host an SSH credential that can use sudo or access the supervisord socket. Then check that supervisorctl works.',
         zh: '请为该主机配置具有 sudo 权限或可访问 supervisord 套接字的凭据，并确认 supervisorctl 可用。',
       },
     );
@@ -142,7 +142,7 @@ export function stopNotes(node: NodeArgs, { unit, supervision }: Inspection): Fi
         zh: `${address} 上的 ${unit.unit} 不只运行 ${alias}，Deck 仅停止该进程。在整个服务重启之前，systemd 不会在 ${alias} 崩溃后将其拉起。`,
       }
     : {
-        en: `Deck stops ${alias} with SIGTERM and bypasses the ExecStop and KillMode settings of ${unit.unit}, so no other process is affected. The unit file is not changed.`,
+        en: `Deck stops ${alias} directly with SIGTERM, so no other process is affected. This bypasses the ExecStop and KillMode settings of ${unit.unit}. The unit file is not changed.`,
         zh: `Deck 使用 SIGTERM 停止 ${alias}，并跳过 ${unit.unit} 的 ExecStop 和 KillMode，因此不影响其他进程。单元文件不会被修改。`,
       };
   return [finding.info('LAUNCH-UNIT', { ...text, ...about(node) })];

@@ -21,7 +21,7 @@ function keepCommand(args: ReplaceLicenceArgs): string {
 
 function notThere(path: string, seen: string | undefined): AppError {
   return new AppError('LICENCE-WRITE', {
-    en: `${path} does not match the new licence that Deck just wrote.`,
+    en: `Deck wrote the new licence to ${path}, but the file’s content now differs from that licence.`,
     zh: `写入后 ${path} 与新的授权许可不一致。`,
     seen: seen ?? 'no file',
     remedy: {

@@ -96,7 +96,7 @@ const unreached = (move: CarryNodeArgs) =>
 
 const doubtful = (alias: string) =>
   finding.error('MOVE-LAST-COPY', {
-    en: `The data of ${alias} on its old host may be the only copy, because the node has left the cluster or its move was not verified. I confirm that I no longer need that copy.`,
+    en: `${alias} has left the cluster, or its move to a new host was not verified. The data on its old host may be the only copy. I confirm that I no longer need that copy.`,
     zh: `${alias} 已退出集群或其迁移未通过核对，旧数据可能是最后一份。我确认不再需要。`,
     accept: 'answer',
     alias,
@@ -137,7 +137,7 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
     if (moves.length === 0)
       return [
         finding.error('SETUP-NOTHING', {
-          en: 'There is no move to finalize: no old copies of moved nodes’ data are waiting to be deleted.',
+          en: 'There is no node move to finalize. No moved node has data waiting to be deleted from its old host.',
           zh: '没有待确认的迁移。',
         }),
       ];

@@ -60,7 +60,7 @@ function pinnedFindings({ pinned: { unhealthy, written, 'read-only': readOnly } 
   if (busyCount > 0)
     findings.push(
       finding.info('REBALANCE-PINNED', {
-        en: `Deck will not move ${counted(busyCount, 'partition')} in read-only storage or in an open transaction`,
+        en: `Deck will not move ${counted(busyCount, 'partition')}. Partitions cannot be moved while they are read-only or being written to`,
         zh: `${busyCount} 个分区为只读或正在写入，不会迁移`,
       }),
     );
@@ -102,7 +102,7 @@ function serverFindings({ version, tasks }: Planned, ha: boolean): Finding[] {
   if (!hasArrived(version, [PATHS_FIXED]))
     defects.push(
       finding.warning('REBALANCE-VERSION', {
-        en: `Before version ${PATHS_FIXED}, moving replicas to a new node could store them under wrong paths. This cluster runs ${version}`,
+        en: `This cluster runs ${version}. In versions before ${PATHS_FIXED}, replicas moved to a new node can end up in the wrong directory`,
         zh: `在 ${PATHS_FIXED} 之前的版本中，向新节点迁移副本可能导致存储路径错误。本集群版本为 ${version}`,
         remedy: { en: 'Upgrade the cluster first.', zh: '请先升级集群。' },
         accept: 'read',

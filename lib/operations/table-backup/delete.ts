@@ -116,7 +116,7 @@ function validate(name: string, { point, hostKnown, inUse, isOnlyOne }: Facts): 
   if (inUse) {
     return [
       finding.error('RESTORE-POINT-IN-USE', {
-        en: 'A run, such as a restore, is reading this restore point. Wait for the run to finish, or cancel the run.',
+        en: 'A restore or another operation is reading this restore point. Wait for that operation to finish, or cancel it.',
         zh: '有任务正在读取该恢复点，请等待其结束或取消该任务。',
       }),
     ];

@@ -146,7 +146,7 @@ export async function workspaceManifest(ctx: ActionContext, args: WorkspaceArgs)
     throw new AppError('RESTORE-COPY-MISSING', {
       en: `The temporary copy of the backup files in ${workspace} is missing.`,
       zh: `${workspace} 中的备份文件临时副本已丢失。`,
-      remedy: { en: 'Start the restore again from the restore point.', zh: '请从该恢复点重新发起恢复。' },
+      remedy: { en: 'Start a new restore from the same restore point.', zh: '请从该恢复点重新发起恢复。' },
     });
   });
 }

@@ -81,7 +81,7 @@ function over(): AppError {
     en: 'This run belongs to an upgrade that has already ended. The upgrade was made permanent, rolled back or abandoned.',
     zh: '该任务所属的升级已结束（已确认完成、已回退或已强制结束）。',
     remedy: {
-      en: 'You can no longer resume this run. To change the version again, start a new upgrade on the Upgrade page.',
+      en: 'You can no longer resume this run. To change the DolphinDB version, start a new upgrade on the Upgrade page.',
       zh: '该任务无法再继续。如需再次更改版本，请在“升级”页发起新的升级。',
     },
   });
@@ -89,7 +89,7 @@ function over(): AppError {
 
 function startRollbackAgain(): AppError {
   return new AppError('ROLLBACK-ANEW', {
-    en: 'This rollback was interrupted before all nodes had stopped. Clients may have written to the cluster since then, so Deck must check again for new data.',
+    en: 'This rollback was interrupted before all nodes had stopped, so clients may have written more data. Deck must check for new data again before it rolls back.',
     zh: '该回退在集群完全停止之前结束：自上次检查新数据以来可能又有写入。',
     remedy: {
       en: 'Click Roll back on the Upgrade page to start again. Deck will repeat the check for new data.',
@@ -103,7 +103,7 @@ function unfinished(to: string): AppError {
     en: `The upgrade to ${to} is unfinished. The hosts may have different binaries, so Deck will not start any nodes.`,
     zh: `到 ${to} 的升级尚未完成也未回退：各主机上的程序可能不一致，不能启动节点。`,
     remedy: {
-      en: 'Resume or roll back on the Upgrade page. Until then, you can still stop nodes.',
+      en: 'Resume the upgrade or roll it back on the Upgrade page. You can still stop nodes while the upgrade is unfinished.',
       zh: '请在该集群的“升级”页面继续升级或回退。仍可执行停止操作。',
     },
   });
@@ -111,7 +111,7 @@ function unfinished(to: string): AppError {
 
 function notFinalized(to: string): AppError {
   return new AppError('UPGRADE-OPEN', {
-    en: `The upgrade to ${to} has not been finalized, so it can still be rolled back. This operation is blocked because it would make the backup for that rollback out of date.`,
+    en: `The upgrade to ${to} has not been finalized (made permanent). Deck blocks this operation because the backup needed for a rollback would no longer match the cluster.`,
     zh: `到 ${to} 的升级尚未确认完成：此操作会使升级备份与集群不再匹配。`,
     remedy: {
       en: 'First finalize the upgrade to make it permanent, or roll it back.',

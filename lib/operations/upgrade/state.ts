@@ -55,7 +55,7 @@ const refused = {
   ],
   end: [
     'UPGRADE-END-STATE',
-    'You cannot abandon or close this upgrade in its current state.',
+    'You cannot force this upgrade to end in its current state.',
     '该升级当前不能强制结束。',
   ],
 } as const satisfies Partial<Record<Offer, readonly string[]>>;

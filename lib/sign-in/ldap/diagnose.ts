@@ -29,7 +29,7 @@ async function testSettings(connection: Connection, report: TestReport): Promise
     if (!(await readEntry(connection, group, ['1.1'])))
       report.findings.push(
         finding.warning('LDAP-GROUP', {
-          en: `The group ${show(group)} does not exist, or the bind account may not read it.`,
+          en: `The group ${show(group)} does not exist, or the bind account has no permission to read it.`,
           zh: `用户组 ${show(group)} 不存在，或绑定账户无权读取。`,
         }),
       );
@@ -76,7 +76,7 @@ async function testUser(connection: Connection, typed: string, report: TestRepor
         en: `${name} cannot sign in, because none of this user’s groups has a role in Deck.`,
         zh: `${name} 不属于任何已分配角色的用户组，无法登录。`,
         remedy: {
-          en: 'Give one of the user’s groups a role. If groups are missing from the list, enter or correct the group base DN.',
+          en: 'Assign a Deck role to one of the user’s groups. If some of the user’s groups are not listed, enter or correct the group base DN.',
           zh: '请为该用户所属的某个组分配角色。如果列出的用户组不全，请填写或更正用户组 Base DN。',
         },
       }),
