@@ -52,7 +52,7 @@ export function PackagesView({ packages, base, mayOperate, register, remove, ...
           {packages.length === 0 ? (
             <EmptyState title={t({ en: 'No packages yet', zh: '还没有安装包' })}>
               {t({
-                en: 'Upload the zip from DolphinDB, or enter a version.',
+                en: 'Upload a DolphinDB server zip file, or enter a version number to download.',
                 zh: '上传官方 zip 安装包，或指定版本号。',
               })}
             </EmptyState>

@@ -69,7 +69,7 @@ export function ProblemTable({
               {keep ? (
                 <strong>
                   {t({
-                    en: `A repair treats the replica on ${keep} as the correct one.`,
+                    en: `If you repair this chunk, Deck uses the replica on ${keep} as the correct copy.`,
                     zh: `以 ${keep} 上的副本为准。`,
                   })}
                 </strong>

@@ -30,7 +30,7 @@ export function ConfigurationPanel({ value, mayEdit, save }: Props) {
           required
           label={t({ en: 'Compare every (min)', zh: '配置比对间隔（分钟）' })}
           help={t({
-            en: 'How often Deck checks for configuration changes made outside Deck (drift). Deck compares its saved configuration with the copy in the controllers’ Raft group and with the files on the hosts.',
+            en: 'How often Deck checks for configuration changes made outside Deck (drift). Deck compares its saved configuration with the configuration stored by the controllers and with the files on the hosts.',
             zh: '将已保存的配置与 Raft 组及各主机上的文件进行比对的间隔。',
           })}
           value={minutes}

@@ -40,14 +40,14 @@ export function observeProtection(
     case 'table-backup-failed':
       return policies.map(({ policy: { name }, backup }) =>
         aboutAttempt(name, backup, {
-          en: `The last backup of policy ${name} failed.`,
+          en: `The last backup run by the backup policy ${name} failed.`,
           zh: `策略 ${name} 最近一次备份失败。`,
         }),
       );
     case 'restore-drill-failed':
       return policies.map(({ policy: { name }, drill }) =>
         aboutAttempt(name, drill, {
-          en: `The last restore drill of policy ${name} failed.`,
+          en: `The last restore drill (test restore) for the backup policy ${name} failed.`,
           zh: `策略 ${name} 最近一次恢复演练失败。`,
         }),
       );

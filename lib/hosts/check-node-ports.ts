@@ -34,7 +34,7 @@ function closed(address: string, port: number, { detail: { seen } }: AppError): 
       zh: 'Deck 通过节点端口获取节点状态并修改配置。',
     },
     remedy: {
-      en: 'Edit this host and set “Node ports” to “through SSH”, or allow Deck to reach the nodes’ ports in the firewall.',
+      en: 'Edit this host and set “Node ports” to “through SSH”, or open the nodes’ ports to Deck in the firewall.',
       zh: '请将本主机的“节点端口”设为“经 SSH 转发”，或在防火墙中对 Deck 开放节点端口。',
     },
     fix: THROUGH_SSH,

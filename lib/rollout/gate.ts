@@ -155,7 +155,7 @@ function closedError({ leaving }: GateArgs, seen: Text): AppError {
     ...what,
     seen: seen.en,
     remedy: {
-      en: 'Start the cluster. Nodes that are already running are not affected. Wait until data recovery and any long transactions have finished, then resume this run.',
+      en: 'Start the cluster to bring up any stopped nodes. Running nodes are not affected. Wait until data recovery and any long transactions have finished, then resume this run.',
       zh: '请启动集群（已在运行的节点不受影响）并等待恢复和长事务结束，然后继续执行此任务。',
     },
   });
@@ -164,11 +164,11 @@ function closedError({ leaving }: GateArgs, seen: Text): AppError {
 function loneError({ leaving }: GateArgs, seen: Text): AppError {
   const data = namesOf(leaving.filter(({ role }) => role === 'datanode'));
   return new AppError('ROLLING-LAST-REPLICA', {
-    en: `Some data is stored only on ${data} and would be unavailable during the stop. Waiting will not help, because the cluster is not creating another replica of that data.`,
+    en: `Some data is stored only on ${data}, so stopping ${data} would make that data unavailable. Waiting will not help, because the cluster is not creating another replica of that data.`,
     zh: `部分数据仅存于 ${data}：停止期间无法读写这些数据，继续等待也不会改变。`,
     seen: seen.en,
     remedy: {
-      en: 'Add a second replica of the affected data, then resume the run. If this run is a restart, you can instead restart the remaining nodes from the Overview page and confirm the downtime. If this run is an upgrade, you can instead roll back.',
+      en: 'Add a second replica of the affected data, then resume the run. During an upgrade, you can roll back instead. During a restart, you can instead accept the downtime and restart the remaining nodes from the Overview page.',
       zh: '请为这些数据增加副本后继续执行。若为重启，也可在集群概览页对剩余节点重新发起滚动重启，并输入指定内容确认接受；若为升级，可以回退。',
     },
   });

@@ -22,7 +22,7 @@ export function actionFor(name: string): Action<unknown> {
     en: `The run’s plan uses a step type, "${name}", which this version of Deck does not have.`,
     zh: `计划中的动作“${name}”在当前版本的 Deck 中不存在。`,
     remedy: {
-      en: 'Start the operation again, so that Deck creates a new plan of its steps.',
+      en: 'Start the operation again. Deck will then create a new plan.',
       zh: '请重新发起操作以生成新的计划。',
     },
   });

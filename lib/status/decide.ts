@@ -152,7 +152,11 @@ function accepting(all: Evidence): Decision {
   return { health: call || process?.state === 'running' ? 'running' : (before ?? 'unknown') };
 }
 
-const noProcess = because('stopped', 'The node has no process on its host.', '主机上没有该节点的进程。');
+const noProcess = because(
+  'stopped',
+  'The node’s process is not running on the host.',
+  '主机上没有该节点的进程。',
+);
 
 /** No table says that the node is online. */
 function notOnline(all: Evidence): Decision {

@@ -24,7 +24,7 @@ export default async function ConnectionsPage() {
       <PageHeader
         title={t({ en: 'Connections', zh: '连接' })}
         lead={t({
-          en: 'When a host or cluster rejects a stored password or key, Deck stops using it so that repeated attempts do not lock the account.',
+          en: 'Deck stops using a stored password or key as soon as a host or cluster rejects it. This prevents repeated attempts from locking the account.',
           zh: '登录被拒绝一次后，Deck 即停止使用该密码或密钥，以免账户被锁定。',
         })}
       />

@@ -19,7 +19,9 @@ const ReplicaReport = z.object({
   problems: z
     .array(
       z.object({
-        id: z.string().describe('The chunk id, for the operation `repair-replicas`.'),
+        id: z
+          .string()
+          .describe('The chunk ID. Pass it to the `repair-replicas` operation to repair this chunk.'),
         path: z.string(),
         kind: z.enum(problemKinds),
         repairs: z

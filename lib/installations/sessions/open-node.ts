@@ -55,7 +55,7 @@ function stranger(node: NodeArgs, found: Said, cluster: string | undefined): Ddb
     ...text,
     seen: `getNodeAlias(): ${found.alias}, getHomeDir(): ${found.home ?? '?'}; ${node.alias}: ${node.dir}`,
     remedy: {
-      en: `Deck will not read from or change the other node that uses this port. Stop that node before you start this cluster, or give ${node.alias} another port.`,
+      en: `A different DolphinDB node is using the port of ${node.alias}. Deck will not query or change that node. Stop that node before you start this cluster, or give ${node.alias} another port.`,
       zh: `Deck 不会读取或修改该节点。请先停止该节点再启动本集群，或为 ${node.alias} 更换端口。`,
     },
   });

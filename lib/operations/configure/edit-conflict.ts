@@ -35,7 +35,7 @@ export async function editConflict(
     ...text,
     ...(seen.length > 0 ? { seen: seen.join('\n') } : {}),
     remedy: {
-      en: 'Review your change again. Deck merges your edits with the other changes to the file, unless they conflict.',
+      en: 'Review your change again. Deck will merge your edits into the latest version of the file, unless the edits conflict.',
       zh: '请重新审阅此次修改，Deck 会合并不冲突的部分。',
     },
   });

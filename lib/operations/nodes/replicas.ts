@@ -84,7 +84,7 @@ export async function replicaFindings(
     if (lone.count > 0)
       return [
         finding.error('SETUP-LAST-REPLICA', {
-          en: `The last good replica of ${counted(lone.count, 'chunk')} is on ${mute.join(', ')}. To move a replica, Deck needs both its current node and another data node to be running`,
+          en: `The last good replica of ${counted(lone.count, 'chunk')} is on ${mute.join(', ')}. Deck can move a replica only while the node that stores it and one other data node are both running`,
           zh: `${lone.count} 个 chunk 的最后一个完好副本位于 ${mute.join('、')}，须在该节点和另一个数据节点均运行时才能迁出`,
           seen: lone.examples.join(', '),
         }),

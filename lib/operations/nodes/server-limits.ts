@@ -9,7 +9,7 @@ import type { SetupFacts } from './gather-facts';
 const MOVE_FIXED = '3.00.4.3';
 
 const remedy = {
-  en: 'Try this change on a copy of the cluster first. Back up your tables before you start, because the backup taken during this change contains no table data.',
+  en: 'Try this change on a copy of the cluster first. Back up your tables before you start: the automatic backup that Deck takes for this change does not include table data.',
   zh: '请先在集群的副本上演练，并备份表数据（本次变更自动创建的备份不含表数据）。',
 };
 
@@ -19,11 +19,11 @@ function undocumented({ cluster: { spec }, nodeChange }: SetupFacts): Finding[] 
   const message =
     nodeChange.ha === undefined
       ? {
-          en: 'This controller change relies on undocumented behaviour of DolphinDB. It works only if the controllers accept a changed list of Raft members and addresses after a restart. This procedure has been tested only on a simulator, not on real DolphinDB servers',
+          en: 'This change to the controllers relies on undocumented behaviour of DolphinDB: after a restart, the controllers must accept a new list of Raft members and addresses. The procedure has been tested only on a simulator, not on real DolphinDB servers',
           zh: '此次控制节点变更依赖官方文档未说明的行为：Raft 组须在重启后接受新的成员和地址。Deck 仅在模拟器上测试过该流程',
         }
       : {
-          en: 'Switching between a single controller and high availability relies on undocumented behaviour. DolphinDB’s manual only outlines the procedure. One of its steps, the “master checkpoint”, saves the controller’s metadata to disk. Deck replaces that step with a cluster restart. Deck’s procedure has been tested only on a simulator',
+          en: 'Switching between a single controller and high availability relies on undocumented behaviour. DolphinDB’s manual gives only an outline of the procedure. Where the manual calls for a “master checkpoint” to save the controller’s metadata to disk, Deck restarts the cluster instead. Deck’s procedure has been tested only on a simulator',
           zh: '单控制节点与高可用之间的切换依赖官方文档未说明的行为：官方仅给出概要，其中的 master checkpoint 步骤由重启集群代替。Deck 仅在模拟器上测试过该流程',
         };
   return [finding.warning('SETUP-UNDOCUMENTED', { ...message, remedy })];

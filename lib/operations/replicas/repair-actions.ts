@@ -42,7 +42,7 @@ export const reportChunks: Action<RepairArgs> = {
       for (const alias of nodesOf(args)) {
         await requestReport(session, alias);
         ctx.log({
-          en: `Requested a report from ${alias} on the chunks that it stores.`,
+          en: `Asked ${alias} to report its chunks to the leader controller.`,
           zh: `已要求 ${alias} 重新汇报。`,
         });
       }

@@ -116,7 +116,7 @@ async function record(ctx: ActionContext, args: SealArgs, text: string): Promise
     );
   });
   ctx.log({
-    en: `Restore point ${args.pointId} holds ${formatBytes(bytes)}, of which ${formatBytes(newBytes)} is new.`,
+    en: `Restore point ${args.pointId} holds ${formatBytes(bytes)}, of which ${formatBytes(newBytes)} was added by this backup.`,
     zh: `恢复点 ${args.pointId} 共 ${formatBytes(bytes)}，其中新增 ${formatBytes(newBytes)}。`,
   });
 }

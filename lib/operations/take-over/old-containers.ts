@@ -91,7 +91,7 @@ const running = async (ctx: HostContext, args: EndContainersArgs) =>
 function goesOn(address: string, processes: ScannedProcess[]): AppError {
   const pids = processes.map(({ pid }) => pid).join(', ');
   const message = {
-    en: `Deck told a container on ${address} to stop, but its node is still running.`,
+    en: `Deck told a container on ${address} to stop, but the DolphinDB node in that container is still running.`,
     zh: `已通知 ${address} 上的容器停止，但其中的节点仍在运行。`,
   };
   const remedy = {

@@ -61,17 +61,17 @@ function validate({ cluster: { name }, facts: { view, hosts } }: It): Finding[] 
     wantsName(
       name,
       {
-        en: 'The hosts stay in their current state. You will no longer be able to resume or roll back this upgrade.',
+        en: 'Deck leaves the hosts as they are now. You will no longer be able to resume or roll back this upgrade.',
         zh: '各主机保持现状，Deck 不再提供继续或回退。',
       },
       {
-        en: 'Close the upgrade only if you can neither resume it nor roll it back, for example because a host is permanently lost. Deck then allows other operations on the cluster again, but does not restore, replace or start anything. You must then bring all nodes to the same version, for example by removing the lost host and upgrading again. The backups and any files that the upgrade moved aside remain on the hosts.',
+        en: 'Close the upgrade only if you can neither resume it nor roll it back, for example because a host is permanently lost. Closing unblocks other operations on the cluster. It does not restore files or start nodes. You must then bring all nodes to the same version, for example by removing the lost host and upgrading again. The backups remain on the hosts, as do any old files that the upgrade moved to another directory.',
         zh: '用于既不能继续也不能回退的升级，例如主机已永久丢失。不会恢复、替换或启动任何内容，其他操作重新可用。请自行确保所有节点版本一致，例如移除丢失的主机后重新升级。备份和移走的旧文件仍保留在主机上。',
       },
     ),
     ...held.map(({ host, dir }) =>
       finding.warning('UPGRADE-HELD', {
-        en: 'This host is unreachable. If the host comes back, its systemd services will not start any node until you run this command there:',
+        en: 'This host is unreachable. If it comes back online, its systemd services will not start any DolphinDB node until you run this command on the host:',
         zh: '该主机没有响应。若其恢复，需先在其上执行以下命令，系统服务才会启动节点：',
         host,
         seen: releasing(dir),

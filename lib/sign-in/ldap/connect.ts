@@ -93,7 +93,7 @@ export async function withServer<T>(
       zh: '目录服务拒绝了查询请求。',
       seen: show((error as Error).message),
       remedy: {
-        en: 'Check the base DNs, and that the bind account may read them.',
+        en: 'Check that the base DNs are correct and that the bind account has permission to read them.',
         zh: '请检查 Base DN，并确认绑定账户有读取权限。',
       },
     });
@@ -131,7 +131,7 @@ export async function search({ client }: Connection, base: string, options: Sear
   } catch (error) {
     if (!isMissing(error)) throw error;
     throw new AppError('LDAP-BASE', {
-      en: `${show(base)} does not exist, or the bind account may not read it.`,
+      en: `${show(base)} does not exist, or the bind account has no permission to read it.`,
       zh: `${show(base)} 不存在，或绑定账户无权读取。`,
       remedy: {
         en: 'Correct the base DN, or give the bind account read access.',
