@@ -85,7 +85,7 @@ export function LiveNotices({ clusterId }: { clusterId: string }) {
       {run && isPlanned(status.nodes, run) ? (
         <Notice title={t({ en: 'Planned maintenance', zh: '计划内维护' })}>
           {t({
-            en: `Some nodes are stopped on purpose while ${run.by} runs “${run.title.en}”.`,
+            en: `Some nodes are stopped on purpose while ${run.by} runs the operation “${run.title.en}”.`,
             zh: `${run.by} 正在执行“${run.title.zh}”，相关节点按计划停止。`,
           })}
         </Notice>

@@ -78,7 +78,7 @@ export function AdoptDialog({ documentKey: key, review, onClose }: Props) {
         <TextAreaField
           label={t({ en: 'Note', zh: '备注' })}
           help={t({
-            en: 'Who changed the configuration and why, if you know. The note is saved in the change history.',
+            en: 'If you know, note who changed the configuration and why. The note is saved in the change history.',
             zh: '修改人及原因（如已知），将随修订记录保存。',
           })}
           rows={2}

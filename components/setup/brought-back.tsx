@@ -43,7 +43,7 @@ export function BroughtBack({ revision, nodeChange, left }: Props) {
       {left.length > 0 ? (
         <p className="px-4 pb-4">
           {t({
-            en: `The settings under “Not reverted” keep their current values. To restore them too, wait until the nodes have been added or removed. Then revert to configuration revision ${revision} again.`,
+            en: `The settings under “Not reverted” keep their current values. To restore them too, apply this node change first. Then revert to configuration revision ${revision} a second time.`,
             zh: `以上条目保持现状。节点恢复后，可再次恢复修订 ${revision} 以恢复这些条目。`,
           })}
         </p>

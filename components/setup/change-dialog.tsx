@@ -129,7 +129,7 @@ export default function ChangeDialog(props: Props) {
                 zh: `集群账户 ${shown.account} 的密码`,
               })}
               help={t({
-                en: 'Deck will send this password to the new nodes. You must type it, because Deck needs an administrator’s approval to send its stored password to new addresses. Administrators can apply this change without typing it.',
+                en: 'Type the password so that Deck can send it to the new nodes. Deck sends its stored copy only to addresses that an administrator has approved. If an administrator applies this change, no password is needed.',
                 zh: '该密码将发送到管理员尚未确认的地址。由管理员执行变更则无需输入。',
               })}
               type="password"

@@ -2,7 +2,7 @@ export const offsiteKinds = {
   'offsite-behind': {
     name: { en: 'Off-site copy behind', zh: '异地副本滞后' },
     explanation: {
-      en: 'A backup has still not been copied to off-site storage after the number of hours set in this rule. No newer backup has been copied either.',
+      en: 'A backup is older than the number of hours set in this rule and has not been copied to off-site storage. No newer backup has been copied either.',
       zh: '某个恢复点已超过设定的小时数，而策略的异地存储目标中既没有它，也没有更新的恢复点。',
     },
     remedy: {

@@ -7,7 +7,7 @@ export function observeOffsite({ facts: { offsite = [] }, now }: Scene, { thresh
       subject: policyName,
       state: hours >= (threshold ?? 1) ? 'bad' : 'good',
       message: {
-        en: `Policy ${policyName} has a restore point from ${hours} h ago that has not been copied off site.`,
+        en: `Backup policy ${policyName} has a restore point from ${hours} h ago that has not been copied off site.`,
         zh: `策略 ${policyName} 在 ${hours} 小时前生成的恢复点尚未复制到异地。`,
       },
       seen: '',

@@ -30,7 +30,7 @@ function keyIn<S extends z.ZodType>({ cursor }: Paging, schema: S): z.output<S> 
   try {
     return schema.parse(JSON.parse(Buffer.from(cursor, 'base64url').toString()));
   } catch {
-    return invalidField(['cursor'], 'Not a cursor of this list');
+    return invalidField(['cursor'], 'This pagination cursor is not valid for this list');
   }
 }
 

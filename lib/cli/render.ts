@@ -16,7 +16,7 @@ async function readJson(file: string): Promise<unknown> {
   const damaged = lines.find((line) => hasUndecodable(line.text));
   if (damaged)
     throw new UsageError(
-      `${file}:${damaged.number}: the encoding is not UTF-8, GBK or UTF-16, or a conversion lost characters`,
+      `${file}:${damaged.number}: this line has unreadable characters. Either the file is not UTF-8, GBK or UTF-16, or it was damaged when its encoding was converted`,
     );
   try {
     return JSON.parse(text);

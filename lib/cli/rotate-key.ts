@@ -21,7 +21,7 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
       zh: `已用新密钥重新加密 ${values} 项机密信息，所有用户需重新登录。`,
     },
     ...unreadable.map((location) => ({
-      en: `Values in ${location} that the old key could not decrypt were left as they are.`,
+      en: `The old key could not decrypt some values in ${location}, so those values were not re-encrypted.`,
       zh: `${location} 中无法解密的内容保持原样。`,
     })),
     {
@@ -31,7 +31,7 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
     ...(retried > 0
       ? [
           {
-            en: `Stored logins that a host or cluster had rejected: ${retried}. Deck will try each of them once more when it next starts.`,
+            en: `Saved logins that a host or cluster rejected earlier: ${retried}. The next time Deck starts, it will retry each login once.`,
             zh: `下次启动时，Deck 会对 ${retried} 个曾被拒绝的登录各重试一次。`,
           },
         ]

@@ -56,7 +56,7 @@ function* shared(model: Model, name: string): Iterable<Finding> {
           const who = some([before.node.alias, node.alias]);
           yield finding.error('V-PTH-04', {
             ...locationIn(given),
-            en: `${name}: ${who.en} on ${node.host} share ${show(path)}. Each node on a host needs its own directory`,
+            en: `Nodes ${who.en} on ${node.host} share ${show(path)} as their ${name}. Each node on a host needs its own directory`,
             zh: `${name}：${node.host} 上的 ${who.zh} 共用 ${show(path)}，同一主机上的节点必须使用不同目录`,
             ...aboutNode(node),
             remedy: {
@@ -85,7 +85,7 @@ function* fixedPaths(
     if (!second || first.given.value !== second.given.value) continue;
     yield finding.info('V-PTH-03', {
       ...locationIn(first.given),
-      en: `${name} is the same path for several nodes, which is safe only while they are on different hosts. To give each node its own directory, add <ALIAS>, the placeholder for the node’s name`,
+      en: `Several nodes use the same path for ${name}. This is safe only if they are on different hosts. To give each node its own directory, add <ALIAS> to the path; DolphinDB replaces it with the node’s name`,
       zh: `${name} 未使用 <ALIAS>（节点别名占位符），多个节点的路径相同：仅当这些节点位于不同主机时才安全`,
     });
   }
@@ -122,7 +122,7 @@ function* spill(model: Model, node: Process): Iterable<Finding> {
     if (hit !== undefined) {
       yield finding.error('V-PTH-14', {
         ...locationIn(given),
-        en: `${name} ${show(hit)} is inside tempResultsSpillDir ${show(given.value)}, which is emptied at every start of the node. Its files would be deleted`,
+        en: `The files in ${name} ${show(hit)} would be deleted. That directory is inside tempResultsSpillDir ${show(given.value)}, which is emptied every time the node starts`,
         zh: `tempResultsSpillDir ${show(given.value)} 包含 ${name} ${show(hit)}：该目录每次启动都会被清空`,
         alias: node.alias,
       });
@@ -164,7 +164,7 @@ export function* changeRules(before: Model, after: Model): Iterable<Finding> {
     if (redo[0] !== redo[1]) {
       yield finding.error('V-PTH-13', {
         ...locationIn(after.given(node, 'TSDBRedoLogDir') ?? inFile(after.clusterFile)),
-        en: `This change gives ${node.alias} a different TSDBRedoLogDir. Stop the node, then move both its redo logs and the adjacent TSDBMeta directory to the new location`,
+        en: `This change gives ${node.alias} a different TSDBRedoLogDir. Stop the node and move its redo logs to the new location. Also move the TSDBMeta directory, which must stay next to the redo log directory`,
         zh: `${node.alias} 的 TSDBRedoLogDir 发生变化：须在节点停止时连同同级的 TSDBMeta 一并迁移`,
         alias: node.alias,
       });

@@ -81,7 +81,7 @@ const refusals = {
       zh: '文件名与压缩包内程序的处理器架构不一致。',
     },
     remedy: {
-      en: 'Restore the original file name. In package names, Linux64 means x86-64 and ARM64 means aarch64.',
+      en: 'Rename the package file to the name that DolphinDB gave it. In that name, Linux64 means x86-64 and ARM64 means aarch64.',
       zh: '请恢复官方文件名：Linux64 对应 x86-64，ARM64 对应 aarch64。',
     },
   },

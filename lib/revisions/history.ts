@@ -69,7 +69,7 @@ export async function discardRevision(clusterId: string, number: number, actor: 
   const { id, status } = await stored(clusterId, number);
   if (status !== 'failed')
     throw new AppError('CONFIG-NOT-FAILED', {
-      en: `Only a failed revision (configuration change) can be dismissed. Revision ${number} did not fail.`,
+      en: `You can dismiss a configuration change only if it failed. This change (revision ${number}) did not fail.`,
       zh: `只能搁置失败的修订，修订 ${number} 没有失败。`,
     });
   await db().$transaction(async (tx) => {

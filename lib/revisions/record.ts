@@ -22,7 +22,7 @@ export async function keepSpecInStep(
   if (!next)
     return [
       {
-        en: "Deck's node list was not updated: the config files cannot be parsed, or name a host outside this cluster",
+        en: 'Deck did not update its node list. Either the config files cannot be parsed, or they refer to a host outside this cluster',
         zh: 'Deck 的节点列表未更新：配置文件无法解析，或引用了集群之外的主机',
       },
     ];
@@ -35,7 +35,7 @@ export async function keepSpecInStep(
     ? []
     : [
         {
-          en: 'Some config lines cannot be shown in Deck’s forms. Deck still stores those lines unchanged with this version of the configuration',
+          en: 'Some lines in the config files cannot be shown in Deck’s forms. Deck has still saved those lines, unchanged',
           zh: '部分配置行无法写入集群描述，已保留在修订中',
         },
       ];

@@ -21,7 +21,7 @@ function restartNotice({ restart, restartUnknown }: OperateFacts): Finding[] {
   const { seconds, level } = restart;
   return [
     ...notice(level === 'OFFLINE', 'OPERATE-INTERVAL', {
-      en: `Because datanodeRestartInterval is set and the restart level is OFFLINE, the leader controller restarts a stopped node after ${seconds} s, even if you stopped the node on purpose. Set datanodeRestartInterval to 0 during maintenance.`,
+      en: `Automatic restart is on (datanodeRestartInterval is set, level OFFLINE). The leader controller restarts any stopped node after ${seconds} s, even if you stopped the node on purpose. Set datanodeRestartInterval to 0 during maintenance.`,
       zh: `datanodeRestartInterval 已生效（级别 OFFLINE）：节点停止 ${seconds} 秒后 leader 会自动重新启动它。维护期间请将其设为 0。`,
     }),
     ...notice(level !== 'OFFLINE', 'OPERATE-INTERVAL', {
@@ -54,7 +54,7 @@ function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
       zh: `正在 ${namesOf(compute)} 上执行的查询会报错终止。`,
     }),
     ...notice(agents.length > 0, 'OPERATE-AWAY', {
-      en: `${long ? 'Without' : 'During the restart of'} ${namesOf(agents)}, the leader controller cannot start or stop nodes on the affected hosts, because it needs a running agent there. Those nodes keep running.`,
+      en: `${long ? 'After you stop' : 'While you restart'} ${namesOf(agents)}, the leader controller cannot start or stop nodes on any host whose agent is down. The nodes on those hosts keep running.`,
       zh: `${namesOf(agents)} ${long ? '停止后' : '重启期间'}，leader 无法启停这些主机上的节点；节点本身继续运行。`,
     }),
   ];

@@ -119,7 +119,7 @@ export class RunLog {
   private boundPending(): void {
     if (this.pending.length <= PENDING_LINES) return;
     const count = this.pending.length - PENDING_LINES / 2;
-    const text = `… output was too fast to store, lines dropped: ${count}`;
+    const text = `… the output arrived faster than Deck could store it; lines dropped: ${count}`;
     const zh = `… 输出过快，已省略 ${count} 行`;
     this.pending.splice(INSERT_LINES, count, { stepKey: null, stream: 'info', text, zh, at: new Date() });
   }

@@ -37,7 +37,7 @@ function requireSameKey({ keyMark }: LeaseView): void {
   const keys = [keyFile(), `${keyFile()}.next`].map(readKey);
   if (keys.some((key) => key && markOf(key) === keyMark)) return;
   throw new AppError('SECRET-KEY-OTHER', {
-    en: `${keyFile()} is missing or is not the encryption key of Deck’s own database. Copy the key file from the other Deck server, then start this Deck again.`,
+    en: `The key file ${keyFile()} is missing or does not match Deck’s own database. Copy the key file from the other Deck server, then start this Deck again.`,
     zh: `${keyFile()} 不存在，或不是该数据库的密钥。请从另一个 Deck 复制密钥文件，然后重新启动。`,
   });
 }

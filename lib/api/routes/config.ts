@@ -50,7 +50,7 @@ const Revision = named(
     kind: z
       .string()
       .describe(
-        'How the revision arose: `first` (initial configuration), `change` (an edit), `revert`, `adopt` (an edit made outside Deck) or `setup` (a change of nodes).',
+        'What created this configuration revision: `first` (initial configuration), `change` (an edit), `revert` (a return to an earlier revision), `adopt` (an edit made outside Deck) or `setup` (a change to the cluster’s nodes).',
       ),
     status: z.string().describe('pending, applied, failed or discarded.'),
     note: z.string(),

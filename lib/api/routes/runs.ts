@@ -78,10 +78,7 @@ const LogLine = z.object({
   stepKey: z.string().optional(),
   stream: z.enum(['out', 'err', 'info']),
   text: z.string(),
-  zh: z
-    .string()
-    .optional()
-    .describe('The Chinese text of the log line. Only Deck’s own messages have a Chinese text.'),
+  zh: z.string().optional().describe('The log line in Chinese. Only Deck’s own messages are translated.'),
 });
 
 const RunQuery = Paging.extend({

@@ -35,7 +35,7 @@ function refuseStale({ files, extra }: Comparison): void {
   const stale = files.filter(({ same, moved, local }) => !same && (moved || local === undefined));
   if (stale.length + extra.length === 0) return;
   const error = new AppError('CLIENT-STALE', {
-    en: 'Deck applied nothing. Each of these files has changed in the cluster since your last "deck config pull", or is missing from either your directory or the cluster.',
+    en: 'Deck applied nothing, because your local files are out of step with the cluster. Each file listed has changed in the cluster since your last "deck config pull", exists only locally, or exists only in the cluster.',
     zh: '未应用任何修改：下列文件在上次拉取后已在集群中变更，或仅存在于一侧。',
     seen: [...stale, ...extra].map(({ file }) => file).join('\n'),
     remedy: {

@@ -39,7 +39,7 @@ function fieldOf(setting: string, { properties = {} }: Schema): [string, unknown
     throw new UsageError(`unknown field ${show(name)}: use ${Object.keys(properties).join(', ') || 'none'}`);
   if (isSecret(name))
     throw new UsageError(
-      `other users can read arguments of a command on this computer: pass ${name} with --input instead`,
+      `pass ${name} with --input instead, because other users of this computer can see command-line arguments`,
     );
   if (field.type === 'string') return [name, value];
   if (field.items?.type === 'string' && !value.startsWith('['))

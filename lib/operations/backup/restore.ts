@@ -48,7 +48,7 @@ function otherNodes({ cluster, facts: { backup } }: It): Finding[] {
   const hosts = [...new Set(names)].join(', ');
   return [
     finding.error('RESTORE-HOSTS', {
-      en: `The cluster’s hosts have changed since the backup was taken: ${hosts}.`,
+      en: `These hosts differ between the backup and the current cluster: ${hosts}.`,
       zh: `集群的主机与备份时不同：${hosts}。`,
       remedy: {
         en: 'Choose a backup that was taken after the cluster’s hosts changed, or undo the host change first.',
@@ -104,7 +104,7 @@ function validate(it: It): Finding[] {
     remedy: typeName(cluster.name),
   });
   const drift = finding.info('RESTORE-DRIFT', {
-    en: 'Settings that were changed after the backup will be listed on the Config page under Drift, where you can apply them again.',
+    en: 'The restore undoes configuration changes made after the backup. Deck will list them on the Config page under Drift, where you can apply them again.',
     zh: '此后修改过的参数会出现在“配置 → 配置漂移”中，可在那里重新应用。',
   });
   const damaged = finding.error('BACKUP-DAMAGED', {

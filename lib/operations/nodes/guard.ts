@@ -44,7 +44,7 @@ export async function requireOwnFiles(clusterId: string, kind: RunKind, plan?: P
   const isAllowed = policyOf(kind).allowedDuring.includes('unfinished-node-change');
   if (isAllowed || (plan && takesBack(plan)) || !(await isSwitched(clusterId))) return;
   throw new AppError('SETUP-SWITCHED', {
-    en: 'A node move or controller change was interrupted. If you start nodes now, they could start with empty metadata directories, and the cluster’s metadata (its record of databases and partitions) could be lost.',
+    en: 'A node move or controller change was interrupted. Do not start nodes now: they could start with empty metadata directories, and the cluster could lose its record of databases and partitions.',
     zh: '节点迁移或控制节点变更已中断：此时启动的节点可能缺少元数据，进而导致集群元数据丢失。',
     remedy: {
       en: 'Resume or revert the interrupted change on this cluster’s Nodes Setup page.',

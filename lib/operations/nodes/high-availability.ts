@@ -124,7 +124,7 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
       ? []
       : [
           finding.warning('SETUP-HA-REHEARSAL', {
-            en: 'I have tested this change on a copy of the cluster. (You can also run a rehearsal here first: Deck makes the change and then undoes it.)',
+            en: 'I have tested this change on a copy of the cluster. (You can also run a rehearsal on this cluster first: Deck makes the change and then undoes it.)',
             zh: '已在本集群的副本上演练过。（也可先在此处演练。）',
             accept: 'answer',
           }),
@@ -136,7 +136,7 @@ function goingBack({ written }: NonNullable<HaFacts['back']>): Finding[] {
   if (!written)
     return [
       finding.warning('SETUP-HA-WRITTEN', {
-        en: 'I confirm that no data has been written since high availability was enabled. After the switch back to the single controller, such data would be lost or unreadable.',
+        en: 'I confirm that no data has been written since high availability was enabled. Any data written since then will be lost or unreadable once the cluster returns to a single controller.',
         zh: '启用高可用后没有写入过数据（原控制节点无法识别这些数据）。',
         accept: 'answer',
       }),
@@ -168,7 +168,7 @@ export function offlineFindings({ spec }: ResolvedCluster, online: readonly stri
     .filter(({ alias }) => !online.includes(alias))
     .map(({ alias, host }) =>
       finding.error('SETUP-HA-OFFLINE', {
-        en: `${alias} is not running. The new controllers rebuild the cluster’s metadata from all data nodes, so start the cluster first`,
+        en: `${alias} is not running. Start the cluster first: the new controllers need every data node running to rebuild the cluster’s metadata`,
         zh: `${alias} 未运行。新控制节点的元数据来自全部数据节点，请先启动集群`,
         alias,
         host,

@@ -81,7 +81,7 @@ function validate({ facts, input }: It): Finding[] {
     ...(also.length > 0
       ? [
           finding.error('SETUP-MOVE-ALONE', {
-            en: `You cannot move some nodes and remove others in the same change, because the move could then not be fully reverted. Remove ${also.join(', ')} in a separate change afterwards`,
+            en: `You cannot move some nodes and remove others in the same change, because Deck could not fully revert such a change. Move the nodes first, then remove ${also.join(', ')} in a separate change`,
             zh: `迁移只能整体撤回：请在迁移完成后另行移除 ${also.join('、')}`,
           }),
         ]

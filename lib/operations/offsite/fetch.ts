@@ -61,7 +61,7 @@ export const offsiteFetch: Operation<z.infer<typeof Input>, Facts> = {
     if (!isBackupDirectory(trimmed(input.directory)))
       return [finding.error('OFFSITE-DIRECTORY', directoryRule)];
     const mount = finding.warning('OFFSITE-MOUNT', {
-      en: 'The node runs in a container. To restore from this directory, you must mount it in the container at the same path as on the host.',
+      en: 'The node runs in a container. To restore from this directory, mount the directory in the container, using the same path as on the host.',
       zh: '该节点运行在容器中。只有该目录以相同路径挂载到容器内，才能从中恢复。',
     });
     return cluster.contained ? [mount] : [];

@@ -61,10 +61,10 @@ export const restoreTableRights: Action<RightsArgs> = {
 
 const settingsMissing = (file: string) =>
   new AppError('RESTORE-SETTINGS-MISSING', {
-    en: 'The temporary copy of the users and permissions backup is missing.',
+    en: 'Deck made a temporary copy of the backed-up users and permissions for this restore, but that copy is missing.',
     zh: '用户和权限文件的临时副本已丢失。',
     seen: file,
-    remedy: { en: 'Start the restore again from the restore point.', zh: '请从该恢复点重新发起恢复。' },
+    remedy: { en: 'Start a new restore from the same restore point.', zh: '请从该恢复点重新发起恢复。' },
   });
 
 /** Adds the users, permissions and function views that the cluster lacks. Existing accounts, including Deck's, stay as they are. */

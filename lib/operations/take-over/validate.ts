@@ -119,11 +119,11 @@ function wrongProject({ host, at, started, site }: Member): Finding[] {
   if (!at.contained || at.apart || project === at.programs || project === path.dirname(at.programs))
     return [];
   const message = {
-    en: `The container of ${site.alias} uses files from ${project ?? 'an unknown location'}, not from ${at.programs}.`,
+    en: `The container of ${site.alias} uses files from ${project ?? 'an unknown location'} on the host, but Deck expects them in ${at.programs}.`,
     zh: `${site.alias} 的容器使用的文件位于 ${project ?? '未知位置'}，而不是 ${at.programs}。`,
   };
   const remedy = {
-    en: `Stop the containers. Move their Compose project directory so that it has the same path on the host as inside the containers. Then run docker compose up -d in that directory.`,
+    en: `Stop the containers. Move their Compose project directory so that its path on the host matches its path inside the containers. Then run docker compose up -d in that directory.`,
     zh: `请停止容器，将项目移至与容器内一致的路径，并在该处执行 docker compose up -d。`,
   };
   return [finding.error('TAKE-PROJECT', { ...message, host: site.host, alias: site.alias, remedy })];

@@ -54,7 +54,7 @@ export function scriptFailure(address: string, end: ScriptEnd): AppError | undef
     });
   if (said('UpLoadFailure') || exitCode === WRONG_PACKAGE || (said('UpLoadSuccess') && !said('UnzipSuccess')))
     return new AppError('UPGRADE-SCRIPT-PACKAGE', {
-      en: `The package for upgrade.sh on ${address} is missing, damaged or not the expected one.`,
+      en: `The DolphinDB package that upgrade.sh needs on ${address} is missing, is damaged, or is the wrong package.`,
       zh: `${address} 上的 upgrade.sh 未找到安装包，或安装包损坏、与预期不符。`,
       seen,
       remedy: untouched,
@@ -87,7 +87,7 @@ export function notThere(address: string, url: string, seen: string): AppError {
     zh: `${address} 无法获取 ${url}，或其与预期的安装包不符。未做任何改动。`,
     seen,
     remedy: {
-      en: 'Check the version and the host’s internet access, or choose another upgrade method.',
+      en: 'Check that the DolphinDB version number is correct and that the host has internet access. Or choose another upgrade method.',
       zh: '请检查版本号和网络，或改用其他替换方式。',
     },
   });
@@ -96,7 +96,7 @@ export function notThere(address: string, url: string, seen: string): AppError {
 /** Returns the error for a success that cannot be proven, because what the script has unpacked was not kept. */
 export function unproven(address: string, seen: string): AppError {
   return new AppError('UPGRADE-SCRIPT-UNPROVEN', {
-    en: `upgrade.sh on ${address} reported success, but Deck cannot verify the installed files, because no copy of the package remains to compare them with.`,
+    en: `upgrade.sh on ${address} reported success, but Deck cannot verify the installed files. No copy of the package is left to compare them with.`,
     zh: `${address} 上的 upgrade.sh 报告成功，但无法与安装包核对。`,
     seen,
     remedy: perhapsTouched,
