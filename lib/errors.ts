@@ -47,7 +47,7 @@ const databaseBusy = (cause: unknown) =>
 export const diskFull = {
   code: 'DECK-DISK-FULL',
   text: {
-    en: 'Deck’s own disk is full. You cannot make changes, and running operations wait until there is free space.',
+    en: 'Deck’s own disk is full. Until you free up space, you cannot make changes and running operations are paused.',
     zh: 'Deck 自身的磁盘空间已满：无法进行任何更改，任务处于等待状态。',
   },
   remedy: {

@@ -15,7 +15,7 @@ const modes: { mode: Mode; text: Text; help: Text }[] = [
     mode: 'running',
     text: { en: 'While the cluster runs', zh: '集群运行时备份' },
     help: {
-      en: 'The cluster stays available, but each node’s files are copied at a slightly different time. Data appended to a file during the copy is harmless. After any other change, Deck copies the file again. The backup fails if the file keeps changing.',
+      en: 'The cluster stays available, but each node’s files are copied at a slightly different time. If a file changes while it is being copied, Deck copies it again, unless data was only appended. The backup fails if the file keeps changing.',
       zh: '复制期间仅在末尾追加的文件照常保留；有其他变化则重新复制，始终变化则中止。每个节点自身一致，但各节点不是同一时刻。',
     },
   },

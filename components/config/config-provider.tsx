@@ -61,7 +61,7 @@ export function isEditable(mayEdit: boolean, document: CurrentDocument): boolean
 }
 
 const editedMeanwhile = {
-  en: 'You made edits while the configuration was loading, so Deck did not overwrite them. To overwrite your edits, try again.',
+  en: 'You made edits while the configuration was loading, so Deck kept your edits. To discard them, try again.',
   zh: '期间您又做了修改，修改已保留。如需替换，请再次操作。',
 };
 

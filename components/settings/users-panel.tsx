@@ -111,7 +111,7 @@ export function UsersPanel({ rows, clusters, ownId, create, update, remove }: Pr
       >
         <p>
           {t({
-            en: 'The user is signed out of all sessions. Their name remains in the audit trail and on runs.',
+            en: 'The user is signed out of all sessions. Their name remains in the audit trail and in the history of runs.',
             zh: 'The user is signed out of all sessions. Their name remains in the audit trail and in the history of runs.',
           })}
         </p>

@@ -14,7 +14,7 @@ export function objectOf({ how, right, object }: Pick<RightChange, 'how' | 'righ
       en: `You can deny ${right} only for all databases at once.`,
       zh: `${right} 只能对全部数据库禁止。`,
       remedy: {
-        en: 'Enter * to deny the permission for all databases. To remove the permission only for databases with this prefix, revoke it instead of denying it.',
+        en: 'To deny the permission, enter * (all databases). To remove the permission only for databases with this prefix, revoke it instead.',
         zh: '请填写 *，或改为撤销该前缀。',
       },
     });

@@ -29,12 +29,7 @@ export const rights = {
   DBOBJ_DELETE: right(3, 'database', 'Delete tables', '删除表'),
   SCRIPT_EXEC: right(6, 'cluster', 'Run scripts', '执行脚本'),
   TEST_EXEC: right(7, 'cluster', 'Run test scripts', '执行测试脚本'),
-  DB_OWNER: right(
-    10,
-    'prefix',
-    'Create databases and manage those the user created',
-    '创建并管理自己的数据库',
-  ),
+  DB_OWNER: right(10, 'prefix', 'Create databases and manage one’s own databases', '创建并管理自己的数据库'),
   DB_MANAGE: right(
     4,
     'database',

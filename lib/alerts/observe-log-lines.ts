@@ -10,7 +10,7 @@ export function observeLogLines({ facts, now }: Scene, { threshold }: Rule): Obs
     state: 'bad',
     severity,
     message: {
-      en: `The log of ${alias} matches “${name.en}”.`,
+      en: `A line in the log of ${alias} matches the alert pattern “${name.en}”.`,
       zh: `${alias} 的日志中出现“${name.zh}”。`,
     },
     seen: line,

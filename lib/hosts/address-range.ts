@@ -48,7 +48,7 @@ function expandOne(part: string): string[] {
   if (last < first || last - first >= MOST_HOSTS)
     throw bad(
       part,
-      `a range must ascend and have at most ${MOST_HOSTS} addresses.`,
+      `an address range must go from low to high and contain at most ${MOST_HOSTS} addresses.`,
       `范围须递增，且不超过 ${MOST_HOSTS} 个地址。`,
     );
   const width = from.length > 1 && from.startsWith('0') ? from.length : 0;

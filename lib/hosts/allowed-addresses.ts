@@ -87,7 +87,7 @@ export async function saveAddresses(raw: SaveAddressesInput, actor: Actor): Prom
         en: `Hosts still use this credential: ${cutOff.join(', ')}.`,
         zh: `仍有主机在使用此凭据：${cutOff.join('、')}。`,
         remedy: {
-          en: 'Keep these hosts in the credential’s allowed addresses, or first give the hosts another credential.',
+          en: 'Keep these hosts in the credential’s list of allowed addresses, or switch the hosts to another credential first.',
           zh: '请保留这些地址，或先为这些主机更换凭据。',
         },
       });

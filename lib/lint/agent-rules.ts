@@ -82,7 +82,7 @@ function* sitesFindings(agent: OwnCfg, controllers: readonly Site[], ha: boolean
   if (!startsRight) {
     yield finding.error('V-AGT-03', {
       ...locationIn(location),
-      en: `The sites parameter must begin with this agent, ${own}, not ${show(first)}`,
+      en: `The first entry in the sites parameter must be this agent (${own}), not ${show(first)}`,
       zh: `sites 的第一项应为本代理节点 ${own}，当前为 ${show(first)}`,
       ...more,
     });
@@ -107,7 +107,7 @@ function* sitesFindings(agent: OwnCfg, controllers: readonly Site[], ha: boolean
     .join('，');
   yield finding.error('V-AGT-04', {
     ...locationIn(location),
-    en: `The sites parameter must list every controller, and no others, as host:port:alias:controller. The list ${en}`,
+    en: `The sites parameter must list all of this cluster’s controllers, and no other controllers, as host:port:alias:controller. The list ${en}`,
     zh: `sites 须恰好列出所有控制节点（主机:端口:别名:controller）：${zh}`,
     ...more,
   });

@@ -84,7 +84,8 @@ export async function inspectImage(path: string): Promise<ImageFacts> {
     const [image] = Manifest.parse(read('manifest.json'));
     const name = image?.RepoTags?.[0];
     const arch = ARCHITECTURES[Config.parse(read(image?.Config ?? '')).architecture];
-    if (!name || !arch) throw noImage(name ? 'neither amd64 nor arm64' : 'saved by its id, without a name');
+    if (!name || !arch)
+      throw noImage(name ? 'neither amd64 nor arm64' : 'the image was saved by its ID, so it has no name');
     return { name, arch, ...parseImageName(name) };
   } catch (error) {
     if (isAppError(error)) throw error;

@@ -38,7 +38,7 @@ export function goneFindings(
         rule: 'SETUP-HOST-LIVES',
         seen: seen.join(', '),
         message: {
-          en: `Deck cannot reach ${host}, but the host is still running: the leader controller reports ${list(seen).en} as running`,
+          en: `Deck cannot reach ${host}, but that host is not down. The leader controller reports ${list(seen).en} as running there`,
           zh: `${host} 对 Deck 无响应，但 leader 仍检测到 ${list(seen).zh} 在运行，主机并未失效`,
         },
       };
@@ -57,7 +57,7 @@ export function goneFindings(
       accept: 'read' as const,
       rule: 'SETUP-HOST-GONE',
       message: {
-        en: `Deck will not change anything on ${host}. If that host comes back, do not start ${names.en} there. The config files on that host still point to this cluster`,
+        en: `Deck will not change anything on ${host}, so the config files there will still point to this cluster. If that host comes back online, do not start ${names.en} on it`,
         zh: `Deck 不会在 ${host} 上执行任何操作。其进程的配置仍指向本集群，若该主机恢复，请勿在其上启动 ${names.zh}`,
       },
       why: {

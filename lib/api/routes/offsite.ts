@@ -12,9 +12,7 @@ const OffsiteCopy = z.object({
   pointId: z.string(),
   sourceClusterId: z
     .string()
-    .describe(
-      'The cluster that was backed up. That cluster may not be registered in this Deck installation.',
-    ),
+    .describe('The cluster that was backed up. It is not necessarily registered in this Deck installation.'),
   sourceName: z.string(),
   policyName: z.string(),
   serverVersion: z.string(),

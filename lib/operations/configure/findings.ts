@@ -49,7 +49,7 @@ export function unresolvedMasks({ key, base, text }: DocumentChange): Finding[] 
     .filter((name) => !before.includes(name))
     .map((name) =>
       finding.error('CONFIG-MASK', {
-        en: `${show(name)} in ${key} is set to ***, which stands for a hidden secret. Deck has no stored value for that secret.`,
+        en: `${show(name)} in ${key} is set to ***, the placeholder for a hidden secret. Deck does not have the real value.`,
         zh: `${key} 中 ${show(name)} 的值为 ***，但 Deck 没有可用来替换它的现有值。`,
         file: key,
         remedy: {

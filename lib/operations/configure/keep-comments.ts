@@ -98,7 +98,7 @@ async function restore(ctx: ActionContext, copy: Copy, committed: string): Promi
       });
       ctx.log({ en: `${where}: comments restored from ${saved}`, zh: `${where}：已从 ${saved} 恢复注释` });
     } else if (rewritten === undefined) {
-      const en = `${where}: the controller has not rewritten this file yet. If the rewrite removes the file’s comments, you can find them in ${saved}`;
+      const en = `${where}: the controller has not rewritten this file yet. The file’s comments are saved in ${saved} in case the rewrite removes them`;
       ctx.log({ en, zh: `${where}：尚未被重写。若控制节点之后清除了注释，可从 ${saved} 找回` }, 'err');
     }
   });

@@ -77,7 +77,7 @@ async function requireMergeable(ctx: HostContext, args: SaveEditsArgs, saved: Sa
     zh: `${ctx.conn.address} 上对 ${path} 的修改与 ${args.to} 版本的该文件冲突。尚未停止任何节点。`,
     seen: `${newPathsOf(args.dir).server}/${INIT_SCRIPT}`,
     remedy: {
-      en: 'Undo your changes to the file’s original lines. Move your own code to the end of the file or to startup.dos, then resume the run.',
+      en: 'Restore the file’s original lines, and move your own code to the end of the file or to startup.dos. Then resume the run.',
       zh: '请恢复原有内容，将新增内容移至文件末尾或 startup.dos，然后继续执行。',
     },
   });

@@ -4,7 +4,7 @@ import type { LicencePrediction } from './predict';
 import type { ClusterLicences } from './view';
 
 const reason = {
-  en: 'This node uses the licence built into its container image. The node can switch to a licence file on the host only when its container starts.',
+  en: 'This node uses the licence built into its container image. To use a licence file on the host instead, the node’s container must be restarted.',
   zh: '该节点使用镜像自带的授权许可，容器仅在启动时读取文件。',
 };
 

@@ -61,7 +61,7 @@ export const verifyLicences: Action<VerifyLicenceArgs> = {
       return;
     }
     throw new AppError('LICENCE-VERIFY', {
-      en: `The new licence is not in place everywhere: ${counted(odd.length, 'node')} and ${counted(files.length, 'licence file')} do not have it.`,
+      en: `The new licence is still missing from ${counted(odd.length, 'node')} and ${counted(files.length, 'licence file')}.`,
       zh: `${odd.length} 个节点、${files.length} 个文件不是新的授权许可。`,
       seen: [...files, ...licenceLines(odd, args.terms).map(({ en }) => en)].join('\n'),
       remedy: {

@@ -46,7 +46,7 @@ function left(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
     });
   if (of('datanode').length > 0)
     said.push({
-      en: 'Deck moves a running data node’s replicas to other data nodes before it stops and removes the node. If a partition then has too few replicas, Deck copies it from a remaining replica.',
+      en: 'Before Deck removes a running data node, it moves the node’s replicas to other data nodes. If a partition has too few replicas after the removal, Deck creates more from a remaining replica.',
       zh: '运行中的数据节点先迁出副本再停止；最后仍缺少的副本从其他数据节点补齐。',
     });
   if (removed.length > 0)
@@ -57,7 +57,7 @@ function left(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
   const controllers = of('controller');
   if (controllers.length > 0 && !nodeChange.ha)
     said.push({
-      en: `Do not start ${namesOf(controllers)} again from the files that remain on the hosts: a removed controller must stay stopped.`,
+      en: `A removed controller must stay stopped. Do not start ${namesOf(controllers)} again, even though the files remain on the hosts.`,
       zh: `请勿再用主机上保留的文件启动 ${namesOf(controllers)}。`,
     });
   const after = changedSpec(spec, nodeChange).hosts;
@@ -96,7 +96,7 @@ export function returnConsequences({ add }: NodeChange): Text[] {
   if (data.length === 0) return [];
   return [
     {
-      en: `Any data that ${namesOf(data)} left on disk before being removed from the cluster will be used again.`,
+      en: `When you add ${namesOf(data)} back to the cluster, any data still on disk from before the removal is used again.`,
       zh: `${namesOf(data)} 将沿用其遗留在主机上的数据（如仍存在）。`,
     },
   ];
@@ -104,13 +104,13 @@ export function returnConsequences({ add }: NodeChange): Text[] {
 
 /** Returns what happens to removed compute nodes on a server without `removeNode`. */
 export const stillListed = (aliases: string[]): Text => ({
-  en: `After the removal, this DolphinDB version still lists ${aliases.join(', ')} as stopped nodes until the controllers restart.`,
+  en: `The removed nodes (${aliases.join(', ')}) are listed as stopped until the controllers restart. This is a limitation of this DolphinDB version.`,
   zh: `该版本的 DolphinDB 在控制节点重启前仍会将 ${aliases.join('、')} 显示为已停止。`,
 });
 
 /** Returns where the password of the cluster's account goes for the first time. */
 export const passwordConsequence = ({ user, addresses }: { user: string; addresses: string[] }): Text => ({
-  en: `Deck will sign in to ${addresses.join(', ')} for the first time, which sends the password of ${user} there.`,
+  en: `Deck will sign in to ${addresses.join(', ')} for the first time. Signing in sends the password of ${user} to each address listed.`,
   zh: `Deck 将首次使用 ${user} 的密码登录 ${addresses.join('、')}。`,
 });
 

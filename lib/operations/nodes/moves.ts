@@ -155,7 +155,7 @@ async function weighOne(asked: Move): Promise<Weighed> {
     findings: [
       ...deep.map((path) =>
         finding.error('SETUP-MOVE-MOUNT', {
-          en: `${path} is a mount point nested inside a data directory of ${alias}, so Deck cannot move it. Remount the file system at one of the directories that the node’s configuration specifies`,
+          en: `Deck cannot move ${path}, because it is a mount point inside a data directory of ${alias}. Mount that file system directly at a directory named in the node’s configuration`,
           zh: `${path} 挂载在 ${alias} 数据目录的深层子目录中，请将其挂载到配置所指定的目录`,
           alias,
           seen: path,
@@ -218,13 +218,13 @@ export function moveConsequences(moves: Move[]): Text[] {
     ...(mounts.length > 0
       ? [
           {
-            en: `These mount points stay in place, and only their contents move: ${mounts.join(', ')}.`,
+            en: `Deck moves the files under these mount points, but not the mount points themselves: ${mounts.join(', ')}.`,
             zh: `挂载点保持不变，仅迁移其中的内容：${mounts.join('、')}。`,
           },
         ]
       : []),
     {
-      en: 'The old host keeps its copy of the data in directories ending in .deck-moved until you finalize the move, which deletes that copy.',
+      en: 'The old host keeps a copy of the data in directories whose names end in .deck-moved. When you finalize the node move, Deck deletes that copy.',
       zh: '原主机上的数据保留在以 .deck-moved 结尾的目录中，确认完成迁移后才会删除。',
     },
   ];

@@ -48,7 +48,7 @@ export const recordSetup: Action<RecordSetupArgs> = {
     const restart = [...new Set([...args.restart, ...(await behindWith(ctx, args, added))])];
     const number = await setupStore().record({ ...args, restart, runId: ctx.runId });
     ctx.log({
-      en: `${rows.length} rows match the plan; node list saved as configuration revision ${number}`,
+      en: `The cluster’s node list (${rows.length} entries) is as planned and was saved as configuration revision ${number}`,
       zh: `${rows.length} 行符合预期；修订 ${number}`,
     });
   },

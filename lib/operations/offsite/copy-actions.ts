@@ -93,7 +93,7 @@ export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
         zh: `保留 ${kept.length} 个副本，删除 ${removed.length} 个，释放 ${formatBytes(freedBytes)}。`,
       });
       if (unreadable) {
-        const en = `Deck freed no space because it cannot read the off-site copy ${unreadable}. Verify that copy, or delete the copy’s manifest file from the off-site storage.`;
+        const en = `Deck freed no off-site space, because it cannot read the copy ${unreadable} to see which files that copy needs. Verify that copy, or delete its manifest file from the off-site storage.`;
         ctx.log(
           { en, zh: `无法读取副本 ${unreadable}，因此未释放空间。请校验该副本，或删除其清单文件。` },
           'err',

@@ -34,7 +34,7 @@ function validate({ cluster, facts: { point, target, isCopied } }: Case<Input, F
     zh: '该目标位于本集群的主机上。该主机损毁时，副本也会丢失。',
   });
   const again = finding.info('OFFSITE-AGAIN', {
-    en: 'The off-site target already has this restore point. Deck will read back the restore point’s files from the target and replace any damaged files.',
+    en: 'This restore point is already in the off-site storage. Deck will check the files stored there and replace any that are damaged.',
     zh: '目标中已有该恢复点。Deck 将读取其全部文件，并替换损坏的文件。',
   });
   return [...(cluster.hosts.some(({ id }) => id === hostId) ? [near] : []), ...(isCopied ? [again] : [])];

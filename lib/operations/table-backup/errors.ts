@@ -20,7 +20,7 @@ export function diskFull(address: string, dir: string, seen: string): AppError {
 
 export function superseded(): AppError {
   return new AppError('TABLE-BACKUP-SUPERSEDED', {
-    en: 'This backup cannot continue because the files it had written so far no longer exist. A later backup may have replaced them.',
+    en: 'This backup cannot continue because the files it already wrote no longer exist. A later backup may have replaced them.',
     zh: '该备份未完成的文件已不存在，可能已被之后的备份替换，因此无法继续。',
     remedy: backUpAgain,
   });
@@ -40,7 +40,7 @@ export function incomplete(database: string, problems: string[]): AppError {
 
 export function keepsChanging(database: string): AppError {
   return new AppError('TABLE-BACKUP-CHANGING', {
-    en: `Tables of ${database} were created, dropped or altered during each of three backup attempts.`,
+    en: `Deck tried three times to back up ${database}. Each time, tables were created, dropped or altered during the backup.`,
     zh: `连续三次备份期间，${database} 中都有表被创建、删除或修改结构。`,
     remedy: {
       en: 'Resume the run when tables are no longer being created, dropped or altered. You can also edit the backup policy to leave out short-lived tables.',

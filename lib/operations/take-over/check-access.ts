@@ -96,7 +96,7 @@ function wrongAddress(host: HostAt, nodes: Addressed[]): TakeOverFinding[] {
   };
   const item = isLoopback(address)
     ? finding.error('TAKE-LOOPBACK', {
-        en: `The nodes use the address ${address}, which only their own host can reach.`,
+        en: `The nodes use the address ${address}, which cannot be reached from other machines.`,
         zh: `节点的地址为 ${address}，仅其所在主机可以访问。`,
         ...about,
         remedy: {
@@ -109,7 +109,7 @@ function wrongAddress(host: HostAt, nodes: Addressed[]): TakeOverFinding[] {
         zh: '集群配置中的主机名或地址与 Deck 主机清单中的不一致。',
         ...about,
         remedy: {
-          en: 'In each host’s “Address for nodes” field, enter the name or address that the cluster’s configuration uses. This changes neither the cluster nor the addresses that Deck uses for SSH. The names do not have to be resolvable on Deck’s machine.',
+          en: 'In each host’s “Address for nodes” field, enter the name or address that the cluster’s configuration uses. Deck’s machine does not need to resolve these names. The cluster and the hosts’ SSH addresses stay unchanged.',
           zh: '请将其设为各主机的节点地址。SSH 地址和集群均保持不变，Deck 所在机器也无需能解析这些主机名。',
         },
       });

@@ -39,7 +39,7 @@ export function checkFile(host: SeenHost, kind: FileKind, path: string, blocks: 
   if (text === undefined)
     return [
       finding[blocks && kind !== 'cluster' ? 'error' : 'warning']('TAKE-FILE', {
-        en: `A running node was started with ${path}, which does not exist.`,
+        en: `The file ${path} does not exist, but a running node was started with it.`,
         zh: `运行中的节点启动时指定了 ${path}，但该文件不存在。`,
         ...about,
         remedy: { en: 'Restore the file, then scan again.', zh: '请恢复该文件后重新扫描。' },

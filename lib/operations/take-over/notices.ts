@@ -14,7 +14,7 @@ function unplaced(host: SeenHost, process: ServerProcess): TakeOverFinding[] {
   if (container && !hasInstallation(process))
     return [
       finding.info('TAKE-CONTAINER', {
-        en: 'DolphinDB runs in a container without a separate directory for configuration, data and logs. Deck cannot manage the container without such a directory.',
+        en: 'Deck cannot manage this DolphinDB container, because it has no separate directory for configuration, data and logs.',
         zh: 'DolphinDB 所在容器没有存放配置、数据和日志的独立目录，Deck 无法管理。',
         ...about,
       }),
@@ -36,7 +36,7 @@ function unplaced(host: SeenHost, process: ServerProcess): TakeOverFinding[] {
       ...about,
       ...(!mode && {
         remedy: {
-          en: 'If this process is a controller or an agent, restart it with -mode on its command line.',
+          en: 'If this process is meant to be a controller or an agent, restart it with the -mode option.',
           zh: '若它是控制节点或代理节点，请在启动命令中加上 -mode 后重启。',
         },
       }),
@@ -86,7 +86,7 @@ function renamedExecutables({ name, renamed = [] }: SeenHost): TakeOverFinding[]
       host: name,
       seen: `${name}: PID ${pid}, ${executable} (${mode})`,
       remedy: {
-        en: 'Rename the executable to dolphindb. A link with that name is not enough. Then restart the nodes with the renamed executable and scan again.',
+        en: 'Rename the executable itself to dolphindb, because a symbolic link with that name does not work. Then restart the nodes with the renamed executable and scan again.',
         zh: '请将该文件本身命名为 dolphindb（仅建立链接无效），用它重启节点后重新扫描。',
       },
     }),

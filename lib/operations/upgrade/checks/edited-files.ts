@@ -82,7 +82,7 @@ function uncompared(all: EditedFiles[]): Finding[] {
       };
   const details = {
     why: {
-      en: `The upgrade preserves your own modules and the dates in your trading calendars. Copies of the current files are saved in ${saved} in each installation directory.`,
+      en: `The upgrade preserves your own modules and the dates in your trading calendars. Deck also copies the current files to ${saved} in each installation directory.`,
       zh: `自定义模块和交易日历中的日期会保留。现有文件将保存到各安装目录的 ${saved} 中。`,
     },
     remedy: {
@@ -136,7 +136,7 @@ export function outsideFindings(
   if (lines.length === 0) return [];
   return [
     finding.warning('UPGRADE-OUTSIDE', {
-      en: 'These settings point to files outside the DolphinDB package. Neither the upgrade nor a rollback changes those files',
+      en: 'These settings point to files outside the DolphinDB package. Those files will not be upgraded or rolled back',
       zh: '以下配置引用了安装包之外的文件，升级和回退均不会改动这些文件',
       seen: listed(lines),
       remedy: {

@@ -25,7 +25,7 @@ const shellIsOff = (version: string) =>
   compareVersions(version, versionLine(version) === '3.00' ? '3.00.0.1' : '2.00.12.1') >= 0;
 
 const stays: Text = {
-  en: 'Deck replaces no files until every DolphinDB process has exited. If Deck reports that a controller is still running, stop that controller yourself, then resume the upgrade.',
+  en: 'Deck waits for every DolphinDB process to exit before it replaces any files. If Deck reports that a controller is still running, stop that controller yourself, then resume the upgrade.',
   zh: 'Deck 会等待所有进程退出后才替换程序。若有控制节点未退出，任务会给出提示，处理后可继续。',
 };
 

@@ -22,7 +22,7 @@ function ownership({ clusterId }: UpgradeFacts, { host, dir, recorded }: Install
   if (recorded?.clusterId === clusterId) return [];
   return [
     finding.error('UPGRADE-NOT-OURS', {
-      en: `Deck has no record that ${dir} on ${host} is an installation of this cluster`,
+      en: `According to Deck’s records, the directory ${dir} on ${host} does not belong to this cluster`,
       zh: `Deck 没有 ${host} 上的 ${dir} 属于本集群的记录`,
       host,
     }),
@@ -44,12 +44,12 @@ function program({ from }: UpgradeFacts, at: InstallationFacts): Finding[] {
   if (!binarySha256 || binarySha256 === recorded.binarySha256) return [];
   return [
     finding.warning('V-UPG-01', {
-      en: `The executable on ${host} is not the one that Deck unpacked`,
+      en: `The DolphinDB executable on ${host} is not the one that Deck unpacked`,
       zh: `${host} 上的可执行文件不是 Deck 解压的版本`,
       host,
       seen: `SHA-256 ${binarySha256}`,
       why: {
-        en: 'The executable was replaced outside Deck. If you roll back this upgrade, you get the current executable back, not the one that Deck installed.',
+        en: 'The DolphinDB executable was replaced outside Deck. Rolling back this upgrade restores that replacement, not the executable that Deck installed.',
         zh: '该文件已被手工替换；回退时恢复的是当前文件。',
       },
     }),
