@@ -86,7 +86,7 @@ export function LineChart(props: Props) {
   });
   const spoken = inWords
     .map(({ name, now, most }) =>
-      t({ en: `${name} now ${now}, at most ${most}`, zh: `${name}当前 ${now}，最高 ${most}` }),
+      t({ en: `${name} now ${now}, peak ${most}`, zh: `${name}当前 ${now}，最高 ${most}` }),
     )
     .join('; ');
   return (

@@ -145,7 +145,7 @@ export function QueryPane({ clusterId, tab, nodes, words, onChange }: Props) {
         <Notice
           kind="info"
           title={t({
-            en: 'Your session had expired, so the script ran in a new one. Earlier variables are lost.',
+            en: 'Your session had expired, so the script ran in a new session. Variables from the old session are lost.',
             zh: '原会话已结束，脚本已在新会话中执行，之前的变量已失效。',
           })}
         />

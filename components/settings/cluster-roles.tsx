@@ -71,7 +71,7 @@ export function ClusterRolesForm({ user, clusters, update, done }: FormProps) {
     >
       <p className="text-muted">
         {t({
-          en: 'A role on a cluster applies to that cluster only. It does not let the user manage hosts, packages or users.',
+          en: 'A role that you assign for a cluster applies to that cluster only. It does not let the user manage hosts, packages or users.',
           zh: '集群角色仅对该集群有效，不包含管理主机、安装包和用户的权限。',
         })}
       </p>

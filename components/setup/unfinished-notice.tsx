@@ -20,7 +20,7 @@ export function UnfinishedNotice({ clusterId, half, mayEdit, onAgain }: Props) {
   const t = useT();
   const next = half.held
     ? {
-        en: 'You cannot start the cluster because Deck has not finished moving nodes to other hosts. Resume or revert the move. You can revert even if a new host is lost, because the old hosts still have all the data.',
+        en: 'You cannot start the cluster because Deck has not finished moving nodes to other hosts. Resume or revert the move. The old hosts still have all the data, so you can revert even if a new host has failed.',
         zh: '节点迁移尚未完成，目前不能启动集群。可继续执行或撤回；即使新主机已永久失效也可撤回，原主机上的数据均已保留。',
       }
     : {
@@ -82,7 +82,7 @@ function HalfControllers({ clusterId, half, mayEdit }: Omit<Props, 'onAgain'>) {
       }
     >
       {t({
-        en: 'The switch between a single controller and high availability was interrupted, and the cluster may be down. Resume the switch, or return to the single controller, which still has the cluster’s metadata from before the switch.',
+        en: 'The switch between a single controller and high availability was interrupted, and the cluster may be down. Resume the switch, or return to the single controller. That controller still has the cluster’s metadata from before the switch.',
         zh: '单控制节点与高可用之间的切换中断，集群可能已停止。可继续执行，或回退到原控制节点，其元数据保持完整。',
       })}
     </Notice>

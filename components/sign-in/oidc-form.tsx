@@ -40,7 +40,7 @@ export function OidcForm({ redirectUri, ...props }: ProviderProps<OidcConfig> & 
                 </p>
                 <p className="text-[13px] text-muted">
                   {t({
-                    en: 'Register this redirect address at the identity provider. If browsers reach Deck at a different address, correct the DECK_URL environment variable first.',
+                    en: 'Register this redirect address at the identity provider. If users open Deck at a different address, correct the DECK_URL environment variable first.',
                     zh: '请在身份提供方登记此地址。如果浏览器通过其他地址访问 Deck，请先更正 DECK_URL。',
                   })}
                 </p>
@@ -90,7 +90,7 @@ export function OidcForm({ redirectUri, ...props }: ProviderProps<OidcConfig> & 
                 className="col-span-full"
                 label={t({ en: 'Scopes', zh: '请求的 Scope' })}
                 help={t({
-                  en: 'Leave this field empty to request the scopes profile, email, groups and offline_access, where the provider offers them.',
+                  en: 'If you leave this field empty, Deck requests these scopes when the provider supports them: profile, email, groups and offline_access.',
                   zh: '留空则在 profile、email、groups 和 offline_access 中请求身份提供方支持的项。',
                 })}
                 mono

@@ -16,10 +16,10 @@ async function beforeChange(clusterId: string): Promise<void> {
   const rules = await rulesOf(clusterId);
   if (rules.unlockedUntil || !locksDirectChanges(rules)) return;
   throw new AppError('CHANGE-LOCKED', {
-    en: 'This action would change the cluster immediately, without a review. Deck blocks such actions during a change freeze, or when changes need a second user’s approval.',
+    en: 'Deck blocked this action because it would change the cluster immediately, without a review. Such actions are not allowed during a change freeze, or when changes need a second user’s approval.',
     zh: '该操作可能绕过任务审核直接修改集群，已被变更管控阻止。',
     remedy: {
-      en: 'An administrator can unlock direct changes (actions that have no plan to review) for an hour. The setting is on the cluster’s Runs tab, under Change control.',
+      en: 'An administrator can allow actions like this one for an hour. To do so, unlock direct changes on the cluster’s Runs tab, under Change control.',
       zh: '管理员可以在集群的“任务 → 变更管控”中将直接变更解锁一小时。',
     },
   });
@@ -35,7 +35,7 @@ async function beforeHostChange(hostId: string): Promise<void> {
 async function beforeRemove(clusterId: string): Promise<void> {
   if (!isInUse(await rulesOf(clusterId))) return;
   throw new AppError('CHANGE-CONTROLLED', {
-    en: 'You cannot remove a cluster while it has change freezes set up or requires approval for changes.',
+    en: 'You cannot remove a cluster from Deck while the cluster has freeze windows or requires approval for changes.',
     zh: '该集群已设置冻结时段或双人审批，不能移除。',
     remedy: {
       en: 'Ask an administrator to turn off change control for the cluster first.',

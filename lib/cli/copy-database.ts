@@ -30,7 +30,7 @@ export async function copyDatabase({ flags, locale }: Invocation): Promise<numbe
   const notes = [
     { en: `Copied and verified ${tables.length} tables.`, zh: `已复制并校验 ${tables.length} 张表。` },
     ...missingPackages.map((name) => ({
-      en: `The file of ${name} is missing. Upload it again on the Packages page.`,
+      en: `The package file ${name} is missing. Upload it again on the Packages page.`,
       zh: `找不到 ${name} 的文件，请在“安装包”页重新上传。`,
     })),
     {

@@ -14,7 +14,7 @@ export async function licenceBytes({
   const found = hashOf(content);
   if (found === sha256) return content;
   throw new AppError('LICENCE-CHANGED', {
-    en: 'The licence file stored in Deck differs from the one that this operation was planned with.',
+    en: 'The licence file stored in Deck has changed since this operation was planned.',
     zh: '已存储的授权许可与计划中的不一致。',
     seen: `expected ${sha256}, seen ${found}`,
     remedy: { en: 'Start the operation again.', zh: '请重新发起操作。' },

@@ -8,7 +8,7 @@ export const storageSignatures: Signature[] = [
     /\[Raft\] incomplete \w+ file/,
     { en: 'The Raft files of this controller are damaged.', zh: '该控制节点的 Raft 文件已损坏。' },
     {
-      en: 'First make sure that another controller is the Raft leader. Only then move the damaged controller’s raft and dfsMeta directories elsewhere and start that controller. The controller then copies both directories from the leader.',
+      en: 'First make sure that another controller is the Raft leader. Then move the raft and dfsMeta directories of the damaged controller elsewhere, and start that controller. It will copy both directories from the leader.',
       zh: '仅当其他控制节点已成为 leader 时：移走其 raft 与 dfsMeta 目录后重新启动，该节点会从 leader 同步。',
     },
   ),
@@ -31,7 +31,7 @@ export const storageSignatures: Signature[] = [
       zh: '插件 $1 与 server 的版本或编译版本（ABI）不匹配。',
     },
     {
-      en: 'Install the plugin of the same version and build as the server.',
+      en: 'Install a plugin that matches the version and build of the DolphinDB server.',
       zh: '请安装与 server 版本及 ABI 一致的插件。',
     },
   ),
@@ -51,7 +51,7 @@ export const storageSignatures: Signature[] = [
     /Couldn't load the dynamic library \[(.*?)\]/,
     { en: 'The plugin $1 cannot be loaded.', zh: '无法加载插件 $1。' },
     {
-      en: 'See the log line for the reason. To start without the plugin, remove it from preloadModules.',
+      en: 'The line quoted from the node’s log gives the reason. To start the node without the plugin, remove the plugin from preloadModules.',
       zh: '原因见该行日志。可先将该插件从 preloadModules 中移除后启动。',
     },
   ),
@@ -64,7 +64,7 @@ export const storageSignatures: Signature[] = [
       zh: '定时作业或函数视图依赖未加载的插件或模块：$1。',
     },
     {
-      en: 'Add the plugin or module to preloadModules. If an update renamed a function that the scheduled job or function view calls, first restore the previous version of the plugin or module. Then delete that job or view.',
+      en: 'Add the plugin or module to preloadModules. If a new version of the plugin or module renamed a function, go back to the previous version. Then delete the scheduled job or function view that calls the old name.',
       zh: '请将其加入 preloadModules。若函数在更新后改名，请先回退插件或模块，并删除该作业或视图。',
     },
   ),
@@ -90,7 +90,7 @@ export const storageSignatures: Signature[] = [
       zh: '定时作业或函数视图使用了启动时不存在的共享表：$1。',
     },
     {
-      en: 'If a scheduled job uses the shared table, create the table in the startup script (startup.dos). If a function view uses the table, upgrade DolphinDB to 2.00.11.1 or 1.30.23.1 instead, or contact DolphinDB support.',
+      en: 'If a scheduled job uses the shared table, create the table in the startup script (startup.dos). If a function view uses the table, upgrade DolphinDB to at least 2.00.11.1 or 1.30.23.1, or contact DolphinDB support.',
       zh: '请在 startup.dos 中创建该表。若是函数视图，此法无效，请升级到 2.00.11.1 或 1.30.23.1 及以上版本，或联系 DolphinDB 技术支持。',
     },
   ),
@@ -103,7 +103,7 @@ export const storageSignatures: Signature[] = [
       zh: '无法加载已保存的定时作业或函数视图：文件已损坏，或使用了不存在的共享表。',
     },
     {
-      en: 'First, in startup.dos, create any shared table that the scheduled job or function view uses. If a job file is damaged, move jobEditlog.meta and jobCheckPoint.* out of the sysmgmt directory and schedule all jobs again. If a function view cannot be loaded, contact DolphinDB support.',
+      en: 'If the scheduled job or function view uses a shared table, create that table in startup.dos. If the file that stores scheduled jobs is damaged, move jobEditlog.meta and jobCheckPoint.* out of the sysmgmt directory. Then schedule all jobs again. If a function view cannot be loaded, contact DolphinDB support.',
       zh: '请先在 startup.dos 中创建其使用的共享表。若定时作业文件损坏，请移走 sysmgmt 下的 jobEditlog.meta 和 jobCheckPoint.*，启动后重新提交所有定时作业。若是函数视图，请联系 DolphinDB 技术支持。',
     },
   ),

@@ -94,7 +94,7 @@ const table = {
     ...controller(1),
     since: V3_00_1,
     fallback: {
-      en: 'Without this function, Deck removes a node by saving the node list without it. The removed node is still listed as stopped until the controllers restart.',
+      en: 'Without this function, Deck removes a node by deleting it from the saved node list. The removed node is still listed as stopped until the controllers restart.',
       zh: '仅保存节点列表；控制节点重启前，该节点仍显示为已停止。',
     },
   },
@@ -187,7 +187,7 @@ const table = {
     ...dataNode(0),
     since: FILE_BACKUP,
     fallback: {
-      en: 'Without this function, Deck shows the progress of a restore only table by table.',
+      en: 'Without this function, Deck shows restore progress per table, not per partition.',
       zh: '恢复进度改为按表显示。',
     },
     columns: any('type completedPartitions completed'),

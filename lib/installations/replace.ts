@@ -28,7 +28,7 @@ export function otherPackage(
     zh: `${address} 上的 ${dir} 已在使用 ${found.fileName}，而计划要部署 ${wanted.fileName}。`,
     seen: `${found.fileName}, SHA-256 ${found.sha256}`,
     remedy: {
-      en: 'Deploy the same package again, upgrade the cluster, or choose another directory.',
+      en: 'Select the package that is already installed, or choose another directory. To change the version, upgrade the cluster instead.',
       zh: '请选择相同的安装包、对集群执行升级，或更换安装目录。',
     },
   });

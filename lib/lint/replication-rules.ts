@@ -75,7 +75,7 @@ function* ofController(model: Model, own: OwnCfg): Iterable<Finding> {
   if (level === 1 && factor > hosts && factor <= data.length) {
     yield finding.error('V-REP-03', {
       ...locationIn(levelLocation),
-      en: `dfsReplicaReliabilityLevel=1 needs ${factor} hosts with data nodes, one per replica, but the cluster has ${hosts}`,
+      en: `dfsReplicaReliabilityLevel=1 puts each replica on a different host. This needs ${factor} hosts with data nodes, but the cluster has ${hosts}`,
       zh: `dfsReplicaReliabilityLevel=1 要求 ${factor} 个副本位于不同主机，但数据节点只分布在 ${hosts} 台主机上`,
     });
   }

@@ -99,7 +99,7 @@ function watchedOnly({ installations }: ResolvedCluster, stages: PlanStage[]): F
       zh: `此操作需要登录 ${host}，而 Deck 无法登录该主机，仅能监视。`,
       host,
       remedy: {
-        en: 'Give the host a working SSH credential on the Hosts page. Then remove the cluster from Deck and take the cluster over again, so that Deck can manage that host. Neither step stops the nodes.',
+        en: 'On the Hosts page, give the host a working SSH credential. Then remove the cluster from Deck and add it again with “Take over a running cluster”. The nodes keep running throughout.',
         zh: '请先在“主机”页为该主机配置可用的凭据，再将集群从 Deck 移除并重新接管，期间节点不会停止。',
       },
     }),
@@ -128,7 +128,7 @@ function requireRuntime(operation: { contained?: true }, cluster: ResolvedCluste
     zh: 'Deck 暂不支持对容器中的集群执行此操作。',
   };
   const remedy = {
-    en: 'Make this change yourself with Docker Compose on the hosts. The page on containers in Deck’s manual lists the operations that Deck supports.',
+    en: 'Make this change yourself with Docker Compose on the hosts. For the operations that Deck supports, see the manual’s page about containers.',
     zh: '请在主机上直接使用 Docker Compose 完成。Deck 支持的操作见手册中关于容器的页面。',
   };
   throw new AppError('CONTAINER-NOT-YET', { ...text, remedy });

@@ -23,7 +23,7 @@ function agentsOffline(missing: NodeArgs[], seen: string): AppError {
     zh: `leader 未检测到以下代理节点在线：${names}。`,
     seen,
     remedy: {
-      en: 'Check that the localSite and sites parameters in agent.cfg match the addresses in cluster.nodes, and that the hosts can reach each other. If UDP is blocked, set lanCluster=0 so that heartbeats use TCP.',
+      en: 'In agent.cfg, check that localSite and sites match the addresses in cluster.nodes. Also check that the hosts can reach each other. If UDP is blocked, set lanCluster=0 so that heartbeats use TCP.',
       zh: '请检查 agent.cfg 的 localSite、sites 与 cluster.nodes 是否一致，主机间网络是否互通，UDP 受限时请设置 lanCluster=0。',
     },
   });

@@ -19,7 +19,7 @@ export function goneRefusal(aliases: string[]): Finding {
 export function majorityRefusal(away: NodeArgs[], left: number, total: number): Finding {
   const needed = Math.floor(total / 2) + 1;
   return finding.error('OPERATE-MAJORITY', {
-    en: `Stopping ${namesOf(away)} leaves only ${left} of ${total} controllers. The cluster needs ${needed} to elect a leader.`,
+    en: `Stopping ${namesOf(away)} leaves only ${left} of ${total} controllers. The cluster needs ${needed} controllers to elect a leader.`,
     zh: `停止 ${namesOf(away)} 后，${total} 个控制节点仅剩 ${left} 个；集群至少需要 ${needed} 个才能选出 leader。`,
     remedy: {
       en: 'Use a rolling restart, start the controllers that are down, or stop the whole cluster.',
@@ -33,12 +33,12 @@ export function loneRefusal(away: { alias: string }[], lone: { count: number; ex
   const some = lone.examples.slice(0, 3).join(', ');
   const [only, ...more] = away;
   return finding.error('OPERATE-LAST-REPLICA', {
-    en: `${lone.count === 1 ? '1 chunk is' : `${lone.count} chunks are`} online only on ${namesOf(away)}. Clients cannot read or write that data during this operation. Affected chunks include ${some}.`,
+    en: `${lone.count === 1 ? '1 chunk has' : `${lone.count} chunks have`} no online replica except on ${namesOf(away)}. Clients cannot read or write that data during this operation. Affected chunks include ${some}.`,
     zh: `${lone.count} 个 chunk 仅在 ${namesOf(away)} 上有在线副本（例如 ${some}）。操作期间这些数据无法读写。`,
     accept: 'word',
     ...(only && more.length === 0 && { alias: only.alias }),
     remedy: {
-      en: 'First start the nodes that hold the other replicas of this data. If you accept that the data will be unavailable, type the name shown below to continue.',
+      en: 'First start the nodes that hold the other replicas of the affected chunks. Or, to continue and let that data become unavailable, type the name shown below.',
       zh: '请先启动其他副本所在的节点；若确认接受，请输入指定内容。',
     },
   });

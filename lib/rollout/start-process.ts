@@ -83,7 +83,7 @@ function startAction(role: Managed): Action<NodeStepArgs> {
           ...(serviceOf(node)
             ? []
             : [
-                '# a node that Deck did not start keeps its launcher, user, command line, environment and limits',
+                '# if the node was started outside Deck, reuse its launcher, user, command line, environment and limits',
               ]),
           shell`# wait until ${node.alias} answers on port ${node.port}; log: ${logOf(node)}`,
         ],

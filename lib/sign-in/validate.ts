@@ -64,11 +64,11 @@ export function validateLdap(config: WithSecret<LdapConfig>): void {
       zh: `“${show(base)}”不是有效的 Base DN，格式应如 ou=people,dc=example,dc=com。`,
     });
   check(!/[{%]/.test(config.userFilter) && parses(() => parseFilter(config.userFilter)), {
-    en: 'The user filter must be an LDAP filter without placeholders, such as (objectClass=person). Deck adds the user name itself.',
+    en: 'Enter the user filter as an LDAP filter, such as (objectClass=person). Do not include a placeholder for the user name: Deck adds that condition itself.',
     zh: '用户过滤器必须是不含占位符的 LDAP 过滤器，例如 (objectClass=person)。Deck 会自动加上用户名条件。',
   });
   check(/^[a-z][a-z0-9-]*$/i.test(config.nameAttribute), {
-    en: 'Enter one user name attribute, such as uid or sAMAccountName.',
+    en: 'Enter the one LDAP attribute that holds the user name, such as uid or sAMAccountName.',
     zh: '请输入一个用户名属性，例如 uid 或 sAMAccountName。',
   });
   checkShared(config);
@@ -90,7 +90,7 @@ export function validateOidc(config: WithSecret<OidcConfig>): void {
     zh: '请输入客户端 ID 和客户端密钥。',
   });
   check(config.nameClaim && config.groupsClaim, {
-    en: 'Enter the user name claim and the groups claim.',
+    en: 'Enter the names of the token claims that hold the user name and the groups.',
     zh: '请输入用户名声明和用户组声明。',
   });
   checkShared(config);

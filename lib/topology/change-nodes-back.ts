@@ -111,7 +111,7 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
     return present ? [`then: ${nodeLine(node)}`, `now:  ${nodeLine(present)}`] : [];
   });
   return new AppError('SETUP-BACK-MOVED', {
-    en: `The address, role or group of ${aliases.join(', ')} was different in that configuration revision. Deck cannot remove and re-add a node in one change.`,
+    en: `The configuration revision that you chose gives ${aliases.join(', ')} a different address, role or group. Deck cannot remove and re-add a node in one change.`,
     zh: `该修订中 ${aliases.join('、')} 的地址、类型或所属组与现在不同，同一次变更无法先移除再添加同名节点。`,
     seen: rows.join('\n'),
     remedy: {
@@ -123,7 +123,7 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
 
 function foreignError(): AppError {
   return new AppError('CONFIG-OTHER-NODES', {
-    en: 'Deck’s node list already matches that configuration revision, but the cluster reports a different node list.',
+    en: 'The configuration revision that you chose has the same node list as Deck’s records. However, the cluster itself reports a different node list.',
     zh: 'Deck 中的节点与该修订一致，只有集群自身的节点列表不同。',
     remedy: {
       en: 'Reconcile the node lists on the Drift page, then revert the configuration.',
@@ -135,10 +135,10 @@ function foreignError(): AppError {
 function hostError(gone: string[], add: NewNode[]): AppError {
   const nodes = add.filter(({ host }) => gone.includes(host)).map(({ alias }) => alias);
   return new AppError('SETUP-BACK-HOST', {
-    en: `In that configuration revision, ${nodes.join(', ')} ran on ${gone.join(', ')}. The Hosts page no longer lists ${gone.join(', ')}.`,
+    en: `The configuration revision that you chose has ${nodes.join(', ')} on ${gone.join(', ')}. The Hosts page no longer lists ${gone.join(', ')}.`,
     zh: `该修订中 ${nodes.join('、')} 所在的主机 ${gone.join('、')} 已不在主机清单中。`,
     remedy: {
-      en: 'Add and check the host under Hosts, then revert the configuration.',
+      en: 'Add and check the host on the Hosts page, then revert the configuration.',
       zh: '请先在“主机”中添加并检查该主机，再恢复该修订。',
     },
   });

@@ -50,7 +50,7 @@ export const alertRoutes: ApiRoute[] = [
     query: Paging.extend({
       clusterId: z.string().max(100).optional(),
       open: Flag.optional().describe(
-        'True returns only open alerts. False returns only alerts that have cleared.',
+        'Set to true to list only open alerts, or to false to list only alerts that have cleared.',
       ),
       severity: z.enum(severities).optional(),
     }),

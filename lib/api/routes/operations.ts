@@ -25,7 +25,7 @@ const Review = named(
     blocked: z
       .boolean()
       .describe(
-        'True if a check found a problem that blocks the operation and that you cannot override by confirming it.',
+        'True if a check found a problem that blocks the operation. You cannot override such a problem by confirming it.',
       ),
     findings: z.array(
       Finding.extend({
@@ -42,7 +42,7 @@ const Review = named(
       .describe(
         'A confirmation word. If this field is present, send its value as `consent.word` when you start the operation.',
       ),
-    needsApproval: z.boolean().describe('A second user must approve the run before it starts.'),
+    needsApproval: z.boolean().describe('True if a second user must approve the run before it starts.'),
     stages: z
       .array(Stage)
       .describe('The stages of the operation’s plan. The list is empty if the operation cannot be planned.'),
@@ -118,7 +118,7 @@ function routesOf(kind: Kind): ApiRoute[] {
       path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/review`,
       summary: `${summaryOf(kind)}: review`,
       description: described(
-        'Checks the cluster and returns the problems found and the plan of the operation. This call changes nothing.',
+        'Checks the cluster, then returns the operation’s plan and any problems found. This call changes nothing.',
       ),
       body: Asked.extend({ startAt: StartOptions.shape.startAt }),
       response: Review,
@@ -152,7 +152,7 @@ function routesOf(kind: Kind): ApiRoute[] {
       path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/start`,
       summary: `${summaryOf(kind)}: start`,
       description: described(
-        'Checks the cluster again, as `review` does, and starts the operation. In `consent`, you must confirm every finding (check result) that has an `accept` field.',
+        'Repeats the checks of the `review` call, then starts the operation. If a check result (finding) has an `accept` field, you must confirm that result in the `consent` field of your request.',
       ),
       starts: true,
       body: Asked.extend({ consent: Consent.default({ accepted: [] }), ...StartOptions.shape }),

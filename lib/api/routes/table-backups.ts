@@ -66,7 +66,7 @@ const Protection = z.object({
   lastBackupAt: Time.optional(),
   lastDrillAt: Time.optional(),
   backupDueAt: Time.optional().describe(
-    'The time of the earliest scheduled backup that has not been completed yet.',
+    'When the next scheduled backup is due. A time in the past means that the backup has not finished yet.',
   ),
 });
 

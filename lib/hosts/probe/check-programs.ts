@@ -105,7 +105,7 @@ function* checkRunning(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
       zh: '该主机上还有其他 DolphinDB 进程在运行。',
       seen: others.map(describe).join('; '),
       why: {
-        en: 'The other DolphinDB processes share memory, disks and ports with the new nodes. Deck does not use DolphinDB’s stopAllNode.sh, because that script stops every DolphinDB process on the host.',
+        en: 'The other DolphinDB processes compete with the new nodes for memory, disks and ports. Deck does not use DolphinDB’s stopAllNode.sh, because that script stops every DolphinDB process on the host.',
         zh: '它们共享内存、磁盘和端口；官方 stopAllNode.sh 会将其一并停止，因此 Deck 不使用该脚本。',
       },
       remedy: {
@@ -130,7 +130,7 @@ function* checkPorts(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
       ...(owner
         ? { en: `Port ${port} is in use by ${owner}.`, zh: `端口 ${port} 已被 ${owner} 占用。` }
         : {
-            en: `Port ${port} is in use by a process that the SSH user cannot see.`,
+            en: `Port ${port} is in use. The SSH user does not have permission to see which process uses it.`,
             zh: `端口 ${port} 已被占用，当前用户无法查看占用者。`,
           }),
       seen: `${taken.address}:${port}${owner ? ` ${owner}` : ''}`,

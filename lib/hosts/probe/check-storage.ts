@@ -108,7 +108,7 @@ function* checkSpace(
       zh: `${path} 可用空间 ${gb(freeBytes)}，需要 ${gb(needBytes)}。`,
       seen: `${freeBytes} bytes free`,
       why: {
-        en: 'The package and its extracted files would not fit.',
+        en: 'There is not enough disk space for the package and its extracted files.',
         zh: '空间不足以存放安装包及解压后的文件。',
       },
       remedy: {
@@ -127,7 +127,7 @@ function* checkSpace(
         zh: '每个分区由多个文件组成，inode 用尽后数据库将无法写入。',
       },
       remedy: {
-        en: 'Use a file system with more inodes (xfs).',
+        en: 'Use a file system with more inodes, such as xfs.',
         zh: '请使用 inode 充足的文件系统（如 xfs）。',
       },
     });

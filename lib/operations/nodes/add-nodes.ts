@@ -54,7 +54,7 @@ export const addNodes: Action<AddNodesArgs> = {
       await saveRows(ctx, session, { add: rowsOf(args), remove: [], settings: args.settings });
       if (await areIn(session, args)) return;
       throw new AppError('SETUP-NOT-LISTED', {
-        en: 'The leader controller does not list every new node.',
+        en: 'Some new nodes are missing from the leader controller’s node list.',
         zh: 'leader 的节点列表中缺少部分新节点。',
         remedy: {
           en: 'Resume the run. Deck skips the nodes that it has already added.',

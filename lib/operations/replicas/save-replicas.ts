@@ -32,11 +32,11 @@ function copying(dir: string, { id, chunk, path }: z.infer<typeof Saved>): strin
 
 const notSaved = (host: string, path: string, seen: string): AppError =>
   new AppError('REPAIR-NOT-SAVED', {
-    en: `Deck could not save the replica ${path} on ${host}. The repair has changed nothing.`,
+    en: `Deck could not back up the replica ${path} on ${host}. The repair has changed nothing.`,
     zh: `无法保存 ${host} 上的副本 ${path}。本次修复未做任何更改。`,
     seen,
     remedy: {
-      en: 'Stop all clients that write to the affected partitions. Check the free disk space, and that the replica’s files exist and are readable. Then resume the run.',
+      en: 'Stop all clients that write to the affected partitions. Check that the disk has free space and that the replica’s files exist and are readable. Then resume the run.',
       zh: '请停止写入，确认磁盘空间充足、副本文件存在且可读，然后继续执行。',
     },
   });
@@ -58,7 +58,7 @@ export const saveReplicas = hostAction<SaveReplicasArgs>({
       const isGone = `d=${quote(path)}; [ ! -e "$d" ] || exit 1; while [ ! -e "$d" ]; do d=$(dirname "$d"); done; [ -x "$d" ]`;
       if (!isKept && (await succeeds(ctx, isGone))) {
         ctx.log({
-          en: `${path} does not exist, so there is nothing to save.`,
+          en: `${path} does not exist, so there is nothing to back up.`,
           zh: `${path} 不存在，无需保存。`,
         });
         continue;

@@ -74,7 +74,7 @@ export const installUnit = hostAction<InstallUnitArgs>({
   needs: () => [{ root: true }],
   describe: ({ unit, content }) => ({
     commands: [
-      shell`# a node that Deck did not start keeps its user, environment and limits through ${settingsFiles(unit).dropIn}`,
+      shell`# if the node was started outside Deck, save its user, environment and limits in ${settingsFiles(unit).dropIn}`,
       'systemctl daemon-reload',
       shell`systemctl enable ${unit}`,
     ],

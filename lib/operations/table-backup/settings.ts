@@ -58,7 +58,7 @@ export const saveSettings: Action<SettingsArgs> = {
     });
     if (!content) {
       ctx.log({
-        en: 'This DolphinDB version cannot back up users and permissions. The restore point has only the tables.',
+        en: 'This DolphinDB version cannot back up users and permissions. The restore point contains only the tables.',
         zh: '该版本的服务器无法备份用户与权限，恢复点仅包含库表。',
       });
       return;

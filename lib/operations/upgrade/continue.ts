@@ -61,7 +61,7 @@ function awayFindings(installations: InstallationFacts[]): Finding[] {
       zh: `以下主机没有响应，无法规划剩余步骤：${names.join('、')}。`,
       seen: away.map(({ host, error }) => `${host}: ${error?.code} ${error?.text.en}`).join('\n'),
       remedy: {
-        en: 'Bring the hosts back online and try again. If a host is permanently lost, an administrator can close the upgrade without rollback. Closing changes nothing on the hosts.',
+        en: 'Bring the hosts back online and try again. If a host is permanently lost, an administrator can close the upgrade without rollback. This ends the upgrade in Deck and changes nothing on the hosts.',
         zh: '请恢复这些主机后重试。若主机已永久丢失，管理员可强制结束该升级。',
       },
     }),
@@ -74,7 +74,10 @@ function stopFinding(name: string, { method, replaced }: Rest): Finding {
   if (method === 'rolling')
     return note(
       { en: 'The upgrade continues one host at a time', zh: '与之前一样逐台主机执行' },
-      { en: 'Hosts that are already upgraded are not stopped again.', zh: '已完成的主机不会再次停止。' },
+      {
+        en: 'Deck does not stop the nodes on hosts that are already upgraded.',
+        zh: '已完成的主机不会再次停止。',
+      },
     );
   if (replaced)
     return note(
@@ -88,7 +91,7 @@ function stopFinding(name: string, { method, replaced }: Rest): Finding {
     name,
     { en: 'The whole cluster will be stopped', zh: '将停止整个集群' },
     {
-      en: 'Deck stops all running nodes again before the remaining steps.',
+      en: 'Deck stops all running nodes again before it runs the remaining upgrade steps.',
       zh: '执行剩余步骤前，会再次停止当前运行的所有节点。',
     },
   );

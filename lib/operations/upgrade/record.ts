@@ -58,7 +58,7 @@ export async function dataStateBefore(upgradeId: string): Promise<DataState> {
   const found = await db().upgrade.findUnique({ where: { id: upgradeId }, select: { dataBefore: true } });
   if (found?.dataBefore) return found.dataBefore as unknown as DataState;
   throw new AppError('NOT-FOUND', {
-    en: 'Deck cannot tell whether data was written since the upgrade, because it did not record the state of the databases before the upgrade.',
+    en: 'Deck has no record of the state of the databases before the upgrade. It therefore cannot tell whether data has been written since then.',
     zh: '没有升级前数据状态的记录。',
   });
 }

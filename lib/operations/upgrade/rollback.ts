@@ -46,11 +46,11 @@ const said = {
     zh: '自升级开始前以来有新数据写入。回退会丢失备份之后写入的数据。',
   },
   asked: {
-    en: 'Just before the nodes were stopped, the leader controller reported no writes since the upgrade. No node has been started since then.',
+    en: 'The leader controller reported no writes between the start of the upgrade and the shutdown of the nodes. No node has been started since then.',
     zh: '停止节点之前，leader 确认没有新数据写入；此后未启动过任何节点。',
   },
   unknown: {
-    en: 'The cluster is not responding, so Deck cannot ask whether data was written since the upgrade. Deck will first compare each host’s metadata with the backup. If the comparison shows any writes, the rollback stops without changing anything.',
+    en: 'The cluster is not responding, so Deck cannot ask it whether data was written since the upgrade. Instead, Deck will compare each host’s metadata with the pre-upgrade backup. If the comparison shows any writes, the rollback stops without changing anything.',
     zh: '当前无法向集群查询新数据。任务会先将各主机的元数据与备份比对，若有写入则停止且不做任何改动。',
   },
   'not-replaced': {
@@ -58,7 +58,7 @@ const said = {
     zh: '尚未替换任何程序：无需恢复，也不会丢失数据。仅以旧版本启动未运行的节点。',
   },
   'never-started': {
-    en: 'No node has been started on the new version. Before it rolls back, Deck checks that no data has been written since the pre-upgrade backup, if there is one.',
+    en: 'No node has been started on the new version. If there is a pre-upgrade backup, Deck first checks that no data has been written since that backup.',
     zh: 'Deck 尚未启动过新版本节点。改动之前会将主机现状与备份（如有）比对。',
   },
   kept: {
@@ -156,7 +156,7 @@ const mixes = (name: string) =>
     zh: '将混合不同时刻的元数据',
     accept: 'word',
     why: {
-      en: 'Each host was backed up at a different time, just before its own upgrade. Hosts that were not upgraded keep their current metadata. After the rollback, Raft logs and chunk metadata will therefore be inconsistent between hosts. If most controllers have older Raft logs, the others may lose their newer log records. Chunks written during the upgrade may be lost. Restore the metadata only if the old version cannot read the current metadata.',
+      en: 'Each host was backed up just before its own upgrade, so the backups are from different times. Hosts that were not upgraded keep their current metadata. After the rollback, Raft logs and chunk metadata will therefore be inconsistent between hosts. If most controllers have older Raft logs, the remaining controllers may lose their newer log records. Chunks written during the upgrade may be lost. Restore the metadata only if the old DolphinDB version cannot read the current metadata.',
       zh: '各主机的备份取自各自升级之前，尚未升级的主机则保留现状。控制节点的 Raft 日志与数据节点的 chunk 元数据因此并非同一时刻：持有较旧日志的多数节点可能使其他节点丢弃较新的条目，期间写入的 chunk 可能缺失。仅在旧版本无法读取当前元数据时使用。',
     },
     remedy: typeName(name),
@@ -174,7 +174,7 @@ function timeAway(awayMs: number | undefined): Finding {
         zh: '停止、恢复并重新启动集群期间无法读写，通常为数分钟。',
       };
   const why = {
-    en: 'Plugins, modules and scripts in the installation also return to their state before the upgrade. The newer files are moved to .deck/aside.',
+    en: 'The rollback also restores the plugins, modules and scripts from before the upgrade. Deck moves the files that it replaces to the .deck/aside directory.',
     zh: '安装目录中的插件、模块和脚本也将恢复到升级前的状态，较新的文件会移至 .deck/aside。',
   };
   return finding.info('ROLLBACK-AWAY', { ...message, why });

@@ -20,7 +20,7 @@ async function requirePrograms(
   const now = await programsOf(remote, at);
   if (recorded?.version === version && now === recorded.binarySha256) return;
   throw new AppError('UPGRADE-PROGRAMS', {
-    en: `The executable on ${address} does not match version ${version}.`,
+    en: `The DolphinDB executable on ${address} does not match version ${version}.`,
     zh: `${address} 上的可执行文件不是 ${version} 版本。`,
     seen: `recorded ${recorded?.version ?? 'nothing'} ${recorded?.binarySha256 ?? ''}, seen ${now ?? 'no file'}`,
   });

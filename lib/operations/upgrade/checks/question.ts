@@ -2,7 +2,7 @@ import type { Finding } from '@/lib/finding';
 import { finding } from '@/lib/make-finding';
 
 const unanswered = {
-  en: 'This upgrade check needs your confirmation. Run the checks again, then tick its checkbox.',
+  en: 'You have not confirmed this upgrade check. Run the checks again, then tick the box next to this check.',
   zh: '此项尚未确认，请重新检查。',
 };
 

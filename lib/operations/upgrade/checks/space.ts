@@ -30,7 +30,7 @@ export function neededBytes(
 }
 
 const otherLocation = {
-  en: 'Fix the backup directory, or choose another directory under Backups → “Schedule and location”.',
+  en: 'Make the backup directory writable, with enough free space. Or choose another directory under Backups → “Schedule and location”.',
   zh: '请在备份的“定时与位置”中另选目录，或处理该目录。',
 };
 
@@ -111,7 +111,7 @@ function largePrograms({ host, dir, programBytes = 0 }: InstallationFacts): Find
         zh: '停机时间会延长；复制超过 30 分钟则备份失败。',
       },
       remedy: {
-        en: 'Move your own files out of the installation’s server directory first.',
+        en: 'Before you upgrade, move any files that you added out of DolphinDB’s server directory.',
         zh: '请先将自己的文件移出该目录。',
       },
     }),
