@@ -93,7 +93,7 @@ function OnlineDialog({ parameter, value, stored, aliases, onKeep, onClose }: Pr
         <Notice kind={isStored ? 'info' : 'warning'}>
           {isStored
             ? t({
-                en: 'The config file has this value too, so a node restart will not undo it.',
+                en: 'This value is also saved in the config file, so it still applies after a node restarts.',
                 zh: '配置中已是该取值，节点重启后仍然有效。',
               })
             : t({

@@ -10,7 +10,7 @@ const byHost = {
   },
   cancel: { en: 'Cancel before the next host', zh: '在下一台主机前取消' },
   cancelling: { en: 'Cancelling before the next host', zh: '将在下一台主机前取消' },
-  finishes: { en: 'Deck finishes the current host first.', zh: '会先完成当前主机。' },
+  finishes: { en: 'Deck first finishes its work on the current host.', zh: '会先完成当前主机。' },
   safer: {
     en: 'Cancelling now leaves the work on the current host unfinished. It is safer to let Deck finish that work first:',
     zh: '正在处理的主机会停留在当前状态。更稳妥的做法是先让它完成：',
@@ -29,7 +29,7 @@ const byBatch: typeof byHost = {
   cancelling: { en: 'Cancelling after this batch', zh: '将在本批结束后取消' },
   finishes: { en: 'Deck finishes the current batch first.', zh: '会先完成当前批次。' },
   safer: {
-    en: 'If you cancel now, DolphinDB finishes the replica moves that it has started, but Deck does not verify the moved replicas. You can let this batch finish first:',
+    en: 'If you cancel now, DolphinDB finishes moving the replicas in progress, but Deck does not verify them. You can let this batch finish first:',
     zh: '立即取消时，DolphinDB 仍会完成已开始的迁移，但 Deck 不再核验。也可以先让本批完成：',
   },
 };

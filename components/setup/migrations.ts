@@ -48,7 +48,7 @@ function ofControllers({ spec, claims }: SetupView): Migration {
   return {
     title: { en: `Grow to ${count + 2} controllers`, zh: `扩展到 ${count + 2} 个控制节点` },
     about: {
-      en: 'With the added controllers, the cluster tolerates one more controller failure. The new controllers copy the cluster’s metadata from the existing controllers.',
+      en: 'With the added controllers, the cluster can survive the failure of one more controller than it can now. The new controllers copy the cluster’s metadata from the existing controllers.',
       zh: '扩展后可多容忍一个控制节点故障。新控制节点从现有控制节点同步元数据。',
     },
     counts: [2],
@@ -80,7 +80,7 @@ export function migrationsOf(view: SetupView): Migration[] {
       ...oneForOne,
       title: { en: 'Replace a lost server', zh: '替换已失效的服务器' },
       about: {
-        en: 'Deck recreates the lost server’s nodes on a new host under new aliases (node names) and restores replicas from the other data nodes. Settings specific to the old aliases are not carried over.',
+        en: 'Deck recreates the lost server’s nodes on a new host and gives them new names. Their replicas are restored from the other data nodes. Settings that refer to the old node names are not copied.',
         zh: '在新主机上以新别名重建其节点，并从其他数据节点补齐副本。针对原别名的单独配置不会沿用。',
       },
       nodeChange: ([to], from) => rebuilt(spec, from, to),

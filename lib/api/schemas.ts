@@ -28,10 +28,7 @@ export const Problem = named(
       ),
     text: Text,
     remedy: Text.optional(),
-    seen: z
-      .string()
-      .optional()
-      .describe('The details that Deck observed, and any further reasons for the error.'),
+    seen: z.string().optional().describe('Technical details of the error, including any additional causes.'),
     fields: z
       .record(z.string(), Text)
       .optional()
@@ -59,7 +56,7 @@ export const Finding = named(
       .enum(['read', 'word', 'answer'])
       .optional()
       .describe(
-        'Present if you must confirm this finding (check result) before the operation starts. `word` means that you must also send the confirmation word. `answer` means that you are confirming a fact that Deck cannot check.',
+        'Present if you must confirm this check result before the operation starts. With `read`, you confirm that you have read it. With `word`, you must also send the operation’s confirmation word. With `answer`, you confirm a fact that Deck cannot check.',
       ),
   }),
 );

@@ -35,7 +35,7 @@ const sentences = {
   'backup.verify': { en: 'Verify backup {backup} on {address}', zh: '校验 {address} 上的备份 {backup}' },
   'change.approve': { en: 'Approve “{title}”', zh: '批准“{title}”' },
   'change.blocked': {
-    en: '“{title}” was blocked when it was due to start',
+    en: '“{title}” was due to start, but an error prevented it',
     zh: '“{title}”到达开始时间后被阻止',
   },
   'change.expired': { en: 'The request for “{title}” expired', zh: '“{title}”的申请已过期' },
@@ -49,7 +49,7 @@ const sentences = {
   'change.started': { en: '“{title}” started as requested', zh: '“{title}”已按申请开始执行' },
   'change.unlock': { en: 'Unlock direct changes to {name}', zh: '解锁对 {name} 的直接变更' },
   'change.void': {
-    en: 'The request for “{title}” became void because the operation’s plan changed',
+    en: 'The request for “{title}” is no longer valid because the operation’s plan changed',
     zh: '“{title}”的申请因执行计划变化而失效',
   },
   'change.withdrawn': { en: 'Withdraw “{title}”', zh: '撤回“{title}”' },
@@ -87,7 +87,7 @@ const sentences = {
   'credential.create': { en: 'Add credential {name}', zh: '添加凭据 {name}' },
   'credential.delete': { en: 'Delete credential {name}', zh: '删除凭据 {name}' },
   'credential.tie': {
-    en: 'Change the allowed addresses of credential {name}',
+    en: 'Change the addresses that credential {name} may be used for',
     zh: '修改凭据 {name} 允许的地址',
   },
   'credential.update': { en: 'Change credential {name}', zh: '修改凭据 {name}' },
@@ -96,7 +96,7 @@ const sentences = {
   'group.delete': { en: 'Delete group {account}', zh: '删除用户组 {account}' },
   'group.members': { en: 'Change the members of group {account}', zh: '调整用户组 {account} 的成员' },
   'login.new-password': {
-    en: 'Give Deck the new password of {account} on {name}',
+    en: 'Save the new password of {account} on {name} in Deck',
     zh: '录入 {account} 在 {name} 上的新密码',
   },
   'login.retry': { en: 'Retry the login of {account} on {name}', zh: '重试 {account} 在 {name} 上的登录' },
@@ -176,7 +176,7 @@ const sentences = {
   'user.create': { en: 'Create user {name}', zh: '创建用户 {name}' },
   'user.create-first': { en: 'Create the first administrator, {name}', zh: '创建首个管理员 {name}' },
   'user.delete': { en: 'Delete user {name}', zh: '删除用户 {name}' },
-  'user.lose-access': { en: 'End the access of user {name}', zh: '终止用户 {name} 的访问权限' },
+  'user.lose-access': { en: 'Revoke the access of user {name}', zh: '终止用户 {name} 的访问权限' },
   'user.update': { en: 'Change user {name}', zh: '修改用户 {name}' },
   'work.close-session': { en: 'Close a session of {user} on {node}', zh: '关闭 {user} 在 {node} 上的会话' },
   'work.stop-job': { en: 'Stop job {job} of {user} on {node}', zh: '终止 {user} 在 {node} 上的作业 {job}' },

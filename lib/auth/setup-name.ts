@@ -19,7 +19,7 @@ export async function requireSafeName(): Promise<void> {
   const unsafe = names.find((host) => !isSafe(host));
   if (unsafe === undefined) return;
   throw new AppError('SETUP-NAME', {
-    en: `You cannot set up Deck at ${unsafe}, because Deck is not configured to use that host name.`,
+    en: `You cannot set up Deck through the host name ${unsafe}, because Deck is not configured to use that name.`,
     zh: `Deck 未配置使用主机名 ${unsafe}，不能通过该地址进行初始设置。`,
     remedy: {
       en: `Open Deck at the server’s IP address instead. Or restart Deck with DECK_URL set to the address in your browser, for example DECK_URL=http://${unsafe}.`,

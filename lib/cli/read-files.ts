@@ -66,12 +66,12 @@ async function walk(
   state: { found: string[]; entries: number },
 ): Promise<void> {
   if (depth > LIMITS.depth)
-    throw new UsageError(`${root}: directories are nested deeper than ${LIMITS.depth}`);
+    throw new UsageError(`${root}: directories are nested deeper than ${LIMITS.depth} levels`);
   const entries = await readdir(path.join(root, relative), { withFileTypes: true });
   state.entries += entries.length;
   if (state.entries > LIMITS.entries)
     throw new UsageError(
-      `${root}: more than ${LIMITS.entries} entries; name the directory that holds the config files`,
+      `${root}: more than ${LIMITS.entries} entries (files and directories). Specify the directory that contains the config files`,
     );
   const installed = entries.some(({ name }) => name === 'config' || name === 'clusterDemo');
   for (const entry of entries) {

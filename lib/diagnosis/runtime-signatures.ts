@@ -43,7 +43,7 @@ export const runtimeSignatures: Signature[] = [
     /HeartBeatSender exception/i,
     { en: 'The node could not send a heartbeat to the controller.', zh: '节点未能向控制节点发送心跳。' },
     {
-      en: 'Check the network between the hosts, unless the controller was restarting at the time.',
+      en: 'If the controller was restarting at the time, you can ignore this error. Otherwise, check the network between the hosts.',
       zh: '若当时控制节点并未重启，请检查主机之间的网络。',
     },
   ),

@@ -64,7 +64,10 @@ class PartReader {
   /** The current file is still worth showing when the others cannot be read. */
   private withoutRotated(error: unknown): LogHistory {
     const { en, zh } = toAppError(error).text;
-    this.note = { en: `Rotated files were not read: ${en}`, zh: `未能读取轮转后的文件：${zh}` };
+    this.note = {
+      en: `Deck could not read the older, rotated log files: ${en}`,
+      zh: `未能读取轮转后的文件：${zh}`,
+    };
     return this.alone();
   }
 

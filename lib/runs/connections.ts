@@ -74,7 +74,7 @@ export class RunConnections {
 
 function unknownHost(hostId: string): AppError {
   return new AppError('RUN-HOST', {
-    en: `The step needs host ${hostId}, which is not among the hosts planned for this run.`,
+    en: `This step needs host ${hostId}, but the run’s plan does not include that host.`,
     zh: `步骤需要主机 ${hostId}，但计划中没有该主机。`,
   });
 }

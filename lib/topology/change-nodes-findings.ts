@@ -130,7 +130,7 @@ function zoneFindings(spec: ClusterSpec, node: NodeSpec, zone: string | undefine
   if (zone !== undefined && zones.includes(zone)) return [];
   const list = zones.join(', ');
   const en = list
-    ? `${node.alias} needs one of the cluster's zones: ${list}`
+    ? `${node.alias} must be in one of the cluster's zones: ${list}`
     : 'This cluster does not use zones, so you cannot assign a zone to an individual node';
   const zh = list
     ? `${node.alias} 必须选择集群已有的 zone：${list}`

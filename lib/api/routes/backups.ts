@@ -13,7 +13,9 @@ const Backup = z.object({
   kind: z.string().describe('Why the backup was taken, such as manual, scheduled or upgrade.'),
   consistency: z
     .string()
-    .describe('`stopped` if the nodes were stopped during the backup, or `quiet` if they were running.'),
+    .describe(
+      '`stopped` if the nodes were stopped during the backup. `quiet` if the backup was taken while the nodes were running.',
+    ),
   version: z.string(),
   sizeBytes: z.number(),
   note: z.string(),

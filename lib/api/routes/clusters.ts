@@ -57,7 +57,9 @@ const Node = named(
     restartFor: z
       .number()
       .optional()
-      .describe('The number of the saved configuration revision that this node will load when it restarts.'),
+      .describe(
+        'Present if the node must restart to apply a configuration change. The value is the revision number of that change.',
+      ),
     figures: z
       .record(z.string(), z.unknown())
       .describe('Metrics, named as in DolphinDB’s getClusterPerf. Each is a number, a string or null.'),

@@ -10,7 +10,7 @@ const upgrade = '`upgradeId` is the id of an upgrade.';
 export const operationHelp: Record<string, [summary: string, input?: string]> = {
   deploy: [
     'Deploy a draft',
-    '`until` stops the deployment after the given step of the deployment wizard. `password` replaces DolphinDB’s default admin password.',
+    'Set `until` to a step of the deployment wizard to stop the deployment after that step. Set `password` to replace DolphinDB’s default admin password.',
   ],
   start: ['Start nodes', nodes],
   stop: ['Stop nodes', nodes],
@@ -26,7 +26,7 @@ export const operationHelp: Record<string, [summary: string, input?: string]> = 
   'restore-replicas': ['Recreate missing replicas'],
   'repair-replicas': [
     'Repair bad replicas',
-    '`chunkIds` lists the chunks to repair. If the replicas of a chunk have different row counts, `keep` names the node whose replica is treated as the correct one.',
+    '`chunkIds` lists the chunks to repair. If the replicas of a chunk have different row counts, set `keep` to the node that has the correct replica.',
   ],
   rebalance: [
     'Even out the data on the data nodes',
@@ -35,7 +35,7 @@ export const operationHelp: Record<string, [summary: string, input?: string]> = 
   licence: ['Replace the licence', '`licenceId` is an id from `/licences`.'],
   backup: [
     'Back up metadata and configuration',
-    'Set `mode` to `stop` to stop the cluster for the backup, to `stopped` if the cluster is already stopped, or to `running` to back up while it runs. Set `programs` to also back up the DolphinDB binaries.',
+    'Set `mode` to `stop` to have Deck stop the cluster for the backup. Use `stopped` if the cluster is already stopped, or `running` to back it up while it runs. Set `programs` to also back up the DolphinDB binaries.',
   ],
   'verify-backup': ['Verify a metadata backup', `${backup} \`how: "proof"\` makes a test restore.`],
   'delete-backup': ['Delete a metadata backup', backup],

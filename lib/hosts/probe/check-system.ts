@@ -147,7 +147,7 @@ function* checkRights({ root, refusal, user }: HostFacts): Iterable<Finding> {
     severity: root === 'wrong-password' || refusal ? 'warning' : 'info',
     ...(refusal ? { seen: refusal } : {}),
     why: {
-      en: 'Without root access, Deck may not see which processes use the ports, or all firewall rules and resource limits. Deck also cannot apply fixes that need root.',
+      en: 'Without root access, Deck may be unable to see which processes use the ports. It may also miss some firewall rules and resource limits, and it cannot apply fixes that need root.',
       zh: '端口属主、防火墙规则和系统限制只能部分看到，Deck 也无法执行需要 root 权限的修复。',
     },
     ...rightsAdvice(root, refusal, user.name),

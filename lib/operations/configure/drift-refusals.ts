@@ -19,7 +19,7 @@ function rowsElsewhere({ hosts }: ClusterSpec, documents: Documents): { host: st
 }
 
 const removeOrAdd = {
-  en: 'If Deck was interrupted while adding or removing these nodes, resume or revert that change in Nodes Setup. If another tool added the nodes, remove them with that tool. To keep the nodes instead, stop them, then add their host in Nodes Setup with the same node aliases and ports.',
+  en: 'If Deck was interrupted while adding or removing these nodes, resume or revert that change in Nodes Setup. If another tool added the nodes, remove them with that tool. If you want to keep the nodes, stop them and add their host in Nodes Setup. Use the same node aliases and ports.',
   zh: '若是 Deck 中的节点变更中断所致，请在“节点管理”中继续或撤回该变更；否则请在添加这些节点的地方将其从列表中移除；或停止这些节点，再在“节点管理”中添加该主机，并使用相同的别名和端口。',
 };
 
@@ -57,7 +57,7 @@ export function restoreRefusal(
   if (parseNodes(now).rows.length === 0 || !otherNodes(wanted, now)) return undefined;
   const elsewhere = rowsElsewhere(spec, present);
   return new AppError('CONFIG-DRIFT-NODES', {
-    en: 'The cluster’s node list differs from the list stored in Deck. Restoring the stored list would add or remove nodes without checking their processes, replicas and agents.',
+    en: 'The cluster’s node list differs from the list stored in Deck. Deck will not restore the stored list, because that would add or remove nodes without any safety checks.',
     zh: '集群节点列表与 Deck 保存的节点不同。直接写回会在不检查进程、副本和代理节点的情况下增减节点。',
     remedy:
       elsewhere.length > 0
@@ -86,7 +86,7 @@ export function adoptRefusal(spec: ClusterSpec, stored: Documents, after: Docume
     });
   const hosts = [...new Set(elsewhere.map(({ host }) => host))];
   return new AppError('CONFIG-DRIFT-HOST', {
-    en: `The node list names hosts that you have not added to this cluster in Deck: ${hosts.join(', ')}. Deck cannot adopt the list, because it could not monitor or remove the nodes on those hosts.`,
+    en: `The node list includes hosts that you have not added to this cluster in Deck: ${hosts.join(', ')}. Deck cannot adopt the list, because it would be unable to monitor or remove the nodes on those hosts.`,
     zh: `列表中有节点位于 ${hosts.join('、')}，Deck 中该集群没有此主机。采纳后将无法监控或移除这些节点。`,
     seen: elsewhere.map(({ raw }) => raw).join('\n'),
     remedy: removeOrAdd,

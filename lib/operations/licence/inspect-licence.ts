@@ -51,7 +51,7 @@ function compare({ node, terms, online }: InspectLicenceArgs, found: LoadedLicen
   if (!sameTerms(found, terms))
     throw refused(
       {
-        en: `${node.alias} and Deck read different licence terms from the new licence file.`,
+        en: `${node.alias} reads the new licence file differently from Deck: the licence terms do not match.`,
         zh: `${node.alias} 读到的授权内容与预期不同。`,
       },
       seen,

@@ -27,7 +27,7 @@ export async function installPreflight(ctx: PreflightContext, { node, unit }: Un
   if (!other) return [];
   return [
     finding.warning('SERVICES-OTHER-LAUNCHER', {
-      en: `${other} already starts ${node.alias} on ${node.address}. Once the new service is installed, both that service and ${other} would start the node at boot.`,
+      en: `${other} already starts ${node.alias} on ${node.address}. After Deck installs a systemd service, both that service and ${other} would start the node at boot.`,
       zh: `${node.address} 上的 ${node.alias} 已由 ${other} 启动。安装服务后，开机时两者都会启动该节点。`,
       ...about(node),
       remedy: {

@@ -82,7 +82,7 @@ export class DatabaseCopy {
       state.final = { takenAt, lockMs, whole, tables, chunks: expectedChunks(before, after) };
       await writeWorkState(ctx, args, state);
       ctx.log({
-        en: `The last step of the backup copy blocked writes for no longer than ${formatDuration(lockMs)}.`,
+        en: `Writes were blocked for at most ${formatDuration(lockMs)} while the backup finished copying data.`,
         zh: `最后一次调用阻塞写入不超过 ${formatDuration(lockMs)}。`,
       });
       return;

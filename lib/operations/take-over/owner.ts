@@ -38,7 +38,7 @@ function readMarker(text: string | undefined): Marker['cluster'][] {
 function replaces(names: string[]): Finding {
   const name = [...new Set(names)].join(', ');
   return finding.warning('TAKE-DECK', {
-    en: `A Deck installation has managed this cluster under the name ${name}. I confirm that it no longer does, and that this installation should take over.`,
+    en: `A Deck installation has managed this cluster under the name ${name}. I confirm that it no longer manages the cluster, and I want the Deck I am using now to take over.`,
     zh: `该集群曾由某个 Deck 以名称 ${name} 管理。我确认该 Deck 已不再管理此集群，现由本 Deck 接替。`,
     accept: 'answer',
   });
@@ -72,11 +72,11 @@ function heldServices({ installations }: FoundCluster): Finding[] {
     const path = holdPath(ownDirectory(at));
     if (host.files[path] === undefined) return [];
     const message = {
-      en: `An upgrade or restore started by another Deck installation was interrupted on ${host.name}. That operation blocked the host’s systemd services from starting nodes, and the block is still in place.`,
+      en: `Another Deck installation started an upgrade or restore on ${host.name} and did not finish it. The host’s systemd services are still blocked from starting nodes.`,
       zh: `其他 Deck 在 ${host.name} 上的升级或恢复被中断，系统服务无法启动节点。`,
     };
     const remedy = {
-      en: `Check that all hosts have the same version of the binaries, then unblock the systemd services with: rm ${path}`,
+      en: `Check that all hosts have the same version of the DolphinDB binaries. Then run this command to let systemd start the nodes again: rm ${path}`,
       zh: `请先确认各主机的程序版本一致，然后执行：rm ${path}`,
     };
     return [finding.error('TAKE-HELD', { ...message, host: host.address, remedy })];

@@ -55,7 +55,7 @@ function mixed({ installations }: FoundCluster): Finding[] {
     const shared = others.filter(({ apart }) => here.some((at) => at.apart === apart));
     if (shared.length + strange.length === 0) return [];
     const message = {
-      en: `Containers of several clusters on ${host.name} use the same paths.`,
+      en: `Containers on ${host.name} belong to different clusters but use the same paths.`,
       zh: `${host.name} 上多个集群的容器使用相同的路径。`,
     };
     const remedy = {
@@ -74,7 +74,7 @@ function oneAddress({ installations }: FoundCluster): Finding[] {
     const spare = spareSites(host).map(({ alias }) => alias);
     return [
       finding.info('TAKE-AGENTS', {
-        en: `After Deck takes over the cluster, all nodes on ${host.name} will share one address and need only one agent. Deck will keep the agent ${agent} and remove ${spare.join(', ')}. The host can still hold several replicas of the same partition.`,
+        en: `After Deck takes over the cluster, all nodes on ${host.name} will share one address and need only one agent. Deck will keep the agent ${agent} and remove ${spare.join(', ')}. As now, several replicas of a partition may be stored on this one host.`,
         zh: `${host.name} 上的节点将共用一个地址：由 ${agent} 启动全部节点，${spare.join('、')} 将移除。分区的多个副本可位于同一服务器（与现状相同）。`,
         host: host.address,
       }),
@@ -91,7 +91,7 @@ function amongPrograms({ spec, documents }: FoundCluster, { host, at }: NamedIns
   );
   return locations.map((location) => {
     const message = {
-      en: `cluster.cfg makes data nodes write to ${location}. Deck cannot copy data from there to new containers. The path is not on a Docker volume, and it also holds the image’s binaries.`,
+      en: `cluster.cfg makes data nodes write to ${location}. Deck cannot copy this directory to new containers, because it contains the image’s binaries and is not on a Docker volume.`,
       zh: `cluster.cfg 让数据节点写入 ${location}，该路径包含镜像内的程序，且不在任何卷上。`,
     };
     const remedy = {
@@ -116,11 +116,11 @@ function remade(apart: NamedInstallation[]): Finding[] {
       accept: 'read',
       seen: locations.join('\n'),
       why: {
-        en: 'Recreating the containers also fixes the problems listed below with a code that starts with V-CMP.',
+        en: 'Recreating the containers also fixes the problems below whose codes start with V-CMP.',
         zh: '下方以 V-CMP 标识的问题会随原容器一并消除。',
       },
       remedy: {
-        en: 'Deck keeps the stopped old containers and their files, so you can go back to those containers later.',
+        en: 'Deck stops the old containers but does not delete them or their files, so you can switch back later.',
         zh: '原容器及其文件保持原样（已停止），可用于回退。',
       },
     }),

@@ -12,7 +12,7 @@ function online({ nodes, leader, stranger }: UpgradeFacts): Finding[] {
   if (!leader)
     return [
       finding.error('V-UPG-03', {
-        en: 'Deck cannot query the cluster because it has no leader controller',
+        en: 'Deck cannot query the cluster because the cluster has no leader controller',
         zh: '当前没有 leader，无法查询集群',
         remedy: { en: 'Start the cluster first.', zh: '请先启动集群。' },
       }),
@@ -102,7 +102,7 @@ function restarts({ restartInterval }: UpgradeFacts): Finding[] {
   if (!restartInterval) return [];
   return [
     finding.info('V-OPS-03', {
-      en: `The leader controller normally restarts stopped nodes after ${restartInterval} s. Deck also stops the controllers, so no node is restarted automatically during the upgrade`,
+      en: `The leader controller normally restarts stopped nodes after ${restartInterval} s. This will not happen during the upgrade, because Deck stops the controllers too`,
       zh: `leader 会在 ${restartInterval} 秒后重新拉起节点；升级期间 Deck 会一并停止控制节点`,
     }),
   ];
