@@ -129,7 +129,9 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
     await bringBack(page, id, 2);
     const back = panel(page, 'Revert the nodes to revision 2');
     await expect(back.getByText('datanode4, computenode4')).toBeVisible();
-    await expect(page.getByText('Any data that datanode4 left on disk before being removed')).toBeVisible();
+    await expect(
+      page.getByText('When you add datanode4 back to the cluster, any data still on disk'),
+    ).toBeVisible();
     await apply(page);
     await until('the controller sees both online again', async () => {
       const now = await states();

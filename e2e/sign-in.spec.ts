@@ -141,7 +141,7 @@ test('users sign in through LDAP, OpenID Connect and a second factor, and lose a
     await directory.delete(person);
     await other.waitForURL('**/sign-in?*');
     await page.goto('/audit');
-    await expect(page.getByText('End the access of user 张三')).toBeVisible();
+    await expect(page.getByText('Revoke the access of user 张三')).toBeVisible();
     for (const secret of [directory.bindPassword, provider.clientSecret, zhang.password])
       expect(deck.log()).not.toContain(secret);
   });

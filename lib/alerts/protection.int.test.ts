@@ -103,7 +103,7 @@ test('a failed backup is reported once, until a backup succeeds or the policy is
     await db().backupPolicy.update({ where: { id }, data: { lastRunId: await run(status) } });
     return alertsAfter();
   };
-  const failed = ['The last backup of policy nightly failed.'];
+  const failed = ['The last backup run by the backup policy nightly failed.'];
   expect(await last('failed')).toEqual(failed);
   expect(await last('cancelled')).toEqual(failed);
   expect(await last('succeeded')).toEqual([]);
@@ -120,7 +120,7 @@ test('drills alert when they fail or are overdue, until one passes', async () =>
     });
   await drill('failed');
   expect(await alertsAfter(14 * 24)).toEqual([
-    'The last restore drill of policy nightly failed.',
+    'The last restore drill (test restore) for the backup policy nightly failed.',
     'The scheduled restore drill is overdue for dfs://a, dfs://b.',
   ]);
   await drill('passed');

@@ -96,7 +96,11 @@ test.each(['gbk', 'utf-16', 'utf-8'])('render keeps the Chinese values of a spec
 });
 
 test.each([
-  ['undecodable bytes', Buffer.from('{\n"hosts": "\xff"}', 'latin1'), 'spec.json:2: the encoding is not'],
+  [
+    'undecodable bytes',
+    Buffer.from('{\n"hosts": "\xff"}', 'latin1'),
+    'spec.json:2: this line has unreadable characters',
+  ],
   ['a full-width comma', '{\n"ha": true，\n"hosts": []}', 'spec.json:2: not JSON: it has the full-width'],
   ['a mistyped address', spec.replaceAll('10.7.0.4', '10.7.300.4'), '10.7.300.4 (300 is greater than 255)'],
 ])('render rejects a spec with %s', async (_, content, message) => {

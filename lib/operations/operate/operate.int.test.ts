@@ -133,7 +133,7 @@ describe('refused with its reason', () => {
     const { findings, plan } = await decided(request);
     const [refusal] = findings;
     expect(refusal).toMatchObject({ rule: 'OPERATE-LAST-REPLICA', accept: 'word' });
-    expect(refusal?.message.en).toMatch(/^6 chunks are online only on/);
+    expect(refusal?.message.en).toMatch(/^6 chunks have no online replica except on/);
     expect(plan.stages[0]?.steps[0]?.args).toMatchObject({ confirmed: true });
   });
 });

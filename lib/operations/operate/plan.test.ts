@@ -183,7 +183,7 @@ describe('notices', () => {
   test('say that the leader would start a stopped node again, and after how long', () => {
     const facts = { restart: { seconds: 60, level: 'OFFLINE' as const } };
     expect(notices(plan({ operation: 'stop', aliases: ['datanode1'] }, facts))).toContain(
-      'restarts a stopped node after 60 s',
+      'restarts any stopped node after 60 s',
     );
     const crash = { restart: { seconds: 60, level: 'CRASH' as const } };
     expect(notices(plan({ operation: 'stop', aliases: ['datanode1'] }, crash))).toContain('stays stopped');
