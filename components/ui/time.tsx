@@ -1,6 +1,7 @@
 'use client';
 
 import { useSyncExternalStore } from 'react';
+import { dateFormat } from '@/lib/format/date-format';
 import { formatTime } from '@/lib/format/units';
 import { ago, moment } from '@/lib/format/when';
 import { useLocale, useT, useZone } from '@/lib/i18n/client';
@@ -15,10 +16,10 @@ function everyNow(refresh: () => void): () => void {
 
 /** `21/12/2026, 06:35:53 GMT+8` */
 function withZone(date: Date, locale: Locale, timeZone: string): string {
-  const tag = locale === 'zh' ? 'zh-CN' : 'en-GB';
-  const named = new Intl.DateTimeFormat(tag, { timeZone, timeZoneName: 'short' }).formatToParts(date);
-  const name = named.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone;
-  return `${date.toLocaleString(tag, { hour12: false, timeZone })} ${name}`;
+  const name = dateFormat(locale, { timeZone, timeZoneName: 'short' })
+    .formatToParts(date)
+    .find(({ type }) => type === 'timeZoneName');
+  return `${formatTime(date, locale, timeZone)} ${name?.value ?? timeZone}`;
 }
 
 /** A moment by the reader's clock: how long ago, with time and zone on hover, or these themselves where it is `exact`. */

@@ -1,4 +1,5 @@
 import type { Locale } from '@/lib/text';
+import { DATE_AND_TIME, formatDate } from './date-format';
 
 const units = ['B', 'KB', 'MB', 'GB', 'TB', 'PB'];
 
@@ -25,9 +26,8 @@ export function formatDuration(ms: number): string {
 
 /** Formats an ISO time in the reader's language and zone, to the second; without a zone in that of this process, which is named. */
 export function formatTime(iso: string | Date, locale: Locale, timeZone?: string): string {
-  const tag = locale === 'zh' ? 'zh-CN' : 'en-GB';
-  return new Date(iso).toLocaleString(tag, {
-    hour12: false,
+  return formatDate(new Date(iso), locale, {
+    ...DATE_AND_TIME,
     ...(timeZone ? { timeZone } : { timeZoneName: 'short' }),
   });
 }

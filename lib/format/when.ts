@@ -1,4 +1,5 @@
 import type { Locale, Text } from '@/lib/text';
+import { DATE_AND_TIME, formatDate, TIME_OF_DAY } from './date-format';
 
 const minute = 60;
 const hour = 60 * minute;
@@ -28,9 +29,6 @@ function largest(seconds: number): { n: number; en: string; zh: string } {
 
 /** A moment in ms since 1970: the time of day when it is less than a day old, else date and time, in a zone such as `Asia/Shanghai`. */
 export function moment(at: number, now: number, locale: Locale, timeZone: string): string {
-  const date = new Date(at);
-  const tag = locale === 'zh' ? 'zh-CN' : 'en-GB';
-  const options = { hour12: false, timeZone };
   const recent = Math.abs(now - at) < day * 1000;
-  return recent ? date.toLocaleTimeString(tag, options) : date.toLocaleString(tag, options);
+  return formatDate(new Date(at), locale, { ...(recent ? TIME_OF_DAY : DATE_AND_TIME), timeZone });
 }
