@@ -1,5 +1,5 @@
 import 'server-only';
-import { setImmediate } from 'node:timers/promises';
+import { setImmediate, setTimeout } from 'node:timers/promises';
 import { db } from '@/lib/db/client';
 import { insertSamples } from '@/lib/db/insert-samples';
 import type { NodeMetric } from '@/lib/dolphindb/perf-columns';
@@ -9,7 +9,7 @@ import { statusSettings } from '@/lib/settings/status';
 import { singleton } from '@/lib/singleton';
 import { wholeOf } from './cluster-totals';
 import { onHub } from './hub';
-import { MinuteMeans, type NodeMean } from './minute-means';
+import { MinuteMeans } from './minute-means';
 import { RECENT_S, RecentFigures } from './recent';
 import { meanOf, type Sample, type Series, seriesOf } from './series';
 
@@ -18,6 +18,10 @@ const COARSE_S = 600;
 /** Naming both lets queries use the indexes. */
 const RESOLUTIONS = { in: [MINUTE_S, COARSE_S] };
 const NODES_AT_ONCE = 200;
+/** From this many clusters on, the writes are spread over up to `SPREAD_MS`. */
+const PAUSE_FROM = 8;
+const PAUSE_MS = 200;
+const SPREAD_MS = 20_000;
 const MOST_POINTS = 400;
 /** Slots that are thinned out in one go, so that the database is not held for long after a standstill. */
 const MOST_SLOTS = 288;
@@ -27,21 +31,26 @@ const memory = () =>
 
 const nowS = () => Date.now() / 1000;
 
-/** Works cluster by cluster, so that requests are served in between. */
-async function store(means: NodeMean[]): Promise<void> {
-  for (const [clusterId, own] of groupBy(means, (mean) => mean.clusterId)) {
-    const rows = own.map((mean) => ({ ...mean, resolutionS: MINUTE_S }));
-    await db().$transaction(async (tx) => {
-      if ((await tx.cluster.count({ where: { id: clusterId } })) === 0) return;
-      await insertSamples(tx, rows);
-    });
-    await setImmediate();
+/** Works cluster by cluster with pauses, so that a fleet's writes do not delay pages and polls. */
+async function inTurn<T>(clusters: T[], work: (cluster: T) => Promise<void>): Promise<void> {
+  for (const cluster of clusters) {
+    await work(cluster);
+    await (clusters.length >= PAUSE_FROM
+      ? setTimeout(Math.min(PAUSE_MS, SPREAD_MS / clusters.length))
+      : setImmediate());
   }
 }
 
 /** Stores the means of every minute that is over. */
 export async function keepMinutes(): Promise<void> {
-  await store(memory().means.take(nowS()));
+  const { means } = memory();
+  await inTurn(means.clusterIds(), async (clusterId) => {
+    const rows = means.take(clusterId, nowS()).map((mean) => ({ ...mean, resolutionS: MINUTE_S }));
+    if (rows.length === 0) return;
+    await db().$transaction(async (tx) => {
+      if ((await tx.cluster.count({ where: { id: clusterId } })) > 0) await insertSamples(tx, rows);
+    });
+  });
 }
 
 /** Replaces the means per minute of one ten-minute slot by one mean, for some nodes of a cluster. */
@@ -69,10 +78,31 @@ async function thinSlot(at: number): Promise<void> {
     where: { resolutionS: MINUTE_S, at },
     select: { clusterId: true, alias: true },
   });
-  for (const [clusterId, own] of groupBy(nodes, (node) => node.clusterId))
+  await inTurn([...groupBy(nodes, (node) => node.clusterId)], async ([clusterId, own]) => {
     for (let from = 0; from < own.length; from += NODES_AT_ONCE) {
       const aliases = own.slice(from, from + NODES_AT_ONCE).map(({ alias }) => alias);
       await thinNodes(clusterId, aliases, Math.floor(at / COARSE_S) * COARSE_S);
+      await setImmediate();
+    }
+  });
+}
+
+const firstBefore = (resolutionS: number, lt: number) =>
+  db().nodeSample.findFirst({
+    where: { resolutionS, at: { lt } },
+    orderBy: { at: 'asc' },
+    select: { at: true },
+  });
+
+/** Deletes one point in time after the other. After a long stop, a single statement would block a fleet's Deck for minutes. */
+async function deleteBefore(oldest: number): Promise<void> {
+  for (const resolutionS of RESOLUTIONS.in)
+    for (
+      let first = await firstBefore(resolutionS, oldest);
+      first;
+      first = await firstBefore(resolutionS, oldest)
+    ) {
+      await db().nodeSample.deleteMany({ where: { resolutionS, at: first.at } });
       await setImmediate();
     }
 }
@@ -82,13 +112,9 @@ export async function thinHistory(now = nowS()): Promise<void> {
   const { minutesH, historyD } = statusSettings();
   const cutoff = Math.floor((now - minutesH * 3600) / COARSE_S) * COARSE_S;
   const oldest = Math.floor(now - historyD * 86_400);
-  await db().nodeSample.deleteMany({ where: { resolutionS: RESOLUTIONS, at: { lt: oldest } } });
+  await deleteBefore(oldest);
   for (let slot = 0; slot < MOST_SLOTS; slot++) {
-    const first = await db().nodeSample.findFirst({
-      where: { resolutionS: MINUTE_S, at: { lt: cutoff } },
-      orderBy: { at: 'asc' },
-      select: { at: true },
-    });
+    const first = await firstBefore(MINUTE_S, cutoff);
     if (!first) return;
     await thinSlot(first.at);
   }
@@ -109,9 +135,14 @@ export function startHistory(): () => void {
     means.add(clusterId, all, at / 1000);
   });
   let minutes = 0;
+  let isThinning = false;
   const turn = async () => {
     await keepMinutes();
-    if (minutes++ % 10 === 0) await thinHistory();
+    if (minutes++ % 10 !== 0 || isThinning) return;
+    isThinning = true;
+    await thinHistory().finally(() => {
+      isThinning = false;
+    });
   };
   const timer = setInterval(
     () => void turn().catch((err: unknown) => logger().error({ err }, 'saving metrics failed')),

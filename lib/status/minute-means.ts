@@ -1,5 +1,6 @@
 import { metricNames } from '@/lib/dolphindb/perf-columns';
 import type { Sample } from './series';
+import { significant } from './significant';
 import type { NodeStatus } from './types';
 
 const MINUTE_S = 60;
@@ -14,7 +15,6 @@ export interface NodeMean extends Sample {
 }
 
 interface Sums {
-  clusterId: string;
   alias: string;
   at: number;
   sums: Float64Array;
@@ -23,13 +23,20 @@ interface Sums {
 
 /** Accumulates polled metrics into one mean per completed minute. */
 export class MinuteMeans {
-  private readonly open = new Map<string, Sums>();
+  private readonly open = new Map<string, Map<string, Sums>>();
+
+  /** Returns the clusters that have sums. */
+  clusterIds(): string[] {
+    return [...this.open.keys()];
+  }
 
   /** Adds one poll's metrics. `at` is in epoch seconds. */
   add(clusterId: string, nodes: Pick<NodeStatus, 'alias' | 'figures'>[], at: number): void {
     const minute = Math.floor(at / MINUTE_S) * MINUTE_S;
+    const own = this.open.get(clusterId) ?? new Map<string, Sums>();
+    this.open.set(clusterId, own);
     for (const { alias, figures } of nodes) {
-      const sums = this.sumsOf(clusterId, alias, minute);
+      const sums = sumsOf(own, alias, minute);
       kept.forEach((name, column) => {
         const figure = figures[name];
         if (figure === null || figure === undefined) return;
@@ -39,31 +46,33 @@ export class MinuteMeans {
     }
   }
 
-  /** Returns the means of the minutes that ended before `now` (seconds since 1970) and forgets them; nodes of which nothing was known are left out. */
-  take(now: number): NodeMean[] {
+  /** Returns a cluster's means of the minutes that ended before `now` (seconds since 1970) and forgets them; nodes of which nothing was known are left out. */
+  take(clusterId: string, now: number): NodeMean[] {
     const means: NodeMean[] = [];
-    for (const [key, sums] of this.open) {
+    const own = this.open.get(clusterId) ?? new Map<string, Sums>();
+    for (const [key, sums] of own) {
       if (sums.at + MINUTE_S > now) continue;
-      this.open.delete(key);
+      own.delete(key);
       const figures = Object.fromEntries(
         kept.flatMap((name, column) => {
           const count = sums.counts[column] ?? 0;
-          return count > 0 ? [[name, Number(((sums.sums[column] ?? 0) / count).toPrecision(DIGITS))]] : [];
+          return count > 0 ? [[name, significant((sums.sums[column] ?? 0) / count, DIGITS)]] : [];
         }),
       );
-      const { clusterId, alias, at } = sums;
+      const { alias, at } = sums;
       if (Object.keys(figures).length > 0) means.push({ clusterId, alias, at, figures });
     }
+    if (own.size === 0) this.open.delete(clusterId);
     return means;
   }
+}
 
-  private sumsOf(clusterId: string, alias: string, at: number): Sums {
-    const key = `${clusterId}\n${alias}\n${at}`;
-    const known = this.open.get(key);
-    if (known) return known;
-    const sums = new Float64Array(kept.length);
-    const made = { clusterId, alias, at, sums, counts: new Uint32Array(kept.length) };
-    this.open.set(key, made);
-    return made;
-  }
+function sumsOf(own: Map<string, Sums>, alias: string, at: number): Sums {
+  const key = `${alias}\n${at}`;
+  const known = own.get(key);
+  if (known) return known;
+  const sums = new Float64Array(kept.length);
+  const made = { alias, at, sums, counts: new Uint32Array(kept.length) };
+  own.set(key, made);
+  return made;
 }

@@ -97,16 +97,16 @@ describe('means per minute', () => {
     means.add('c', [node('a', { cpuUsage: 10, memoryUsed: '9007199254740993', maxConnections: 64 })], 60);
     means.add('c', [node('a', { cpuUsage: 20, memoryUsed: null })], 119);
     means.add('c', [node('a', { cpuUsage: 99 })], 120);
-    expect(means.take(119)).toEqual([]);
-    expect(means.take(121)).toEqual([
+    expect(means.take('c', 119)).toEqual([]);
+    expect(means.take('c', 121)).toEqual([
       { clusterId: 'c', alias: 'a', at: 60, figures: { cpuUsage: 15, memoryUsed: 9.007e15 } },
     ]);
-    expect(means.take(121)).toEqual([]);
+    expect(means.take('c', 121)).toEqual([]);
   });
 
   it('leave out nodes of which nothing was known', () => {
     const means = new MinuteMeans();
     means.add('c', [node('a', { cpuUsage: null })], 0);
-    expect(means.take(100)).toEqual([]);
+    expect(means.take('c', 100)).toEqual([]);
   });
 });

@@ -1,4 +1,5 @@
 import { metricNames, type NodeMetric } from '@/lib/dolphindb/perf-columns';
+import { significant } from './significant';
 import type { ClusterGlance, ClusterStatus, Figure, NodeStatus } from './types';
 
 export { metricNames };
@@ -104,7 +105,7 @@ const counts = new Set<NodeMetric>([
 /** Returns a figure as it travels for a row off screen: counts exactly, everything else with three significant digits, as a number. */
 export function quantise(metric: NodeMetric, figure: Figure): Figure {
   if (figure === null || counts.has(metric)) return figure;
-  return Number(Number(figure).toPrecision(DIGITS));
+  return significant(Number(figure), DIGITS);
 }
 
 /** Returns a row's metrics, by DolphinDB's column names. */

@@ -1,0 +1,8 @@
+/** Rounds to a number of significant digits. Several times as fast as `toPrecision`, and it runs for every metric of every node. */
+export function significant(value: number, digits: number): number {
+  const shift = digits - 1 - Math.floor(Math.log10(Math.abs(value)));
+  // Larger powers of ten are not exact.
+  if (!(Math.abs(shift) <= 22)) return Number(value.toPrecision(digits));
+  const scale = 10 ** Math.abs(shift);
+  return shift < 0 ? Math.round(value / scale) * scale : Math.round(value * scale) / scale;
+}
