@@ -27,6 +27,8 @@ async function cookieFor(): Promise<string> {
 
 /** Starts the built server on the data directory, as `npm start` would serve it. */
 export async function benchDeck(dataDir: string): Promise<Deck & { cookie: string }> {
-  const deck = await startDeck({ dataDir, env: { DECK_DATABASE_URL: process.env.DECK_DATABASE_URL ?? '' } });
+  // The daily backup would start a minute into the measurement.
+  const { DECK_DATABASE_URL = '', DECK_BACKUP_KEEP = '0' } = process.env;
+  const deck = await startDeck({ dataDir, env: { DECK_DATABASE_URL, DECK_BACKUP_KEEP } });
   return Object.assign(deck, { cookie: await cookieFor() });
 }

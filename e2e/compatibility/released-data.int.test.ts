@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { verifyPassword } from 'better-auth/crypto';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { openSecrets } from '@/lib/alerts/channel-secrets';
 import { listUsers } from '@/lib/auth/update-user';
 import { consoleAccount } from '@/lib/clusters/console-account';
@@ -121,9 +121,10 @@ describe.each(cases)('the data directory of %s on %s', (commit, database) => {
       revision: expect.stringContaining('s3SecretAccessKey=Fixture-s3-secret'),
     });
     await writeBackup(dir, `${dir}/all.zip`);
+    // Reading the file in this process would release SQLite's locks on it.
     const stored =
       database === 'SQLite'
-        ? readFileSync(`${dir}/deck.db`)
+        ? execFileSync('cat', [`${dir}/deck.db`], { maxBuffer: 1e8 })
         : execFileSync('unzip', ['-p', `${dir}/all.zip`, 'deck.db'], { maxBuffer: 1e8 });
     expect(stored.toString('latin1')).not.toContain('Fixture-s3-secret');
   });
@@ -151,6 +152,13 @@ describe.each(cases)('the data directory of %s on %s', (commit, database) => {
       for (const hour of ['03', '23']) await backUpWhenDue(new Date(`2030-01-0${day}T${hour}:00:00Z`));
     expect(dailyBackupState().failure).toBeUndefined();
     expect(daily()).toEqual([2, 3, 4, 5, 6, 7, 8].map((day) => `deck-daily-2030010${day}T030000Z.zip`));
+  });
+
+  test('reports why its daily backup failed', async () => {
+    vi.stubEnv('DECK_BACKUP_DIR', path.join(dir, 'key', 'backups'));
+    await backUpWhenDue();
+    vi.stubEnv('DECK_BACKUP_DIR', undefined);
+    expect(dailyBackupState().failure).toMatch(/^ENOTDIR.*backups'$/);
   });
 
   test('has the same secrets after the key is rotated', async () => {

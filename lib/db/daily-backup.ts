@@ -1,9 +1,11 @@
 import 'server-only';
+import { execFile } from 'node:child_process';
+import path from 'node:path';
 import { dataPath } from '@/lib/env';
 import { logger } from '@/lib/logger';
 import { onShutdown } from '@/lib/shutdown';
 import { singleton } from '@/lib/singleton';
-import { backupsToKeep, listBackups, writeAutomaticBackup } from '@/prisma/engine/backup.mjs';
+import { backupsToKeep, listBackups } from '@/prisma/engine/backup.mjs';
 import { db } from './client';
 
 const DAY_MS = 86_400_000;
@@ -20,6 +22,19 @@ export interface DailyBackupState {
 /** Returns how the daily backup of Deck's own data stands. */
 export const dailyBackupState = (): DailyBackupState => singleton('daily-backup', () => ({}));
 
+/** Returns the path of the new backup. */
+function runBackup(now: Date): Promise<string> {
+  const script = path.join(/* turbopackIgnore: true */ process.cwd(), 'prisma/engine/daily-backup.mjs');
+  return new Promise((resolve, reject) => {
+    execFile(
+      process.execPath,
+      [script, dataPath(), now.toISOString()],
+      { timeout: DAY_MS / 2 },
+      (error, output) => (error ? reject(new Error(output.trim() || error.message)) : resolve(output.trim())),
+    );
+  });
+}
+
 /** Backs Deck up when the newest daily backup is a day old. A failure is logged and shown, never thrown. */
 export async function backUpWhenDue(now = new Date()): Promise<void> {
   const state = dailyBackupState();
@@ -28,7 +43,7 @@ export async function backUpWhenDue(now = new Date()): Promise<void> {
     state.lastAt = listBackups(dataPath(), 'daily').find(({ at }) => at <= now)?.at;
     const isDue = !state.lastAt || now.getTime() - state.lastAt.getTime() >= DAY_MS;
     if (isDue && (await db().user.count()) > 0) {
-      logger().info({ file: await writeAutomaticBackup(dataPath(), 'daily', now) }, 'Deck backed itself up');
+      logger().info({ file: await runBackup(now) }, 'Deck backed itself up');
       state.lastAt = now;
     }
     state.failure = undefined;

@@ -29,7 +29,11 @@ export async function bundleCommandLine(dist) {
     build({ ...shared, entryPoints: ['lib/cli/main.ts'], outdir: path.join(dist, 'cli'), splitting: true }),
     build({
       ...shared,
-      entryPoints: ['prisma/engine/migrate.mjs', 'scripts/server-preload.mjs'],
+      entryPoints: [
+        'prisma/engine/migrate.mjs',
+        'prisma/engine/daily-backup.mjs',
+        'scripts/server-preload.mjs',
+      ],
       outdir: dist,
     }),
   ]);
