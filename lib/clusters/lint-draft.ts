@@ -1,22 +1,22 @@
 import 'server-only';
-import { readClaims } from '@/lib/clusters/read-claims';
+import { readClaims, readClaimsOnOwnHosts } from '@/lib/clusters/read-claims';
 import { db } from '@/lib/db/client';
 import type { Finding } from '@/lib/finding';
 import { lintFacts } from '@/lib/hosts/lint-facts';
 import type { Licence } from '@/lib/licences/parse';
 import { lintCluster } from '@/lib/lint/lint';
 import { unknownNameAsAdvice } from '@/lib/lint/unknown-name';
-import { ofClusters } from '@/lib/topology/claims';
+import { type Claims, ofClusters } from '@/lib/topology/claims';
 import { ClusterSpec } from '@/lib/topology/spec';
 
 /** What the rules know besides the configuration: licence, package version, the facts of the hosts and what others have on them. */
-export async function lintContext(clusterId: string) {
+export async function lintContext(clusterId: string, claimsOf: (id: string) => Promise<Claims> = readClaims) {
   const [cluster, claims] = await Promise.all([
     db().cluster.findUniqueOrThrow({
       where: { id: clusterId },
       include: { licence: true, package: true, hosts: { include: { host: true } } },
     }),
-    readClaims(clusterId),
+    claimsOf(clusterId),
   ]);
   const facts = cluster.hosts.flatMap(({ host }) => lintFacts(host) ?? []);
   return {
@@ -40,7 +40,7 @@ export function lintSpec(spec: ClusterSpec, context: LintContext): Finding[] {
 
 /** Returns all findings on a stored draft or deployed cluster; in one whose configuration was changed since, unknown names are advice, as they were in that change. */
 export async function lintDraft(clusterId: string): Promise<Finding[]> {
-  const context = await lintContext(clusterId);
+  const context = await lintContext(clusterId, readClaimsOnOwnHosts);
   const findings = lintSpec(ClusterSpec.parse(context.cluster.spec), context);
   const changed = await db().configRevision.count({ where: { clusterId, status: 'applied' } });
   return changed > 0 ? findings.map(unknownNameAsAdvice) : findings;

@@ -1,11 +1,12 @@
 import 'server-only';
 import { z } from 'zod';
 import { db, type Tx } from '@/lib/db/client';
-import { claimsOf, type KnownCluster } from '@/lib/hosts/claims';
+import type { Prisma } from '@/lib/db/generated/client';
+import { claimsOf, type KnownCluster, type KnownHost, serversOf } from '@/lib/hosts/claims';
 import { forNodes } from '@/lib/hosts/node-address';
 import type { Plan } from '@/lib/runs/plan';
 import { activeStatuses } from '@/lib/runs/transitions';
-import { type Claims, withoutAliases } from '@/lib/topology/claims';
+import { type Claims, serverOf, withoutAliases } from '@/lib/topology/claims';
 import { NodeSpec } from '@/lib/topology/spec';
 import { hasLimitedReaders } from './limited-readers';
 
@@ -21,12 +22,50 @@ export function joiningNodes({ stages }: Pick<Plan, 'stages'>): KnownCluster['jo
   );
 }
 
+type Reader = Pick<Tx, 'cluster' | 'host' | 'apiToken'>;
+
+const changingNodes = { kind: 'setup', status: { in: activeStatuses } };
+
+async function readHosts(on: Reader) {
+  const select = { id: true, address: true, nodeAddress: true, hostKey: true, facts: true };
+  return (await on.host.findMany({ select })).map(forNodes);
+}
+
 /** Returns what others have on the hosts of the inventory, as this cluster has to see it; without an id, as a new one. */
-export async function readClaims(
-  clusterId?: string,
-  on: Pick<Tx, 'cluster' | 'host' | 'apiToken'> = db(),
+export async function readClaims(clusterId?: string, on: Reader = db()): Promise<Claims> {
+  return claimsAmong(clusterId, on, await readHosts(on), {});
+}
+
+/** Returns the claims on a cluster's own servers. In a fleet, reading every cluster would slow down each page. */
+export async function readClaimsOnOwnHosts(clusterId: string): Promise<Claims> {
+  const all = await readHosts(db());
+  const servers = { servers: serversOf(all) };
+  const own = new Set(
+    (await db().clusterHost.findMany({ where: { clusterId } })).map(({ hostId }) => hostId),
+  );
+  const ownServers = new Set(
+    all.filter(({ id }) => own.has(id)).map(({ address }) => serverOf(servers, address)),
+  );
+  const hosts = all.filter(({ address }) => ownServers.has(serverOf(servers, address)));
+  const some = { hostId: { in: hosts.map(({ id }) => id) } };
+  return claimsAmong(clusterId, db(), hosts, {
+    OR: [
+      { id: clusterId },
+      { hosts: { some } },
+      { installations: { some } },
+      { runs: { some: changingNodes } },
+    ],
+  });
+}
+
+async function claimsAmong(
+  clusterId: string | undefined,
+  on: Reader,
+  hosts: KnownHost[],
+  where: Prisma.ClusterWhereInput,
 ): Promise<Claims> {
   const clusters = await on.cluster.findMany({
+    where,
     select: {
       id: true,
       name: true,
@@ -37,11 +76,8 @@ export async function readClaims(
         select: { dir: true, places: true, host: { select: { address: true, nodeAddress: true } } },
       },
       _count: { select: { runs: { where: { kind: 'deploy' } } } },
-      runs: { where: { kind: 'setup', status: { in: activeStatuses } }, select: { plan: true } },
+      runs: { where: changingNodes, select: { plan: true } },
     },
-  });
-  const hosts = await on.host.findMany({
-    select: { address: true, nodeAddress: true, hostKey: true, facts: true },
   });
   const unnamed = clusterId !== undefined && (await hasLimitedReaders(clusterId, on));
   const known = clusters.map(({ _count, runs, deployedAt, installations, ...cluster }) => ({
@@ -55,6 +91,6 @@ export async function readClaims(
     begun: deployedAt !== null || _count.runs > 0,
     joining: runs.flatMap(({ plan }) => joiningNodes(plan as unknown as Plan)),
   }));
-  const claims = claimsOf(clusterId, known, hosts.map(forNodes));
+  const claims = claimsOf(clusterId, known, hosts);
   return unnamed ? withoutAliases(claims) : claims;
 }

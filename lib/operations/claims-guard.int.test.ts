@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { lintDraft } from '@/lib/clusters/lint-draft';
 import { getCluster } from '@/lib/clusters/queries';
+import { readClaimsOnOwnHosts } from '@/lib/clusters/read-claims';
 import { db } from '@/lib/db/client';
 import { createDraft } from '@/lib/operations/deploy/create-draft';
 import { updateDraft } from '@/lib/operations/deploy/update-draft';
@@ -102,4 +103,18 @@ test('a node that is on its way to a cluster has its port already', async () => 
   });
   await end(run, 'failed');
   await expect(deploy(waits)).resolves.toBeTypeOf('string');
+});
+
+test('a cluster’s findings read the clusters on its servers, by any address, and no others', async () => {
+  const { credentialId } = await db().host.findUniqueOrThrow({ where: { id: hostId } });
+  const on = async (name, at, addresses) => {
+    const facts = { ...seen, hostname: name, addresses, listening: [] };
+    const host = await db().host.create({ data: { name: at, address: at, credentialId, facts } });
+    return createDraft({ name, hostIds: [host.id] }, actor);
+  };
+  const own = await on('own', '10.0.1.1', ['10.0.1.1', '10.0.2.1']);
+  await on('same-server', '10.0.2.1', ['10.0.1.1', '10.0.2.1']);
+  await on('elsewhere', '10.0.3.1', ['10.0.3.1']);
+  const { ports } = await readClaimsOnOwnHosts(own);
+  expect([...new Set(ports.map(({ owner }) => owner.name))]).toEqual(['same-server']);
 });

@@ -1,5 +1,6 @@
 import 'server-only';
 import { lintContext, lintDraft } from '@/lib/clusters/lint-draft';
+import { readClaimsOnOwnHosts } from '@/lib/clusters/read-claims';
 import { hideSecrets } from '@/lib/config/secret-values';
 import type { Finding } from '@/lib/finding';
 import { ClusterSpec } from '@/lib/topology/spec';
@@ -14,6 +15,6 @@ import { newestApplied } from './store';
 export async function clusterFindings(clusterId: string): Promise<Finding[]> {
   const revision = await newestApplied(clusterId);
   if (!revision) return hideSecrets(await lintDraft(clusterId));
-  const context = await lintContext(clusterId);
+  const context = await lintContext(clusterId, readClaimsOnOwnHosts);
   return hideSecrets(findingsOf(ClusterSpec.parse(context.cluster.spec), lastRead(revision), context));
 }
