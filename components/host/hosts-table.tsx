@@ -9,7 +9,7 @@ import type { HostRow } from '@/lib/hosts/schemas';
 import { useT } from '@/lib/i18n/client';
 import { HostState } from './host-state';
 
-interface Props {
+export interface HostsTableProps {
   hosts: HostRow[];
   mayOperate: boolean;
   busy: boolean;
@@ -18,7 +18,7 @@ interface Props {
   onRemove: (host: HostRow) => void;
 }
 
-export function HostsTable({ hosts, mayOperate, busy, onKey, onCheck, onRemove }: Props) {
+export function HostsTable({ hosts, mayOperate, busy, onKey, onCheck, onRemove }: HostsTableProps) {
   const t = useT();
   const heads = [
     { en: 'Host', zh: '主机' },

@@ -14,7 +14,7 @@ import { useT } from '@/lib/i18n/client';
 import type { HostActions } from './actions';
 import { BetweenPanel } from './between-panel';
 import { type Asking, HostDialogs } from './host-dialogs';
-import { HostsTable } from './hosts-table';
+import { PagedHosts } from './paged-hosts';
 import { hostsQuery, hostsRenewMs } from './queries';
 
 interface Props {
@@ -32,7 +32,7 @@ export function HostsView({ initial, credentials, mayOperate, mayRoute, actions 
   const { data: hosts } = useQuery({
     ...hostsQuery,
     initialData: initial,
-    refetchInterval: hostsRenewMs,
+    refetchInterval: hostsRenewMs(initial.length),
   });
   const refresh = () => client.invalidateQueries(hostsQuery);
   const [asking, setAsking] = useState<Asking>();
@@ -78,7 +78,7 @@ export function HostsView({ initial, credentials, mayOperate, mayRoute, actions 
             })}
           </EmptyState>
         ) : (
-          <HostsTable
+          <PagedHosts
             hosts={hosts}
             mayOperate={mayOperate}
             onKey={(host) => setAsking([host.id])}

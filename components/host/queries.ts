@@ -9,5 +9,5 @@ export async function readJson<T>(address: string): Promise<T> {
 
 export const hostsQuery = { queryKey: ['hosts'], queryFn: () => readJson<HostRow[]>('/api/hosts') };
 
-/** How often the list follows what the live status knows, in ms. */
-export const hostsRenewMs = 5000;
+/** Returns the time between two refreshes of the list, in ms. A long list costs the server more. */
+export const hostsRenewMs = (count: number): number => 5000 * Math.max(1, count / 200);
