@@ -13,6 +13,15 @@ const healthWords: Record<Status['nodes'][number]['health'], Text> = {
   unknown: { en: 'unknown', zh: '未知' },
 };
 
+/** In English, a role keeps DolphinDB's spelling. */
+const chineseRoles: Record<string, string> = {
+  controller: '控制节点',
+  agent: '代理节点',
+  datanode: '数据节点',
+  computenode: '计算节点',
+  single: '单节点',
+};
+
 function stateOf({ deployed, health }: Cluster): Text {
   if (!deployed) return { en: 'draft', zh: '草稿' };
   if (!health) return healthWords.unknown;
@@ -55,7 +64,7 @@ function printNodes({ nodes, problems }: Status, { out }: Context): void {
     ],
     ...nodes.map((node) => [
       node.alias,
-      node.role,
+      { en: node.role, zh: chineseRoles[node.role] ?? node.role },
       `${node.host}:${node.port}`,
       healthWords[node.health] ?? node.health,
       note(node),
