@@ -37,7 +37,7 @@ export async function acceptHostKey(
   const offered = await offeredKey(input.hostId);
   if (offered.fingerprint !== input.fingerprint) {
     throw new AppError('HOST-KEY-MOVED', {
-      en: `${offered.address} presented a different host key from the one shown on the page.`,
+      en: `The SSH host key that ${offered.address} now presents is not the key you were asked to accept.`,
       zh: `${offered.address} 提供的密钥与页面所示不一致。`,
       seen: offered.fingerprint,
     });

@@ -49,7 +49,7 @@ function* lanCluster(sides: readonly Side[]): Iterable<Finding> {
     const how = side.get('lanCluster') ? { en: '', zh: '' } : { en: ' (default)', zh: '（默认值）' };
     yield finding.warning('V-NET-01', {
       ...locationIn(entryLine(side, 'lanCluster')),
-      en: `lanCluster is 1${how.en} in this file and 0 in other files, so heartbeats between nodes are lost. Use the same value in controller.cfg, agent.cfg and cluster.cfg`,
+      en: `lanCluster is 1${how.en} in this file and 0 in other files. Nodes with different values miss each other’s heartbeats. Use the same value in controller.cfg, agent.cfg and cluster.cfg`,
       zh: `此处 lanCluster 为 1${how.zh}，其他文件为 0：心跳会丢失，controller.cfg、agent.cfg、cluster.cfg 须一致`,
       remedy: { en: 'Set lanCluster=0', zh: '设置 lanCluster=0' },
     });

@@ -48,20 +48,20 @@ function* groupFindings(
     finding.error('V-STR-01', { ...locationIn(location), en: `${name}: ${en}`, zh: `${name}：${zh}` });
   if (!/^\d{1,9}$/.test(id) || Number(id) < 2)
     yield report({
-      en: `the id of group ${show(group)} must be a number above 1`,
+      en: `the id of Raft group ${show(group)} must be a number above 1`,
       zh: `组 ${show(group)} 的编号必须为大于 1 的整数`,
     });
   const distinct = new Set(members);
   if (distinct.size < 3)
     yield report({
-      en: `group ${show(id)} needs at least 3 different data nodes, not ${distinct.size}`,
+      en: `Raft group ${show(id)} needs at least 3 different data nodes, not ${distinct.size}`,
       zh: `组 ${show(id)} 至少需要 3 个不同的数据节点，当前为 ${distinct.size} 个`,
     });
   const unknown = nodesFile ? [...distinct].filter((member) => !data.has(member)) : [];
   if (unknown.length > 0) {
     const names = some(unknown);
     yield report({
-      en: `group ${show(id)} lists ${names.en}, but cluster.nodes has no such data node`,
+      en: `Raft group ${show(id)} lists ${names.en}, but cluster.nodes has no such data node`,
       zh: `组 ${show(id)} 中的 ${names.zh} 不是 cluster.nodes 中的数据节点`,
     });
   }

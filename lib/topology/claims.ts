@@ -170,7 +170,7 @@ function belongs(what: string, { kind, name }: Owner): Text {
 }
 
 const wanted = (what: string, name: string): Text => ({
-  en: `${name ? `The newer draft ${name}` : 'A newer draft'} also uses ${what}, so that draft will have to be changed`,
+  en: `${name ? `The newer draft cluster ${name}` : 'A newer draft cluster'} also uses ${what}, so that draft must be changed`,
   zh: `较晚创建的草稿 ${name} 也使用 ${what}，该草稿须另行选择`,
 });
 
@@ -178,7 +178,7 @@ function remedyFor(owner: Owner, choose: Text): Text {
   const { kind, name } = owner;
   if (kind === 'draft' && name)
     return {
-      en: `${choose.en}, or delete the draft ${name}, which reserved this value first.`,
+      en: `${choose.en}, or delete the draft cluster ${name}, which reserved your choice.`,
       zh: `${choose.zh}，或删除先占用它的草稿 ${name}。`,
     };
   if (kind === 'program')
@@ -229,7 +229,7 @@ export function directoryFindings(
   }
   const such = free ? { en: `, such as ${free}`, zh: `，例如 ${free}` } : { en: '', zh: '' };
   const choose = {
-    en: `Choose another install directory in the first step${such.en}`,
+    en: `Choose another install directory in the wizard’s first step${such.en}`,
     zh: `请在第一步更换安装目录${such.zh}`,
   };
   return [...met.values()].map(({ dir, owner, hosts }) => {

@@ -10,7 +10,7 @@ export async function beginExclusive(client: Client): Promise<void> {
   const { rows } = await client.query('SELECT holder FROM _deck_lease WHERE expires_at > clock_timestamp()');
   if (rows[0])
     throw new AppError('DECK-ACTIVE', {
-      en: `The Deck on ${rows[0].holder} is using this database. Stop every standby Deck server, then stop the active one, and try again. If that Deck server crashed, wait 20 seconds first.`,
+      en: `The active Deck server on ${rows[0].holder} is using this database. Stop every standby Deck server, then stop the active one, and try again. If the active server has crashed, wait 20 seconds before you try again.`,
       zh: `${rows[0].holder} 上的 Deck 正在使用该数据库。请先停止所有备用 Deck，再停止主 Deck，然后重试。如果 Deck 异常退出，请等待 20 秒。`,
     });
 }

@@ -138,11 +138,11 @@ export function stopNotes(node: NodeArgs, { unit, supervision }: Inspection): Fi
   if (!unit?.launches || (unit.gentle && !unit.shared)) return [];
   const text = unit.shared
     ? {
-        en: `${unit.unit} on ${address} runs other processes besides ${alias}. Deck stops only ${alias}. Until the whole unit is restarted, systemd will not restart ${alias} after a crash.`,
+        en: `The systemd unit ${unit.unit} on ${address} runs other processes besides ${alias}. Deck stops only ${alias}. Until the whole unit is restarted, systemd will not restart ${alias} after a crash.`,
         zh: `${address} 上的 ${unit.unit} 不只运行 ${alias}，Deck 仅停止该进程。在整个服务重启之前，systemd 不会在 ${alias} 崩溃后将其拉起。`,
       }
     : {
-        en: `Deck stops ${alias} directly with SIGTERM, so no other process is affected. This bypasses the ExecStop and KillMode settings of ${unit.unit}. The unit file is not changed.`,
+        en: `Deck stops ${alias} directly with SIGTERM, so no other process is affected. Deck bypasses the ExecStop and KillMode settings of the systemd unit ${unit.unit}, but does not change the unit file.`,
         zh: `Deck 使用 SIGTERM 停止 ${alias}，并跳过 ${unit.unit} 的 ExecStop 和 KillMode，因此不影响其他进程。单元文件不会被修改。`,
       };
   return [finding.info('LAUNCH-UNIT', { ...text, ...about(node) })];

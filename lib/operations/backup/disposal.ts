@@ -26,7 +26,7 @@ export async function neededBy(id: string): Promise<Finding[]> {
       en: `You can still roll back the upgrade from ${fromVersion} to ${toVersion}, because it is not finalized. A rollback would need this backup.`,
       zh: `从 ${fromVersion} 到 ${toVersion} 的升级尚未确认完成，回退需要该备份。`,
       remedy: {
-        en: 'First finalize the upgrade to make it permanent, or roll it back.',
+        en: 'Before you delete this backup, either finalize the upgrade to make it permanent, or roll the upgrade back.',
         zh: '请先确认完成升级，或执行回退。',
       },
     }),

@@ -60,11 +60,11 @@ function refused(key: GroupKey, cause: unknown, restored: boolean): AppError {
   return new AppError('CONFIG-REFUSED', {
     ...(restored
       ? {
-          en: `The leader controller rejected ${key}. Deck restored the previous content.`,
+          en: `The leader controller rejected the change to ${key}. Deck restored the file’s previous content.`,
           zh: `leader 拒绝了 ${key}，已恢复原内容。`,
         }
       : {
-          en: `The leader controller rejected ${key}. Nothing was saved.`,
+          en: `The leader controller rejected the change to ${key}. Nothing was saved.`,
           zh: `leader 拒绝了 ${key}，未保存任何内容。`,
         }),
     seen,
@@ -127,8 +127,8 @@ function stands(key: GroupKey, cause: unknown): AppError {
     zh: `leader 拒绝了 ${key}，且在恢复原内容之前连接中断。`,
     ...(isDdbError(cause) ? { seen: cause.detail.seen ?? cause.text.en } : {}),
     remedy: {
-      en: 'Resume the run to restore the previous content of the config file.',
-      zh: '请继续执行该任务，以恢复原内容。',
+      en: 'The config file may still contain the rejected change. Resume the run to restore the previous content.',
+      zh: '配置文件中可能仍有被拒绝的修改。请继续执行该任务，以恢复原内容。',
     },
     cause,
   });

@@ -19,7 +19,7 @@ function copiedFinding(host: string, surveys: Survey[]): Finding[] {
   if (lines.length === 0) return [];
   const message = surveys.some(({ isUncompared }) => isUncompared)
     ? {
-        en: `Deck will compare these files with the originals in the downloaded DolphinDB package. Only files that differ are copied to ${host}`,
+        en: `Deck will copy these files to ${host} only if they differ from the originals in the downloaded DolphinDB package`,
         zh: `以下文件中与下载的安装包不同的部分将复制到 ${host}`,
       }
     : {
@@ -44,7 +44,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
     zh: `${host} 上的新节点将使用现有节点的 HTTPS 证书和私钥`,
     host,
     remedy: {
-      en: 'If the certificate does not cover the new host name, replace the certificate after this operation and restart these nodes.',
+      en: 'If the copied HTTPS certificate does not cover the new host’s name, replace the certificate after this operation. Then restart the new nodes.',
       zh: '若证书不包含新主机的域名，请在完成后更换证书并重启这些节点。',
     },
   });
@@ -63,7 +63,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
     ...about(
       'leftOut',
       finding.warning('SETUP-FILES-LEFT', {
-        en: `Deck will not copy these paths to ${host}. A path is skipped if it is unreadable, is larger than ${limit}, has too many files, or contains node data or another installation`,
+        en: `Deck will not copy these paths to ${host}. Deck skips paths that are unreadable, larger than ${limit} or have too many files. It also skips directories that contain node data or another DolphinDB installation`,
         zh: `以下内容不会复制到 ${host}：其中含有节点数据或另一套安装、超过 ${limit}、文件过多或无法读取`,
         accept: 'read',
         remedy: {
@@ -75,7 +75,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
     ...about(
       'kept',
       finding.warning('SETUP-FILES-DIFFER', {
-        en: `These files already exist on ${host} with different content. Deck keeps the existing files, and the new or moved nodes will use them`,
+        en: `These files already exist on ${host} with different content. Deck will not overwrite them, so nodes added or moved to that host will use the existing files`,
         zh: `${host} 上已存在以下文件且内容不同。Deck 不会替换，迁入或新增的节点将使用这些文件`,
         accept: 'read',
       }),

@@ -93,9 +93,12 @@ export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
         zh: `保留 ${kept.length} 个副本，删除 ${removed.length} 个，释放 ${formatBytes(freedBytes)}。`,
       });
       if (unreadable) {
-        const en = `Deck freed no off-site space, because it cannot read the copy ${unreadable} to see which files that copy needs. Verify that copy, or delete its manifest file from the off-site storage.`;
+        const en = `Deck freed no off-site space, because the backup copy ${unreadable} is unreadable. Copies share files, so Deck cannot tell which files are safe to delete. Verify that copy, or delete its manifest file from the off-site storage.`;
         ctx.log(
-          { en, zh: `无法读取副本 ${unreadable}，因此未释放空间。请校验该副本，或删除其清单文件。` },
+          {
+            en,
+            zh: `无法读取副本 ${unreadable}。副本之间共用文件，Deck 无法判断哪些文件可以删除，因此未释放空间。请校验该副本，或删除其清单文件。`,
+          },
           'err',
         );
       }
