@@ -56,7 +56,7 @@ export default function AddNodesDialog({ view, nodeChange, onClose, onChange }: 
   const requested = { ...nodeChange, add: [...nodeChange.add, ...nodes] };
   const findings = changeFindings(view.spec, requested, view);
   const why = (nodes.length === 0 || forbidsPart(findings)) && {
-    en: 'Add a node and fix any errors.',
+    en: 'To continue, add at least one node and fix any errors shown.',
     zh: '请添加节点并修正错误。',
   };
   return (

@@ -129,7 +129,7 @@ export default function ChangeDialog(props: Props) {
                 zh: `集群账户 ${shown.account} 的密码`,
               })}
               help={t({
-                en: 'Type the password so that Deck can send it to the new nodes. Deck sends its stored copy only to addresses that an administrator has approved. If an administrator applies this change, no password is needed.',
+                en: 'Deck needs this password to sign in to the new nodes. For safety, Deck does not send the saved password to a new address until an administrator approves that address. Type the password, or ask an administrator to apply this change.',
                 zh: '该密码将发送到管理员尚未确认的地址。由管理员执行变更则无需输入。',
               })}
               type="password"

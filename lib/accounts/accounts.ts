@@ -59,7 +59,7 @@ function requireOther(names: string[], own: string): void {
     en: `Deck signs in to the cluster as ${own}.`,
     zh: `Deck 使用 ${own} 登录该集群。`,
     remedy: {
-      en: 'First change the DolphinDB account that Deck signs in with. You set it under “Account on the cluster” in step 4 of the deployment wizard.',
+      en: 'Switch Deck to a different DolphinDB account before you change this account. To switch, open step 4 of the cluster’s deployment wizard and edit “Account on the cluster”.',
       zh: '请先在向导第 4 步的“集群账户”中改用其他账户。',
     },
   });

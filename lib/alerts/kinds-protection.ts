@@ -8,7 +8,7 @@ export const protectionKinds = {
   'table-backup-failed': {
     name: { en: 'Table backup failed', zh: '库表备份失败' },
     explanation: {
-      en: 'The last backup of a backup policy failed or could not start. The alert clears when a backup succeeds.',
+      en: 'The most recent backup run by a backup policy failed or could not start. The alert clears when a backup succeeds.',
       zh: '某个策略最近一次备份失败或未能开始。备份成功后解除。',
     },
     remedy: {
@@ -24,7 +24,7 @@ export const protectionKinds = {
       zh: '计划备份时间已过去设定的小时数，数据库仍没有新的恢复点。',
     },
     remedy: {
-      en: 'Check the policy on the cluster’s Backups tab, then choose “Back up now”.',
+      en: 'Check the backup policy on the cluster’s Backups tab, then choose “Back up now”.',
       zh: '请在集群的“备份”页检查该策略，然后选择“立即备份”。',
     },
     limit: hours,

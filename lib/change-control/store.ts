@@ -63,9 +63,12 @@ export async function insertRequest(tx: Tx, request: NewRequest, actor: Actor): 
   const { clusterId, plan } = subject;
   if ((await tx.changeRequest.count({ where: { clusterId, state: { in: openStates } } })) >= MAX_OPEN)
     throw new AppError('CHANGE-TOO-MANY', {
-      en: 'This cluster already has 100 open requests.',
+      en: 'This cluster already has 100 open change requests.',
       zh: '该集群已有 100 个未处理的申请。',
-      remedy: { en: 'Withdraw or reject some of the open requests first.', zh: '请先撤回或驳回部分申请。' },
+      remedy: {
+        en: 'Withdraw or reject some of the open change requests before you submit another.',
+        zh: '请先撤回或驳回部分申请。',
+      },
     });
   const id = randomUUID();
   const payload: Payload = { intent, consent, fingerprint: subject.fingerprint() };

@@ -109,7 +109,7 @@ export const configRoutes: ApiRoute[] = [
         .literal('hidden')
         .optional()
         .describe(
-          'Masks passwords and other secrets even if the token has the Operator or Administrator role.',
+          'Masks passwords and other secrets in the response, even if your API token’s role (Operator or Administrator) may see them.',
         ),
     }),
     response: Config,

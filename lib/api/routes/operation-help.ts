@@ -10,7 +10,7 @@ const upgrade = '`upgradeId` is the id of an upgrade.';
 export const operationHelp: Record<string, [summary: string, input?: string]> = {
   deploy: [
     'Deploy a draft',
-    'Set `until` to a step of the deployment wizard to stop the deployment after that step. Set `password` to replace DolphinDB’s default admin password.',
+    '`until` names the last step of the deployment to run: `download`, `licence`, `configuration` or `start`. Set `password` to replace DolphinDB’s default admin password.',
   ],
   start: ['Start nodes', nodes],
   stop: ['Stop nodes', nodes],
@@ -22,7 +22,7 @@ export const operationHelp: Record<string, [summary: string, input?: string]> = 
   ],
   'set-online': ['Set a parameter on running nodes without changing files'],
   setup: ['Add, remove or move nodes'],
-  'move-finalize': ['Delete the data that moved nodes left on their old hosts'],
+  'move-finalize': ['After moving nodes to other hosts, delete their data from the old hosts'],
   'restore-replicas': ['Recreate missing replicas'],
   'repair-replicas': [
     'Repair bad replicas',
@@ -44,7 +44,7 @@ export const operationHelp: Record<string, [summary: string, input?: string]> = 
   'delete-restore-point': ['Delete a restore point', point],
   'table-restore': [
     'Restore tables from a restore point',
-    `${point} \`database\`, \`table\` and \`partitions\` narrow what is restored. Without \`newDatabase\` or \`newTable\`, the restore replaces the current data. If the restore point belongs to another cluster, give that cluster’s id in \`sourceClusterId\`.`,
+    `${point} To restore only part of the restore point, set \`database\`, \`table\` or \`partitions\`. Without \`newDatabase\` or \`newTable\`, the restore replaces the current data. If the restore point belongs to another cluster, give that cluster’s id in \`sourceClusterId\`.`,
   ],
   'restore-drill': ['Test a restore point by restoring it into a temporary database', point],
   'offsite-copy': [

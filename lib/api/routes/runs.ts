@@ -162,7 +162,7 @@ export const runRoutes: ApiRoute[] = [
     path: '/runs/{runId}/resume',
     summary: 'Resume a paused, failed, cancelled or interrupted run',
     description:
-      'Resuming a run is subject to the same change freezes and the same approval by a second user as starting one.',
+      'A change freeze that blocks starting a run also blocks resuming it. If starting the run needs approval from a second user, so does resuming it.',
     starts: true,
     body: StartOptions,
     response: Started,

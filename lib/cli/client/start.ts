@@ -41,7 +41,7 @@ function missingFlags({ findings, word }: Review, { accept = [], confirm }: Flag
 }
 
 const confirmWith = (flags: string[]): Text => ({
-  en: `To confirm the findings above, add: ${flags.join(' ')}`,
+  en: `To accept the check results above, add these options to the command: ${flags.join(' ')}`,
   zh: `如需确认上述检查结果，请添加：${flags.join(' ')}`,
 });
 

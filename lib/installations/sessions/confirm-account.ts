@@ -78,7 +78,7 @@ export async function confirmJoining(
   if (actor.role === 'administrator') return store(tx, cluster, { consoleAddresses }, actor);
   if (password) return store(tx, cluster, typedPassword(clusterId, password, consoleAddresses), actor);
   throw notConfirmed(cluster, addresses, {
-    en: 'When you apply the change, enter the password of the DolphinDB account that Deck uses. Or ask an administrator to apply the change.',
+    en: 'Enter the password of Deck’s DolphinDB account when you apply this change to the cluster. Or ask a Deck administrator to apply the change, because administrators do not need to enter the password.',
     zh: '请在执行变更时输入该密码，或由管理员执行变更。',
   });
 }

@@ -16,7 +16,7 @@ export function overriddenFindings(overridden: readonly Override[] = []): Findin
       zh: `对 ${name} 的修改在 ${alias} 上不会生效，重启后也不会：其启动命令带有 -${name} ${show(value)}。`,
       alias,
       remedy: {
-        en: 'Remove the option from the script or systemd unit that starts the node. Then restart the node using that script or unit.',
+        en: 'Remove the command-line option for this parameter from the script or systemd unit that starts the node. Then restart the node using that script or unit.',
         zh: '请从启动该节点的脚本或服务单元中删除此选项，再用它重启节点。',
       },
     }),
@@ -29,7 +29,7 @@ export function lossyLines({ key, text }: DocumentChange): Finding[] {
     .lines.filter((line) => hasUndecodable(line.text))
     .map(({ number }) =>
       finding.error('CONFIG-ENCODING', {
-        en: `Line ${number} of ${key} is not UTF-8. Saving the file through the leader controller would corrupt that line.`,
+        en: `Line ${number} of ${key} is not UTF-8. Deck reads and saves this file as UTF-8, so saving would corrupt that line.`,
         zh: `${key} 的第 ${number} 行不是 UTF-8 编码，通过 leader 保存会损坏其内容。`,
         file: key,
         line: number,

@@ -31,14 +31,14 @@ function groupOwns(address: string, path: string, now: string, planned: string):
     .split('\n')
     .filter((line) => !lines.has(line));
   return new AppError('DEPLOY-GROUP-OWNS', {
-    en: `${path} on ${address} differs from the file that Deck planned to write. Changing the file would have no effect: after a cluster’s first start, the controllers read this configuration from their Raft log instead.`,
+    en: `${path} on ${address} differs from the configuration in the deployment wizard. Rewriting the file would have no effect, because the cluster has already been started. After the first start, the controllers read this configuration from their Raft log, not from the file.`,
     zh: `${address} 上的 ${path} 与计划不同，但集群首次启动后其内容由 Raft 组管理，直接修改文件不会生效。`,
     seen:
       added.length > 0
         ? `not on the host: ${added.slice(0, 10).join(' | ')}`
         : 'the file on the host has lines that are not in the plan',
     remedy: {
-      en: 'Make your change on the cluster’s Config page instead. If the cluster is not fully deployed yet, first undo the change in the wizard and finish deploying.',
+      en: 'Edit the configuration on the cluster’s Config page, not in the deployment wizard. If the deployment is not finished yet, first undo your edit in the wizard and finish deploying.',
       zh: '请在该集群的“配置”页中修改；首次部署完成之前，请先撤回修改并完成部署，再到该页修改。',
     },
   });

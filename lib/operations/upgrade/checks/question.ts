@@ -2,7 +2,7 @@ import type { Finding } from '@/lib/finding';
 import { finding } from '@/lib/make-finding';
 
 const unanswered = {
-  en: 'You have not confirmed this upgrade check. Run the checks again, then tick the box next to this check.',
+  en: 'Deck cannot verify this upgrade requirement, so you must confirm it yourself. Run the upgrade checks again, then tick the box next to the requirement.',
   zh: '此项尚未确认，请重新检查。',
 };
 
