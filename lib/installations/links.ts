@@ -56,7 +56,7 @@ export function inPlaceNote(
   if (lines.length === 0) return [];
   return [
     finding.warning(rule, {
-      en: 'Deck upgrades in place: it installs the new version in the current directory. Deck does not rename the directory or point a symbolic link at a new directory.',
+      en: 'Deck upgrades in place: it installs the new version in the existing installation directory. Deck does not rename the directory or point a symbolic link at a new directory.',
       zh: 'Deck 采用原地升级：新版本写入当前目录，目录名保持不变，也不会切换符号链接。',
       seen: lines.join('\n'),
       why: {

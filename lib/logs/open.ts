@@ -43,7 +43,7 @@ const reasons = {
     zh: `代理节点 ${alias} 可正常应答，由其读取所管理节点的日志。`,
   }),
   kind: {
-    en: 'DolphinDB provides only its server log, so Deck reads this file directly from the host.',
+    en: 'Only the server log can be read through DolphinDB. Deck reads other log files directly from the host.',
     zh: '服务器仅提供运行日志，该文件从主机读取。',
   },
   chosen: { en: 'You selected this source.', zh: '由您指定。' },

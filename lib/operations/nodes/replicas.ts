@@ -41,7 +41,7 @@ export const mustRun = (alias: string) =>
 
 /** Warns that writes and long queries conflict with moving replicas. */
 export const busy = finding.warning('SETUP-REPLICAS-BUSY', {
-  en: 'A chunk that is being written cannot be moved or copied, and long queries may fail while the chunks that they read are being moved',
+  en: 'A chunk cannot be moved or copied while clients write to it. Moving a chunk can also make long queries on that chunk fail',
   zh: '正在写入的 chunk 无法迁移或复制；迁移期间，耗时较长的查询可能报错',
   remedy: {
     en: 'Stop writes and long queries first. Otherwise Deck keeps retrying the chunks that are in use, and the run fails after ten minutes without progress.',
@@ -51,7 +51,7 @@ export const busy = finding.warning('SETUP-REPLICAS-BUSY', {
 
 const damaged = ({ count, examples }: LoneChunks) =>
   finding.error('SETUP-REPLICAS-DAMAGED', {
-    en: `${counted(count, 'chunk')} ${count === 1 ? 'is recovering or has' : 'are recovering or have'} a stale or corrupted replica. Removing a data node now could drop the only good copy`,
+    en: `${counted(count, 'chunk')} ${count === 1 ? 'has' : 'have'} a replica that is stale, corrupted or still recovering. Removing a data node now could drop the only good copy`,
     zh: `${count} 个 chunk 正在恢复，或存在版本落后、已损坏的副本。此时移除数据节点可能丢失唯一完好的副本`,
     seen: examples.join(', '),
     remedy: {
@@ -84,7 +84,7 @@ export async function replicaFindings(
     if (lone.count > 0)
       return [
         finding.error('SETUP-LAST-REPLICA', {
-          en: `The last good replica of ${counted(lone.count, 'chunk')} is on ${mute.join(', ')}. Deck can move a replica only while the node that stores it and one other data node are both running`,
+          en: `The last good replica of ${counted(lone.count, 'chunk')} is on ${mute.join(', ')}. Before a data node is removed, Deck must move its replicas to another data node. Both nodes must be running for that move`,
           zh: `${lone.count} 个 chunk 的最后一个完好副本位于 ${mute.join('、')}，须在该节点和另一个数据节点均运行时才能迁出`,
           seen: lone.examples.join(', '),
         }),

@@ -80,7 +80,7 @@ function lossFindings(it: Repair, targets: Target[]): Finding[] {
   if (cluster.contained || facts.files.some(({ path }) => !path.startsWith('/')))
     return [
       finding.error('REPAIR-CANNOT-SAVE', {
-        en: 'This repair can lose data, so Deck must back up the affected replicas first. Deck cannot find their files, because the nodes run in containers or use relative volume paths',
+        en: 'This repair can lose data, so the affected replicas must be backed up first. Deck cannot make that backup: it cannot find replica files when nodes run in containers or use relative volume paths',
         zh: '此修复可能丢失数据，须先保存所有副本。Deck 无法定位容器中或使用相对卷路径的节点的文件',
         remedy: {
           en: 'Back up the replicas’ files yourself. Then repair the replicas with the DolphinDB functions listed on the Replicas page of Deck’s manual.',
@@ -135,7 +135,7 @@ function validate(it: Repair): Finding[] {
   if (targets.length === 0)
     return [
       finding.error('REPAIR-UNSUITABLE', {
-        en: 'This repair does not apply to the selected chunks. Either their state has changed since the last check, they have no good replica, or no data node can store another replica',
+        en: 'This repair does not apply to the selected chunks. Their state may have changed since the last check. It is also possible that they have no good replica, or that no data node can store another replica',
         zh: '此修复不适用于这些 chunk：其问题已发生变化，或没有可保留的副本、可用的目标节点',
         remedy: {
           en: 'Choose “Check now” on the Replicas page, and check the free disk space of the data nodes.',

@@ -55,8 +55,8 @@ function mixed({ installations }: FoundCluster): Finding[] {
     const shared = others.filter(({ apart }) => here.some((at) => at.apart === apart));
     if (shared.length + strange.length === 0) return [];
     const message = {
-      en: `Containers on ${host.name} belong to different clusters but use the same paths.`,
-      zh: `${host.name} 上多个集群的容器使用相同的路径。`,
+      en: `Containers on ${host.name} belong to different clusters but use the same paths for their DolphinDB files. Deck cannot tell these clusters apart.`,
+      zh: `${host.name} 上多个集群的容器使用相同的路径，Deck 无法区分这些集群。`,
     };
     const remedy = {
       en: 'Stop the other clusters’ containers, then scan again.',
@@ -74,8 +74,8 @@ function oneAddress({ installations }: FoundCluster): Finding[] {
     const spare = spareSites(host).map(({ alias }) => alias);
     return [
       finding.info('TAKE-AGENTS', {
-        en: `After Deck takes over the cluster, all nodes on ${host.name} will share one address and need only one agent. Deck will keep the agent ${agent} and remove ${spare.join(', ')}. As now, several replicas of a partition may be stored on this one host.`,
-        zh: `${host.name} 上的节点将共用一个地址：由 ${agent} 启动全部节点，${spare.join('、')} 将移除。分区的多个副本可位于同一服务器（与现状相同）。`,
+        en: `After Deck takes over the cluster, all nodes on ${host.name} will share one address and need only one agent. Deck will keep the agent ${agent} and remove ${spare.join(', ')}. This host may still store several replicas of the same partition.`,
+        zh: `${host.name} 上的节点将共用一个地址：由 ${agent} 启动全部节点，${spare.join('、')} 将移除。同一分区的多个副本仍可能位于该主机。`,
         host: host.address,
       }),
     ];
@@ -91,8 +91,8 @@ function amongPrograms({ spec, documents }: FoundCluster, { host, at }: NamedIns
   );
   return locations.map((location) => {
     const message = {
-      en: `cluster.cfg makes data nodes write to ${location}. Deck cannot copy this directory to new containers, because it contains the image’s binaries and is not on a Docker volume.`,
-      zh: `cluster.cfg 让数据节点写入 ${location}，该路径包含镜像内的程序，且不在任何卷上。`,
+      en: `cluster.cfg makes data nodes write to ${location}. This directory contains the image’s binaries and is not on a Docker volume. Deck must recreate the containers to manage them, and cannot copy data out of such a directory.`,
+      zh: `cluster.cfg 让数据节点写入 ${location}，该路径包含镜像内的程序，且不在任何卷上。Deck 须重建容器才能管理，但无法复制此类目录中的数据。`,
     };
     const remedy = {
       en: `In cluster.cfg, make the data nodes write to a directory under ${at.programs}/data. Then restart the data nodes and scan again.`,
@@ -116,7 +116,7 @@ function remade(apart: NamedInstallation[]): Finding[] {
       accept: 'read',
       seen: locations.join('\n'),
       why: {
-        en: 'Recreating the containers also fixes the problems below whose codes start with V-CMP.',
+        en: 'Recreating the containers also fixes the Docker Compose problems listed below. Their codes start with V-CMP.',
         zh: '下方以 V-CMP 标识的问题会随原容器一并消除。',
       },
       remedy: {

@@ -54,7 +54,7 @@ function watched(address: string, aliases: string[]): Finding {
     accept: 'read',
     host: address,
     remedy: {
-      en: 'To manage the host’s nodes as well as monitor them, give the host a working SSH credential and scan again.',
+      en: 'To let Deck manage the nodes on this host, give the host a working SSH credential and scan again.',
       zh: '如需完整管理，请为该主机配置可用的凭据后重新扫描。',
     },
   });
@@ -107,7 +107,7 @@ function absent(cluster: FoundCluster, host: SeenHost, node: NodeSpec): Finding[
     zh: '部分控制节点或代理节点未在运行，或 Deck 无法读取其配置文件。',
   };
   const remedy = {
-    en: 'Start the stopped controllers and agents as usual, then scan again. Deck needs their running processes to find their installation directories. If the nodes are already running, see “Hosts and other processes” below.',
+    en: 'Start the stopped controllers and agents as usual, then scan again. Deck can find a node’s installation directory only while the node is running. If the nodes are already running, see “Hosts and other processes” below.',
     zh: '请按原有方式启动后重新扫描：Deck 根据进程确定安装位置。若节点已在运行，请查看下方的“主机与其他进程”。',
   };
   return [finding.error('TAKE-DOWN', { ...message, ...subject, remedy })];
@@ -123,7 +123,7 @@ function wrongProject({ host, at, started, site }: Member): Finding[] {
     zh: `${site.alias} 的容器使用的文件位于 ${project ?? '未知位置'}，而不是 ${at.programs}。`,
   };
   const remedy = {
-    en: `Stop the containers. Move their Compose project directory so that its path on the host matches its path inside the containers. Then run docker compose up -d in that directory.`,
+    en: `Stop the containers. On the host, move their Compose project directory to the path where the containers mount it. Then run docker compose up -d in that directory.`,
     zh: `请停止容器，将项目移至与容器内一致的路径，并在该处执行 docker compose up -d。`,
   };
   return [finding.error('TAKE-PROJECT', { ...message, host: site.host, alias: site.alias, remedy })];
