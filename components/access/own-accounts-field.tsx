@@ -13,7 +13,7 @@ interface Props {
 export function OwnAccountsField({ on, disabled, onChange }: Props) {
   const t = useT();
   const own = {
-    en: 'Users must log in with their own DolphinDB account to run scripts or view rows. DolphinDB enforces each user’s permissions and audits their actions. Only a Deck administrator can switch back to the shared login, “Deck’s account”.',
+    en: 'Users must log in with their own DolphinDB account to run scripts or view rows. DolphinDB enforces each user’s permissions and audits their actions. Only a Deck administrator can turn this requirement off.',
     zh: '每个人须先登录 DolphinDB，才能执行脚本或查看数据，DolphinDB 的权限和审计日志随之生效。只有管理员可以关闭此设置。',
   };
   const shared = {

@@ -13,16 +13,19 @@ type Translate = (text: Text) => string;
 function confirmation({ listed, columns, unread }: FunctionResult): Text {
   const found = listed
     ? { en: 'Name and argument count', zh: '函数名、参数个数' }
-    : { en: 'Name only (defs() does not list this function)', zh: '仅函数名（defs() 未列出）' };
+    : {
+        en: 'Name only, because DolphinDB’s function list, defs(), omits this function',
+        zh: '仅函数名（defs() 未列出）',
+      };
   if (columns) return { en: `${found.en}, result columns`, zh: `${found.zh}、返回列` };
   if (unread === 'NO-SAMPLE')
     return {
-      en: `${found.en}. The result columns were not checked, because the function has no data to return yet.`,
+      en: `${found.en}. Deck could not check which columns this function returns, because the function has no data to return yet.`,
       zh: `${found.zh}。集群中暂无可供其返回的内容。`,
     };
   if (unread)
     return {
-      en: `${found.en}. The result columns were not checked, because the server rejected Deck’s test call (${unread}).`,
+      en: `${found.en}. Deck could not check which columns this function returns, because DolphinDB rejected the call (${unread}).`,
       zh: `${found.zh}。服务器拒绝了读取调用（${unread}）。`,
     };
   return found;

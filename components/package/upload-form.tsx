@@ -15,7 +15,7 @@ const files = {
     choose: { en: 'Choose a file…', zh: '选择文件…' },
     title: { en: 'Upload a zip', zh: '上传安装包' },
     about: {
-      en: 'Deck validates the zip file and copies it to the hosts during a deployment or upgrade, so the hosts need no internet access. You can also drop a file here.',
+      en: 'Choose a DolphinDB zip file or drop it here. Deck validates the file. When you deploy or upgrade, Deck copies it to the hosts, so they need no internet access.',
       zh: 'Deck 会先检查文件内容，再分发到各主机。适用于无外网环境。也可将文件拖放到此处。',
     },
   },

@@ -13,7 +13,7 @@ export async function TokensSection() {
         </Link>
         <span className="ml-3 text-muted">
           {t({
-            en: 'Let scripts and the deck command-line tool access Deck.',
+            en: 'Scripts and the deck command-line tool use API tokens to access Deck.',
             zh: '供脚本和 deck 命令访问 Deck。',
           })}
         </span>

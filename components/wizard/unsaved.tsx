@@ -73,7 +73,7 @@ export function OvertakenNotice({ keep, discard }: { keep: () => void; discard: 
       }
     >
       {t({
-        en: 'The draft was changed by another user or in another step. Saving your edits overwrites that change.',
+        en: 'The draft was changed by another user or on another wizard page. Saving your edits overwrites that change.',
         zh: '可能由其他用户或其他步骤引起。如保留，保存时将覆盖当前已存储的内容。',
       })}
     </Notice>

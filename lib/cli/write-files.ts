@@ -24,7 +24,7 @@ async function makeDirectory(directory: string): Promise<void> {
   });
   if (!(await lstat(directory)).isDirectory())
     throw new UsageError(
-      `${directory}: is not a directory; Deck does not write files through symbolic links`,
+      `${directory} is a file or a symbolic link. Deck can only write files into a real directory`,
     );
 }
 

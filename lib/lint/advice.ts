@@ -106,7 +106,7 @@ function memory(
           zh: `授权许可每节点上限 ${limit} GB 的 85%`,
         }
       : {
-          en: `85% of each node’s share of the memory on ${host}: ${gb} GB, minus ${taken} GB for controllers and the agent, divided by ${counted(count, 'node')}`,
+          en: `${host} has ${gb} GB of memory. Controllers and the agent take ${taken} GB. This value is 85% of the rest, divided by ${counted(count, 'node')}`,
           zh: `${host} 的内存 ${gb} GB，扣除控制节点和代理节点 ${taken} GB，由 ${count} 个节点均分后取 85%`,
         };
   const suggestions: Suggestion[] = [
@@ -139,7 +139,7 @@ function controllerMemory(spec: ClusterSpec, facts: readonly HostFacts[]): Sugge
   const [value, gb] = [rounded(tightest.share), rounded(tightest.gb)];
   const { host, count } = tightest;
   const reason = {
-    en: `at most half of the ${gb} GB of memory on ${host}, for ${count === 1 ? 'its controller' : `its ${count} controllers together`}`,
+    en: `${count === 1 ? 'the controller' : `the ${count} controllers together`} on ${host} should use at most half of the host’s ${gb} GB of memory`,
     zh: `${host} 的内存 ${gb} GB，${count} 个控制节点合计不超过一半`,
   };
   return value > 0 ? [{ file: 'controller.cfg', name: 'maxMemSize', value: String(value), reason }] : [];

@@ -22,7 +22,7 @@ export async function keepSpecInStep(
   if (!next)
     return [
       {
-        en: 'Deck did not update its node list. Either the config files cannot be parsed, or they refer to a host outside this cluster',
+        en: 'Deck did not update its record of the cluster’s nodes. Either the config files cannot be parsed, or they refer to a host outside this cluster',
         zh: 'Deck 的节点列表未更新：配置文件无法解析，或引用了集群之外的主机',
       },
     ];

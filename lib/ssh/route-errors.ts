@@ -12,7 +12,7 @@ export function noRouteTo(
   { text, detail }: AppError,
 ): AppError {
   return new AppError('SSH-UNREACHABLE', {
-    en: `Deck reaches ${address}:${port} through ${via.address}, but cannot connect to ${via.address}: ${text.en}`,
+    en: `Deck cannot connect to the jump host ${via.address}, which it needs to reach ${address}:${port}: ${text.en}`,
     zh: `${address}:${port} 须经 ${via.address} 连接，但无法连上后者：${text.zh}`,
     ...detail,
   });

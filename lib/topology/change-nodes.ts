@@ -112,7 +112,7 @@ export function changeWay(spec: ClusterSpec, nodeChange: NodeChange): { way: Cha
   const later = of(removed, 'datanode', 'agent');
   if (later.length === 0) return { way: 'online', reasons };
   reasons.push({
-    en: `Deck removes ${namesOf(later)} from cluster.nodes now. Until the controllers restart, they still list removed nodes.`,
+    en: `Deck removes ${namesOf(later)} from cluster.nodes now. Each controller keeps listing removed nodes until it restarts.`,
     zh: `${namesOf(later)}：立即从 cluster.nodes 中删除；控制节点重启之前仍会列出该节点。`,
   });
   return { way: 'restart', reasons };
@@ -123,11 +123,11 @@ function otherControllers({ add, remove, ha }: NodeChange): Text {
   const left = remove.join(', ');
   return ha
     ? {
-        en: `${names} form a Raft group that replaces ${left}. The new controllers start with no metadata and rebuild it from the data nodes.`,
+        en: `The new controllers ${names} replace ${left} and form a Raft group. They start with no metadata and rebuild it from the data nodes.`,
         zh: `${names} 组成 Raft 组，取代 ${left}。新控制节点初始没有元数据，将从数据节点恢复。`,
       }
     : {
-        en: `${names} becomes the only controller again and uses its old files and metadata. Deck removes ${left}.`,
+        en: `The cluster returns to its original single controller, ${names}, which kept its files and metadata. Deck removes ${left}.`,
         zh: `恢复由 ${names} 单独管理集群，其配置文件和元数据保持原样；${left} 退出。`,
       };
 }

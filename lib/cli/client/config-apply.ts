@@ -35,11 +35,11 @@ function refuseStale({ files, extra }: Comparison): void {
   const stale = files.filter(({ same, moved, local }) => !same && (moved || local === undefined));
   if (stale.length + extra.length === 0) return;
   const error = new AppError('CLIENT-STALE', {
-    en: 'Deck applied nothing, because your local files are out of step with the cluster. Each file listed has changed in the cluster since your last "deck config pull", exists only locally, or exists only in the cluster.',
+    en: 'Deck applied nothing, because the config files listed here are out of sync. Each one either changed in the cluster after your last "deck config pull", or is missing locally or in the cluster.',
     zh: '未应用任何修改：下列文件在上次拉取后已在集群中变更，或仅存在于一侧。',
     seen: [...stale, ...extra].map(({ file }) => file).join('\n'),
     remedy: {
-      en: 'Run "deck config pull", check the result, and apply again. Delete any local files that the cluster does not have.',
+      en: 'Delete any local config files that the cluster does not have. Then run "deck config pull", check the result, and apply your changes again.',
       zh: '请执行“deck config pull”，核对后重新应用。集群中没有的文件请删除。',
     },
   });

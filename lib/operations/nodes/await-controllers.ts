@@ -72,7 +72,7 @@ export async function behindWith(
   for (const { alias, missing } of behind)
     ctx.log(
       {
-        en: `controller ${alias} does not list ${missing.join(', ')} as part of the cluster yet, so Deck marks the controller as needing a restart`,
+        en: `controller ${alias} does not list ${missing.join(', ')} as part of the cluster yet. Deck marks the controller as needing a restart`,
         zh: `${alias} 尚未列出 ${missing.join('、')}，已标记为需要重启`,
       },
       'err',

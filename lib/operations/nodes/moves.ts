@@ -115,7 +115,7 @@ function closedDirectory({ alias, to }: Move, each: Handed, user: string, closed
   const dir = writtenFor(each);
   const command = `install -d -o ${user} ${quote(dir)}`;
   return finding.error('SETUP-MOVE-CLOSED', {
-    en: `${alias} needs ${each.path} on ${to.address}, but ${user} cannot write to ${closed}`,
+    en: `Node ${alias} needs the directory ${each.path} on ${to.address}, but the user ${user} cannot write to ${closed}`,
     zh: `${alias} 需要 ${to.address} 上的目录 ${each.path}，但用户 ${user} 对 ${closed} 没有写权限`,
     alias,
     host: to.address,
@@ -155,7 +155,7 @@ async function weighOne(asked: Move): Promise<Weighed> {
     findings: [
       ...deep.map((path) =>
         finding.error('SETUP-MOVE-MOUNT', {
-          en: `Deck cannot move ${path}, because it is a mount point inside a data directory of ${alias}. Mount that file system directly at a directory named in the node’s configuration`,
+          en: `Deck cannot move ${path}, because it is a mount point inside a data directory of ${alias}. Mount that file system at a directory named in the node’s configuration, not at a subdirectory`,
           zh: `${path} 挂载在 ${alias} 数据目录的深层子目录中，请将其挂载到配置所指定的目录`,
           alias,
           seen: path,

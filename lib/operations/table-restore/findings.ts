@@ -21,7 +21,7 @@ function inputProblem({ input, facts }: RestoreCase): Finding | undefined {
   const { database, table, partitions, newDatabase, newTable } = input;
   if (((table || newDatabase) && !database) || ((partitions || newTable) && !table))
     return finding.error('RESTORE-SELECTION', {
-      en: 'To choose a table or enter a new database name, first choose a database. To choose partitions or enter a new table name, first choose a table.',
+      en: 'Choose the database to restore before you choose a table or enter a new database name. Choose the table before you choose partitions or enter a new table name.',
       zh: '选择表或重命名数据库前，请先选择数据库；选择分区或重命名表前，请先选择表。',
     });
   if (newDatabase && (!DATABASE_NAME.test(newDatabase) || isDrillDatabase(newDatabase)))
@@ -135,7 +135,7 @@ function settingsFinding({ input, facts }: RestoreCase): Finding | undefined {
   if (!input.includeSettings) return undefined;
   if (!facts.manifest.settingsFile || !hasArrived(facts.serverVersion, capabilities.restoreSettings.since))
     return finding.error('RESTORE-NO-SETTINGS', {
-      en: 'Users and permissions cannot be restored. The restore point must contain them, and the cluster must run at least DolphinDB 2.00.12.2 (for 2.x) or 3.00.0.2 (for 3.x).',
+      en: 'Deck cannot restore users and permissions: either this restore point does not contain them, or DolphinDB is too old. Restoring them needs at least version 2.00.12.2 (for 2.x) or 3.00.0.2 (for 3.x).',
       zh: '无法恢复用户和权限。恢复点中须包含这些内容，且集群版本须为 DolphinDB 2.00.12.2、3.00.0.2 或更高。',
     });
   return finding.info('RESTORE-SETTINGS', {

@@ -57,7 +57,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
   if (found !== null)
     return [
       finding.error('V-UPG-02', {
-        en: `Compatibility level ${found}: according to DolphinDB’s release notes, the two versions cannot run together. A rolling upgrade needs level 4 or 5`,
+        en: `DolphinDB’s release notes give these two versions compatibility level ${found}, so they cannot run together. A rolling upgrade needs level 4 or 5`,
         zh: `兼容性等级 ${found}：两个版本的节点不能同时工作，滚动升级要求等级 4 或 5`,
         seen,
         remedy: { en: 'Upgrade the whole cluster at once.', zh: '请改用整集群升级。' },
