@@ -96,7 +96,7 @@ function ReviewDialog({ row, offered, rows, accept, onClose }: ReviewProps) {
         ) : (
           <p>
             {t({
-              en: 'Someone may be intercepting the connection. Accept the new certificate only if the following command prints its fingerprint. Run the command on the node’s host, in the home directory of the controller or agent:',
+              en: 'Someone may be intercepting the connection. On the node’s host, go to the home directory of the controller or agent and run the command below. Accept the new certificate only if its fingerprint matches the output.',
               zh: '连接可能被劫持。请在控制节点或代理节点的主目录下执行以下命令，指纹一致后再接受：',
             })}
             <code className="mt-1 block">openssl x509 -noout -fingerprint -sha256 -in keys/server.crt</code>

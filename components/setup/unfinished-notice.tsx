@@ -20,7 +20,7 @@ export function UnfinishedNotice({ clusterId, half, mayEdit, onAgain }: Props) {
   const t = useT();
   const next = half.held
     ? {
-        en: 'You cannot start the cluster because Deck has not finished moving nodes to other hosts. Resume or revert the move. The old hosts still have all the data, so you can revert even if a new host has failed.',
+        en: 'A move of nodes to other hosts was interrupted. You cannot start the cluster until you resume or revert that move. The old hosts still have all the data, so you can revert even if a new host has failed.',
         zh: '节点迁移尚未完成，目前不能启动集群。可继续执行或撤回；即使新主机已永久失效也可撤回，原主机上的数据均已保留。',
       }
     : {
@@ -55,7 +55,7 @@ export function UnfinishedNotice({ clusterId, half, mayEdit, onAgain }: Props) {
     >
       {half.takesBack
         ? t({
-            en: `Deck was interrupted while reverting a node change (${en}). The change may be partly applied. ${next.en}`,
+            en: `Deck was interrupted while reverting this change to the cluster’s nodes: ${en}. The change may be partly applied. ${next.en}`,
             zh: `撤回节点变更（${zh}）的过程中断，变更可能部分生效。${next.zh}`,
           })
         : t({
@@ -82,7 +82,7 @@ function HalfControllers({ clusterId, half, mayEdit }: Omit<Props, 'onAgain'>) {
       }
     >
       {t({
-        en: 'The switch between a single controller and high availability was interrupted, and the cluster may be down. Resume the switch, or return to the single controller. That controller still has the cluster’s metadata from before the switch.',
+        en: 'The cluster may be down, because a switch between one controller and several (high availability) was interrupted. Resume the switch, or return to the original single controller. That controller still has the cluster’s metadata from before the switch.',
         zh: '单控制节点与高可用之间的切换中断，集群可能已停止。可继续执行，或回退到原控制节点，其元数据保持完整。',
       })}
     </Notice>
@@ -104,7 +104,7 @@ export function WayBackNotice({ clusterId, origin }: { clusterId: string; origin
   return (
     <Notice action={<BackLink clusterId={clusterId} origin={origin} />}>
       {t({
-        en: 'High availability is enabled. You can still switch back to the single controller, as long as no new data has been written.',
+        en: 'High availability is enabled. Until new data is written, you can still switch the cluster back to its original single controller.',
         zh: '已启用高可用。原控制节点的配置文件和元数据仍保留；如需回退，请在写入新数据之前进行。',
       })}
     </Notice>

@@ -122,7 +122,7 @@ function* spill(model: Model, node: Process): Iterable<Finding> {
     if (hit !== undefined) {
       yield finding.error('V-PTH-14', {
         ...locationIn(given),
-        en: `The files in ${name} ${show(hit)} would be deleted. That directory is inside tempResultsSpillDir ${show(given.value)}, which is emptied every time the node starts`,
+        en: `The node empties its tempResultsSpillDir ${show(given.value)} at every start. That would delete the files in ${show(hit)}, which the node uses for ${name}`,
         zh: `tempResultsSpillDir ${show(given.value)} 包含 ${name} ${show(hit)}：该目录每次启动都会被清空`,
         alias: node.alias,
       });

@@ -66,7 +66,7 @@ export async function prepareChange(
   const before = await valueNow(node, name);
   if (onlineSetting(name)?.onlyUp && Number(value) < Number(before))
     throw notOnline({
-      en: `${name} can only be increased while ${alias} is running. The current value is ${before}.`,
+      en: `You cannot lower ${name} while node ${alias} is running. The current value is ${before}.`,
       zh: `${alias} 运行期间只能调大 ${name}，当前值为 ${before}。`,
     });
   return { set, before };

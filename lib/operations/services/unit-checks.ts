@@ -27,11 +27,11 @@ export async function installPreflight(ctx: PreflightContext, { node, unit }: Un
   if (!other) return [];
   return [
     finding.warning('SERVICES-OTHER-LAUNCHER', {
-      en: `${other} already starts ${node.alias} on ${node.address}. After Deck installs a systemd service, both that service and ${other} would start the node at boot.`,
+      en: `When host ${node.address} boots, ${other} already starts node ${node.alias}. The systemd service that Deck installs would start the same node a second time.`,
       zh: `${node.address} 上的 ${node.alias} 已由 ${other} 启动。安装服务后，开机时两者都会启动该节点。`,
       ...about(node),
       remedy: {
-        en: `Remove ${node.alias} from ${other} before the next boot.`,
+        en: `Before the host reboots, change the configuration of ${other} so that it no longer starts node ${node.alias}.`,
         zh: `请在下次开机前将 ${node.alias} 从 ${other} 中移除。`,
       },
       accept: 'read',
@@ -56,11 +56,11 @@ export async function disablePreflight(ctx: PreflightContext, args: UnitArgs): P
   const other = leaves && otherStarter(await inspectNode(remote, node), unit);
   if (!other) return root;
   const left = finding.warning('SERVICES-STILL-STARTED', {
-    en: `${other} may start ${node.alias} on ${node.address} again at the next boot. Deck does not modify ${other}.`,
+    en: `When host ${node.address} reboots, ${other} may start node ${node.alias} again. Deck does not change the configuration of ${other}.`,
     zh: `下次开机时，${other} 可能会在 ${node.address} 上再次启动 ${node.alias}。Deck 不会修改其配置。`,
     ...about(node),
     remedy: {
-      en: `Remove ${node.alias} from ${other} after this operation.`,
+      en: `After this operation, change the configuration of ${other} so that it no longer starts node ${node.alias}.`,
       zh: `请在本次操作完成后将 ${node.alias} 从 ${other} 中移除。`,
     },
     accept: 'read',
