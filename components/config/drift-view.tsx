@@ -72,7 +72,7 @@ export function DriftView() {
         <Panel>
           <EmptyState title={t({ en: 'No drift', zh: '没有漂移' })}>
             {t({
-              en: 'The configuration stored in Deck matches the controllers’ Raft copy and the files on the hosts.',
+              en: 'Deck, the controllers and the files on the hosts all have the same configuration.',
               zh: 'Deck 保存的配置、Raft 组持有的配置与各主机上的文件一致。',
             })}
           </EmptyState>

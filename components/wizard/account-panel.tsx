@@ -119,7 +119,7 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
             zh: '这些是新地址。如其上的节点确属本集群，请确认。',
           })
         : t({
-            en: 'These node addresses are new to Deck. Retype the cluster password, or ask an administrator to confirm the addresses.',
+            en: 'Deck will not send the stored password to new node addresses. Retype the password, or ask an administrator to confirm the addresses.',
             zh: '这些是新地址。请重新输入密码，或由管理员在此确认。',
           })}
       <ErrorNotice error={confirming.error} />

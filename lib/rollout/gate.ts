@@ -155,7 +155,7 @@ function closedError({ leaving }: GateArgs, seen: Text): AppError {
     ...what,
     seen: seen.en,
     remedy: {
-      en: 'Start the cluster to bring up any stopped nodes. Running nodes are not affected. Wait until data recovery and any long transactions have finished, then resume this run.',
+      en: 'If any nodes are stopped, start the cluster. This starts only the stopped nodes. Wait until data recovery and any long transactions have finished, then resume this run.',
       zh: '请启动集群（已在运行的节点不受影响）并等待恢复和长事务结束，然后继续执行此任务。',
     },
   });
@@ -168,7 +168,7 @@ function loneError({ leaving }: GateArgs, seen: Text): AppError {
     zh: `部分数据仅存于 ${data}：停止期间无法读写这些数据，继续等待也不会改变。`,
     seen: seen.en,
     remedy: {
-      en: 'Add a second replica of the affected data, then resume the run. During an upgrade, you can roll back instead. During a restart, you can instead accept the downtime and restart the remaining nodes from the Overview page.',
+      en: 'Add a second replica of the affected data, then resume the run. If this run is an upgrade, you can roll it back instead. If it is a rolling restart, you can instead restart the remaining nodes from the Overview page and accept the downtime.',
       zh: '请为这些数据增加副本后继续执行。若为重启，也可在集群概览页对剩余节点重新发起滚动重启，并输入指定内容确认接受；若为升级，可以回退。',
     },
   });

@@ -54,7 +54,7 @@ function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
       zh: `正在 ${namesOf(compute)} 上执行的查询会报错终止。`,
     }),
     ...notice(agents.length > 0, 'OPERATE-AWAY', {
-      en: `${long ? 'After you stop' : 'While you restart'} ${namesOf(agents)}, the leader controller cannot start or stop nodes on any host whose agent is down. The nodes on those hosts keep running.`,
+      en: `${long ? 'After you stop' : 'While you restart'} an agent, the leader controller cannot start or stop nodes on that agent’s host. Running nodes keep running. Affected agents: ${namesOf(agents)}.`,
       zh: `${namesOf(agents)} ${long ? '停止后' : '重启期间'}，leader 无法启停这些主机上的节点；节点本身继续运行。`,
     }),
   ];
@@ -62,8 +62,8 @@ function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
 
 /** Shown when Deck could not check for other replicas. */
 const loneUnknown: Text = {
-  en: 'Deck could not check with the leader controller whether the data on the nodes to be stopped has replicas on other nodes.',
-  zh: '无法向 leader 确认其他节点是否持有数据副本。',
+  en: 'Some data may be unavailable while these nodes are stopped. Deck could not ask the leader controller whether other nodes hold replicas of that data.',
+  zh: '这些节点停止期间，部分数据可能不可用：无法向 leader 确认其他节点是否持有数据副本。',
 };
 
 /** Returns notes on what will be unavailable and what may restart the nodes. `away` are the nodes that stop. */

@@ -23,7 +23,7 @@ const dataNodes = (nodes: NodeArgs[]) => nodes.filter(({ role }) => role === 'da
 
 function leadsHere(view: LeaderView, leader: string, old: NodeArgs[]): AppError {
   return new AppError('ROLLING-LEADER', {
-    en: `${leader} on this host is now the leader controller, so this host must be upgraded last. Deck must first upgrade these nodes on other hosts: ${namesOf(old)}.`,
+    en: `The controller ${leader} on this host is now the leader, so this host must be upgraded last. Deck must first upgrade these nodes on other hosts: ${namesOf(old)}.`,
     zh: `该主机上的 ${leader} 现为 leader，而 ${namesOf(old)} 仍为旧版本。leader 所在主机应最后升级。`,
     seen: view.controllers
       .map(({ alias, reachable }) => `${alias ?? ''}: ${reachable ? 'up' : 'down'}`)
@@ -70,7 +70,7 @@ export const askedAgain = (round: RoundArgs | undefined): string[] =>
   round ? [shell`# check again that ${namesOf(round.nodes)} can be stopped safely`] : [];
 
 const complete =
-  '# on the leader: no RECOVERING or stuck CONSTRUCTING row in getClusterChunksStatus(), no waiting or running row of getRecoveryTaskStatus()';
+  '# on the leader controller: wait until getClusterChunksStatus() shows no RECOVERING or stuck CONSTRUCTING chunk, and getRecoveryTaskStatus() shows no waiting or running task';
 
 /** Holds a round until its nodes can stop together. */
 export const gate: Action<RoundArgs> = {
@@ -103,8 +103,8 @@ export const ready: Action<ReadyArgs> = {
   args: ReadyArgs,
   describe: ({ nodes, version }) => ({
     commands: [
-      shell`# ask the leader: ${namesOf(nodes)} online; ask the data nodes: isDataNodeInitialized()`,
-      ...(version ? [shell`# ask each of them: version() is ${version}`] : []),
+      shell`# wait until the leader controller reports ${namesOf(nodes)} online and isDataNodeInitialized() is true on the data nodes`,
+      ...(version ? [shell`# check that version() returns ${version} on each of these nodes`] : []),
     ],
   }),
   async apply(ctx, { controllers, nodes, version }) {

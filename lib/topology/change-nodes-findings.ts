@@ -157,7 +157,7 @@ function* hostFindings(after: ClusterSpec, nodeChange: NodeChange): Iterable<Fin
     } else if (agents === 0 && workers.length > 0) {
       const list = workers.join(', ');
       yield finding.error('V-TOP-09', {
-        en: `${address} has no agent to start ${list}`,
+        en: `Host ${address} has no agent, so ${list} cannot be started`,
         zh: `${address} 上没有代理节点，无法启动 ${list}`,
         ...about,
       });
@@ -189,7 +189,7 @@ function* removalFindings(spec: ClusterSpec, after: ClusterSpec, nodeChange: Nod
     if (replaced) continue;
     const list = left.join(', ');
     yield finding.error('SETUP-AGENT', {
-      en: `The agent ${agent.alias} starts and stops ${list}. Remove those nodes together with the agent, or keep the agent`,
+      en: `Without the agent ${agent.alias}, ${list} cannot be started or stopped. Remove those nodes too, or keep the agent`,
       zh: `${list} 由 ${agent.alias} 启动和停止，请一并移除，或保留该代理节点`,
       alias: agent.alias,
     });

@@ -65,7 +65,7 @@ export const addAgent: Action<AddAgentArgs> = {
     commands: [
       startCommand(node, 'agent'),
       shell`# on the leader, signed in: addAgentToController("${node.address}", ${node.port}, "${node.alias}")`,
-      shell`# then saveClusterNodes with the row ${row} if it is missing`,
+      shell`# then, if the node list lacks the row ${row}, add the row with saveClusterNodes`,
       '# then getClusterPerf(true) until state = 1',
     ],
   }),

@@ -4,7 +4,7 @@ import type { Text } from '@/lib/text';
 export function restartText(seconds: number, toRestart: string[]): Text {
   if (toRestart.length > 0)
     return {
-      en: `Automatic restart of data and compute nodes is ${seconds > 0 ? 'on' : 'off'} in the saved configuration. To be sure that this setting takes effect, restart ${toRestart.join(', ')}.`,
+      en: `Automatic restart of data and compute nodes is ${seconds > 0 ? 'on' : 'off'} in the saved configuration. The controllers may still be using an older setting. To apply the saved setting, restart ${toRestart.join(', ')}.`,
       zh: `已保存的配置${seconds > 0 ? '开启' : '关闭'}了数据节点和计算节点的自动恢复。为确保生效，请重启 ${toRestart.join('、')}。`,
     };
   if (seconds > 0)

@@ -14,14 +14,14 @@ function unplaced(host: SeenHost, process: ServerProcess): TakeOverFinding[] {
   if (container && !hasInstallation(process))
     return [
       finding.info('TAKE-CONTAINER', {
-        en: 'Deck cannot manage this DolphinDB container, because it has no separate directory for configuration, data and logs.',
+        en: 'Deck cannot manage this DolphinDB container. The node’s configuration, data and logs must be in a directory of their own inside the container.',
         zh: 'DolphinDB 所在容器没有存放配置、数据和日志的独立目录，Deck 无法管理。',
         ...about,
       }),
     ];
   if (!hasInstallation(process)) {
     const item = finding.warning('TAKE-UNSEEN', {
-      en: `DolphinDB runs as ${user}, and ${host.user} has no permission to see where it is installed.`,
+      en: `DolphinDB runs as user ${user}. Deck runs commands as user ${host.user}, who has no permission to see where DolphinDB is installed.`,
       zh: `DolphinDB 以用户 ${user} 运行，用户 ${host.user} 无权查看其安装位置。`,
       host: host.name,
       seen: `${host.name}: PID ${pid}${mode ? ` (${mode})` : ''}`,
@@ -95,7 +95,7 @@ function renamedExecutables({ name, renamed = [] }: SeenHost): TakeOverFinding[]
 
 function withoutController({ host, site, controllers }: Member): TakeOverFinding {
   return finding.warning('TAKE-CONTROLLER', {
-    en: `Some agents belong to a cluster whose controllers do not run on the selected hosts. The controllers are: ${controllers.join(', ')}.`,
+    en: `Deck found agents on the selected hosts, but their controllers are not running on any of those hosts. The controllers are: ${controllers.join(', ')}.`,
     zh: `以下代理节点所属集群的控制节点不在所选主机上运行：${controllers.join('、')}。`,
     host: host.name,
     seen: `${host.name}: ${site.alias}`,

@@ -65,14 +65,14 @@ function validate({ cluster: { name }, facts: { view, hosts } }: It): Finding[] 
         zh: '各主机保持现状，Deck 不再提供继续或回退。',
       },
       {
-        en: 'Close the upgrade only if you can neither resume it nor roll it back, for example because a host is permanently lost. Closing unblocks other operations on the cluster. It does not restore files or start nodes. You must then bring all nodes to the same version, for example by removing the lost host and upgrading again. The backups remain on the hosts, as do any old files that the upgrade moved to another directory.',
+        en: 'Close the upgrade only if you can neither resume it nor roll it back, for example because a host is permanently lost. Closing unblocks other operations on the cluster. It does not restore files or start nodes. You must then bring all nodes to the same version, for example by removing the lost host and upgrading again. The backups and the old version’s files remain on the hosts.',
         zh: '用于既不能继续也不能回退的升级，例如主机已永久丢失。不会恢复、替换或启动任何内容，其他操作重新可用。请自行确保所有节点版本一致，例如移除丢失的主机后重新升级。备份和移走的旧文件仍保留在主机上。',
       },
     ),
     ...held.map(({ host, dir }) =>
       finding.warning('UPGRADE-HELD', {
-        en: 'This host is unreachable. If it comes back online, its systemd services will not start any DolphinDB node until you run this command on the host:',
-        zh: '该主机没有响应。若其恢复，需先在其上执行以下命令，系统服务才会启动节点：',
+        en: 'This host is unreachable, so Deck cannot remove the file that stops systemd from starting DolphinDB during an upgrade. If the host comes back online, run this command on it to remove the file:',
+        zh: '该主机没有响应，Deck 无法删除升级期间阻止 systemd 启动 DolphinDB 的文件。若其恢复，请在其上执行以下命令删除该文件：',
         host,
         seen: releasing(dir),
       }),

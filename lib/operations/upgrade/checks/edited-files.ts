@@ -73,7 +73,7 @@ function uncompared(all: EditedFiles[]): Finding[] {
   const suspects = pathsIn(all);
   const message = url
     ? {
-        en: `The hosts will download the original package of version ${from}, so that Deck can find and preserve your edits to dolphindb.dos, modules and trading calendars. If the download fails, the new version’s files replace your edited files`,
+        en: `The hosts will download the original package of version ${from}. Deck compares it with your dolphindb.dos, modules and trading calendars to find and preserve your edits. If the download fails, the new version’s files replace your edited files`,
         zh: `各主机将下载 ${from} 版本，以识别并保留对 dolphindb.dos、模块和交易日历的修改。若下载失败，这些文件将被新版本替换`,
       }
     : {

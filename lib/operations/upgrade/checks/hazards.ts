@@ -92,7 +92,7 @@ const HAZARDS: Hazard[] = [
       !set?.names.includes('enableORCA'),
     severity: 'info',
     message: {
-      en: 'From version 3.00.5, stream graphs of DolphinDB’s Orca streaming platform are disabled by default',
+      en: 'From version 3.00.5, DolphinDB’s Orca streaming platform is disabled by default, so stream graphs will not run',
       zh: '自 3.00.5 起默认关闭 Orca',
     },
     remedy: {
