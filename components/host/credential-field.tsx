@@ -74,7 +74,7 @@ export function CredentialField({ credential, addresses, port }: Props) {
         error={
           refused.length > 0
             ? t({
-                en: `The credential ${chosen?.name} is not allowed for ${locations}. Ask an administrator to add the address to the credential in Settings, or enter a new credential.`,
+                en: `The credential ${chosen?.name} is not allowed for ${locations}. Each credential has a list of allowed host addresses. Ask an administrator to extend that list in Settings, or enter a new credential.`,
                 zh: `${chosen?.name} 不允许用于 ${locations}。请管理员在“设置”中将该地址加入此凭据，或新建凭据。`,
               })
             : undefined

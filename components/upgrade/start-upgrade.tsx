@@ -49,7 +49,7 @@ export function StartUpgrade({ view, mayOperate }: Props) {
         {fitting.length === 0 ? (
           <EmptyState title={t({ en: 'No newer package', zh: '没有更新的安装包' })}>
             {t({
-              en: `This cluster runs ${view.current}. Upload a newer package of the same build (standard, ABI or JIT). Or add a newer version that the hosts download themselves.`,
+              en: `This cluster runs ${view.current}. To upgrade, add a newer package of the same build (standard, ABI or JIT). You can upload the package or have the hosts download it.`,
               zh: `该集群版本为 ${view.current}。请上传同一变体的更新安装包，或添加由主机下载的版本。`,
             })}
           </EmptyState>

@@ -53,7 +53,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'host-unreachable': {
     name: { en: 'Host unreachable', zh: '主机不可达' },
     explanation: {
-      en: 'A host is not responding on any of its DolphinDB ports. If no controller is available, Deck raises the alert only if SSH to the host also fails.',
+      en: 'A host is not responding on any of its DolphinDB ports. When no controller is available either, Deck also tries SSH to the host before it raises this alert.',
       zh: '主机上所有节点的端口均无任何响应。没有可用的控制节点时，Deck 还会先尝试通过 SSH 连接。',
     },
     remedy: {
@@ -166,7 +166,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'status-stale': {
     name: { en: 'Status stale', zh: '状态过期' },
     explanation: {
-      en: 'Deck has not reached any node or host of the cluster for the time set in this rule.',
+      en: 'Deck has been unable to reach any of the cluster’s nodes or hosts for the time set in this rule.',
       zh: 'Deck 在该时长内既无法访问集群的任何节点，也无法访问任何主机。',
     },
     remedy: {
@@ -179,7 +179,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'config-drift': {
     name: { en: 'Configuration drift', zh: '配置漂移' },
     explanation: {
-      en: 'The configuration was changed outside Deck. Deck’s stored copy no longer matches the config files on the hosts or the configuration that the controllers store in Raft.',
+      en: 'The configuration was changed outside Deck. Deck’s stored copy now differs from the config files on the hosts, or from the controllers’ own copy in Raft.',
       zh: '配置在 Deck 之外被修改，Deck 记录、Raft 组与主机文件不一致。',
     },
     remedy: {
@@ -208,7 +208,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
       zh: '最近一次定时备份失败、到期的备份无法开始，或在该数量的备份周期内没有成功的定时备份。下一次备份成功或关闭定时备份后解除。',
     },
     remedy: {
-      en: 'Open the last scheduled backup under Runs and fix the cause. Then resume that backup or wait for the next one.',
+      en: 'On the Runs page, open the last scheduled backup to see what went wrong. Fix the cause, then resume that backup or wait for the next one.',
       zh: '请在“任务”页查看最近一次定时备份，排除原因后继续执行，或等待下一次备份。',
     },
     limit: { unit: intervals, min: 2, max: 30, step: 1 },

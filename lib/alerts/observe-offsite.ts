@@ -7,7 +7,7 @@ export function observeOffsite({ facts: { offsite = [] }, now }: Scene, { thresh
       subject: policyName,
       state: hours >= (threshold ?? 1) ? 'bad' : 'good',
       message: {
-        en: `Backup policy ${policyName} has a restore point from ${hours} h ago that has not been copied off site.`,
+        en: `A restore point of the backup policy ${policyName} is ${hours} h old and has not been copied off site.`,
         zh: `策略 ${policyName} 在 ${hours} 小时前生成的恢复点尚未复制到异地。`,
       },
       seen: '',

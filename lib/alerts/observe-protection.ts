@@ -65,7 +65,7 @@ export function observeProtection(
       return aboutDatabases(
         databases.filter(({ uncovered }) => uncovered.length > 0),
         ({ en, zh }) => ({
-          en: `Some or all tables of ${en} are not covered by a backup policy.`,
+          en: `These databases have tables that are not covered by a backup policy: ${en}.`,
           zh: `以下数据库有表未被备份策略覆盖：${zh}。`,
         }),
       );

@@ -31,7 +31,7 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
     ...(retried > 0
       ? [
           {
-            en: `Saved logins that a host or cluster rejected earlier: ${retried}. The next time Deck starts, it will retry each login once.`,
+            en: `Hosts or clusters had rejected ${retried} of the logins saved in Deck. The next time Deck starts, it will retry each of those logins once.`,
             zh: `下次启动时，Deck 会对 ${retried} 个曾被拒绝的登录各重试一次。`,
           },
         ]

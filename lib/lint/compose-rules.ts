@@ -105,7 +105,7 @@ function* sharedFolders({ file, services }: Project): Iterable<Finding> {
     const location = { file, line: first.line };
     yield finding.warning('V-CMP-07', {
       ...locationIn(location),
-      en: `${en} share the directory ${folder}, so you cannot move or restore one node’s files separately`,
+      en: `The services ${en} share the directory ${folder}, so you cannot move or restore one node’s files separately`,
       zh: `${zh} 共用目录 ${folder}，无法单独迁移或恢复`,
     });
   }

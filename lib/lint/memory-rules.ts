@@ -91,7 +91,7 @@ function* needsSync(model: Model, node: Process): Iterable<Finding> {
     if (!given || !(numberOf(given) ?? 0)) continue;
     yield finding.error('V-RES-04', {
       ...locationIn(given),
-      en: `${name} is above 0, so controller.cfg must set dataSync=1`,
+      en: `${name} is above 0, which turns on the cache engine. The cache engine requires dataSync=1 in controller.cfg`,
       zh: `${name} 大于 0 时，controller.cfg 中必须设置 dataSync=1`,
     });
   }
@@ -132,12 +132,12 @@ function* memoryOf(model: Model, host: string, nodes: readonly Process[], ram: n
           zh: `将其数据节点和计算节点的 maxMemSize 设为不超过 ${fitting} GB`,
         }
       : {
-          en: 'Put fewer nodes on this host, or lower maxMemSize of its controllers',
+          en: 'Put fewer nodes on this host, or lower maxMemSize for the controllers on this host',
           zh: '减少该主机上的节点，或调低其控制节点的 maxMemSize',
         };
   yield finding[severity]('V-RES-02', {
     ...locationIn(location),
-    en: `maxMemSize of the ${nodes.length} nodes on ${host} adds up to ${round(sum)} GB, ${share}% of the host’s ${round(ram)} GB`,
+    en: `The maxMemSize values of the ${nodes.length} nodes on ${host} add up to ${round(sum)} GB, ${share}% of the host’s ${round(ram)} GB`,
     zh: `${host} 上 ${nodes.length} 个节点的 maxMemSize 合计 ${round(sum)} GB，占内存 ${round(ram)} GB 的 ${share}%`,
     host,
     remedy,

@@ -36,7 +36,7 @@ function siteReason(site: Site | undefined, text: string): Text | undefined {
   if (Number.isNaN(site.port)) return causeIn(text) ?? { en: 'the port is not a number', zh: '端口不是数字' };
   const problem = isAddress(site.host) ? undefined : addressProblem(site.host);
   if (problem)
-    return { en: `the host is not an address: ${problem.en}`, zh: `主机地址不合法：${problem.zh}` };
+    return { en: `the host address is not valid: ${problem.en}`, zh: `主机地址不合法：${problem.zh}` };
   if (site.port < 1 || site.port > 65_535)
     return { en: 'the port is not between 1 and 65535', zh: '端口不在 1 到 65535 之间' };
   if (isAlias(site.alias)) return undefined;

@@ -39,7 +39,8 @@ export const requestRoutes: ApiRoute[] = [
     method: 'GET',
     path: '/requests',
     tag,
-    summary: 'List requests to run an operation after approval or at a later time, newest first',
+    summary:
+      'List operation requests, newest first. A request is an operation that needs approval or is scheduled for later',
     role: 'viewer',
     on: 'any',
     query: Paging.extend({ clusterId: z.string().max(100).optional(), state: RequestState.optional() }),

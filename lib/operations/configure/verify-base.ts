@@ -30,7 +30,7 @@ async function verifyGroup(
       if (standingOf(document.key, now, document) === 'other')
         throw await editConflict(clusterId, document.key, nameOf(leader), now, document.text);
       ctx.log({
-        en: `${document.key}: unchanged on ${nameOf(leader)} since the review`,
+        en: `${document.key}: unchanged on ${nameOf(leader)} since you reviewed your edits`,
         zh: `${document.key}：${nameOf(leader)} 确认与审阅时一致`,
       });
     }
@@ -58,7 +58,9 @@ export const verifyBase: Action<TouchedArgs> = {
   args: TouchedArgs,
   describe: ({ group, files }) => ({
     commands: [
-      ...group.map(({ key }) => shell`# on the leader: check that ${key} is unchanged since the review`),
+      ...group.map(
+        ({ key }) => shell`# on the leader: check that ${key} is unchanged since you reviewed your edits`,
+      ),
       ...files.map(
         ({ host, path, baseHash }) => shell`echo ${`${baseHash}  ${path}`} | sha256sum -c   # on ${host}`,
       ),

@@ -61,11 +61,11 @@ export const verifyLicences: Action<VerifyLicenceArgs> = {
       return;
     }
     throw new AppError('LICENCE-VERIFY', {
-      en: `The new licence is still missing from ${counted(odd.length, 'node')} and ${counted(files.length, 'licence file')}.`,
+      en: `The licence was not replaced everywhere: ${counted(odd.length, 'node')} and ${counted(files.length, 'licence file')} do not have the new licence.`,
       zh: `${odd.length} 个节点、${files.length} 个文件不是新的授权许可。`,
       seen: [...files, ...licenceLines(odd, args.terms).map(({ en }) => en)].join('\n'),
       remedy: {
-        en: 'Resume the run, or apply the same licence again on the Licence page. Deck skips completed steps. You can also restore the old licence on that page.',
+        en: 'To finish replacing the licence, resume the run or apply the same licence again on the Licence page. Deck skips completed steps. You can also restore the old licence on that page.',
         zh: '可继续执行，或在“授权许可”页用同一授权许可再次更换，已完成的部分会跳过。也可在该页恢复旧的授权许可。',
       },
     });

@@ -96,7 +96,7 @@ const unreached = (move: CarryNodeArgs) =>
 
 const doubtful = (alias: string) =>
   finding.error('MOVE-LAST-COPY', {
-    en: `${alias} has left the cluster, or its move to a new host was not verified. The data on its old host may be the only copy. I confirm that I no longer need that copy.`,
+    en: `The data of ${alias} on its old host may be the only copy. The node has left the cluster, or its move to a new host was not verified. I confirm that I no longer need the data on the old host.`,
     zh: `${alias} 已退出集群或其迁移未通过核对，旧数据可能是最后一份。我确认不再需要。`,
     accept: 'answer',
     alias,
@@ -104,7 +104,7 @@ const doubtful = (alias: string) =>
 
 const incomplete = (count: number) =>
   finding.error('MOVE-INCOMPLETE', {
-    en: `Still recovering: ${counted(count, 'chunk')}. Keep the old copies of the moved nodes’ data until recovery has finished`,
+    en: `DolphinDB is still recovering ${counted(count, 'chunk')}. Until recovery has finished, keep the data that the moved nodes left on their old hosts`,
     zh: `当前有 ${count} 个 chunk 正在恢复，恢复完成前请保留旧数据`,
     accept: 'read',
   });
@@ -149,7 +149,7 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
       moves.flatMap(({ alias, reached, proven }) => (reached && !(proven && isIn(alias)) ? [alias] : [])),
     );
     const harm = finding.warning('MOVE-FINALIZE', {
-      en: 'These old copies of the moved nodes’ data will be deleted permanently. Binaries, licence, configuration, logs and backups stay on the old host.',
+      en: 'The moved nodes left copies of their data on their old hosts. These copies will be deleted permanently. Binaries, licence, configuration, logs and backups stay on the old hosts.',
       zh: '以下旧数据将被永久删除。程序、授权许可、配置、日志和备份仍保留在原主机上。',
       accept: 'word',
       seen: locations.join('\n'),

@@ -19,11 +19,11 @@ import { accountsIn } from './saved-config';
 
 function accountsGone(address: string, file: string): AppError {
   return new AppError('SETUP-HA-ACCOUNTS', {
-    en: `Deck exported the user accounts from the previous controller, but the export file is missing on ${address}.`,
+    en: `Deck cannot copy the user accounts to the new controllers. The file of exported accounts is missing on ${address}.`,
     zh: `${address} 上找不到原控制节点导出的账户文件。`,
     seen: file,
     remedy: {
-      en: 'On the Nodes Setup page, revert the unfinished node change. Then start that change again from the beginning.',
+      en: 'On the Nodes Setup page, revert the unfinished change to the controllers. Then make that change again.',
       zh: '请在“节点管理”中撤回变更后重新执行。',
     },
   });

@@ -67,7 +67,7 @@ function contentFindings({ databases, missing, unsupported, down }: ServerFacts)
         en: `The backup skips ${some(unsupported)}. DolphinDB cannot take a consistent backup of a database whose chunkGranularity setting is DATABASE.`,
         zh: `Deck 将跳过 ${some(unsupported, '、')}：DolphinDB 无法对 chunkGranularity 为 DATABASE 的数据库做一致性备份。`,
         remedy: {
-          en: 'Copy the skipped tables into a new database, or back them up yourself with DolphinDB’s SQL-based backup.',
+          en: 'Copy the skipped tables into a new database whose chunkGranularity is TABLE. Or back them up yourself with DolphinDB’s SQL-based backup.',
           zh: '请将表迁移到新建的数据库，或自行通过 SQL 语句备份。',
         },
       }),

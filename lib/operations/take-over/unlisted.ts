@@ -50,7 +50,7 @@ export function orphanedNodes(host: SeenHost, clusters: readonly FoundCluster[])
       host: host.name,
       seen: `${host.name}: ${aliases.join(', ')} (${at.programs})`,
       remedy: {
-        en: 'Start the agent and controller of these data or compute nodes. Then add the controller’s host to the selected hosts and scan again.',
+        en: 'Start the agent and controller that manage these nodes, so that Deck can find their cluster. Then scan again with the controller’s host selected.',
         zh: '请启动其代理节点和控制节点，勾选控制节点所在主机，然后重新扫描。',
       },
     });

@@ -89,10 +89,10 @@ function over(): AppError {
 
 function startRollbackAgain(): AppError {
   return new AppError('ROLLBACK-ANEW', {
-    en: 'This rollback was interrupted before all nodes had stopped, so clients may have written more data. Deck must check for new data again before it rolls back.',
+    en: 'This rollback was interrupted before all nodes had stopped, so clients may have written more data. Before it rolls back, Deck must check again for new data that would be lost.',
     zh: '该回退在集群完全停止之前结束：自上次检查新数据以来可能又有写入。',
     remedy: {
-      en: 'Click Roll back on the Upgrade page to start again. Deck will repeat the check for new data.',
+      en: 'Click Roll back on the Upgrade page to start the rollback again. Deck will first check whether the rollback would lose newly written data.',
       zh: '请在该集群的“升级”页面重新执行回退，届时会再次检查。',
     },
   });
@@ -111,7 +111,7 @@ function unfinished(to: string): AppError {
 
 function notFinalized(to: string): AppError {
   return new AppError('UPGRADE-OPEN', {
-    en: `The upgrade to ${to} has not been finalized (made permanent). Deck blocks this operation because the backup needed for a rollback would no longer match the cluster.`,
+    en: `The upgrade to ${to} has not been finalized, so it can still be rolled back. This operation is blocked because it would make the backup for that rollback out of date.`,
     zh: `到 ${to} 的升级尚未确认完成：此操作会使升级备份与集群不再匹配。`,
     remedy: {
       en: 'First finalize the upgrade to make it permanent, or roll it back.',

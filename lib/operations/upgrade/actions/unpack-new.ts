@@ -21,7 +21,7 @@ function badPackage(address: string, seen: string): AppError {
     zh: `${address} 上的安装包无法解压或不是 DolphinDB server 安装包。`,
     seen,
     remedy: {
-      en: 'Nothing has been replaced yet. Upload DolphinDB’s original zip again.',
+      en: 'The installed binaries have not been changed. Upload the official DolphinDB server zip file again.',
       zh: '尚未替换任何程序。请重新上传官方原始的 zip 安装包。',
     },
   });
@@ -64,7 +64,7 @@ export const unpackNew = hostAction<NewProgramsArgs>({
     const { ready, server } = newPathsOf(dir);
     await ctx.conn.writeFile(ready, `${sha256}\n`, { timeoutMs: CHECK_MS, mode: 0o644, signal: ctx.signal });
     ctx.log({
-      en: `${pkg.fileName} unpacked to ${server}; ${pathsOf(args).programs} is untouched`,
+      en: `${pkg.fileName} unpacked to ${server}; the installation in ${pathsOf(args).programs} is untouched`,
       zh: `${pkg.fileName} 已解压到 ${server}；${pathsOf(args).programs} 未作改动`,
     });
   },
