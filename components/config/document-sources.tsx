@@ -57,7 +57,7 @@ export function DocumentSources({ documents }: { documents: CurrentDocument[] })
           title={
             troubled.some((d) => d.source === 'stored')
               ? t({
-                  en: 'Some config files could not be read, so Deck shows read-only copies marked “as last stored”. Edits for all nodes skip these files.',
+                  en: 'Deck could not read some config files and shows read-only copies marked “as last stored”. Your edits do not apply to those files.',
                   zh: '部分配置文件无法读取。标为“上次保存的内容”的文件暂不能编辑，统一编辑时也会跳过。',
                 })
               : undefined

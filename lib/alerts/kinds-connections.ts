@@ -15,7 +15,7 @@ export const connectionKinds = {
   'certificate-changed': {
     name: { en: 'Certificate changed', zh: '证书变更' },
     explanation: {
-      en: 'A node presents no HTTPS certificate, or a certificate that differs from the one Deck trusts for that node. Deck sends no password to that node.',
+      en: 'A node’s HTTPS certificate is missing or is not the one that Deck trusts. For safety, Deck sends no password to that node.',
       zh: '节点提供的 HTTPS 证书与已固定的不一致，或未提供证书。Deck 不会向其发送密码。',
     },
     remedy: {

@@ -45,7 +45,7 @@ export async function workAs(hostIds: string[], user: string, actor: Actor): Pro
         en: `Only an administrator can change the credential ${name}.`,
         zh: `只有管理员可以修改凭据 ${name}。`,
         remedy: {
-          en: 'Ask an administrator, or use “Change login” to enter a credential of your own.',
+          en: 'Ask an administrator to change the credential, or choose “Change login” to enter your own SSH credential for this host.',
           zh: '请联系管理员，或通过“更换登录凭据”录入您自己的凭据。',
         },
       });

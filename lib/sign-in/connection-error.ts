@@ -36,11 +36,11 @@ export function connectionError(address: string, thrown: unknown): AppError {
     });
   if (/^ERR_SSL|^EPROTO$|^ECONNRESET$/.test(code) || /Connection closed|Socket error/.test(error.message))
     return new AppError('SIGN-IN-UNREACHABLE', {
-      en: `${address} closed the connection, or its TLS setup does not match the scheme in the URL.`,
+      en: `${address} closed the connection. The protocol in the URL may not match the server’s TLS setup.`,
       zh: `${address} 关闭了连接，或未按预期使用 TLS。`,
       seen,
       remedy: {
-        en: 'Check that the scheme matches the port. The usual ports are 636 for ldaps://, 389 for ldap:// and 443 for https://.',
+        en: 'Check that the protocol in the URL matches the port. The usual ports are 636 for ldaps://, 389 for ldap:// and 443 for https://.',
         zh: '请确认协议与端口匹配。通常 ldaps:// 使用 636，ldap:// 使用 389，https:// 使用 443。',
       },
     });

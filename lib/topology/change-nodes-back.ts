@@ -111,7 +111,7 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
     return present ? [`then: ${nodeLine(node)}`, `now:  ${nodeLine(present)}`] : [];
   });
   return new AppError('SETUP-BACK-MOVED', {
-    en: `The configuration revision that you chose gives ${aliases.join(', ')} a different address, role or group. Deck cannot remove and re-add a node in one change.`,
+    en: `Reverting to this revision would change the address, role or group of ${aliases.join(', ')}. That means removing and re-adding a node, which takes two separate changes.`,
     zh: `该修订中 ${aliases.join('、')} 的地址、类型或所属组与现在不同，同一次变更无法先移除再添加同名节点。`,
     seen: rows.join('\n'),
     remedy: {
@@ -123,10 +123,10 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
 
 function foreignError(): AppError {
   return new AppError('CONFIG-OTHER-NODES', {
-    en: 'The configuration revision that you chose has the same node list as Deck’s records. However, the cluster itself reports a different node list.',
+    en: 'Deck finds no nodes to add or remove for this configuration revision. However, the running cluster’s node list differs from Deck’s records.',
     zh: 'Deck 中的节点与该修订一致，只有集群自身的节点列表不同。',
     remedy: {
-      en: 'Reconcile the node lists on the Drift page, then revert the configuration.',
+      en: 'Under Config → Drift, make Deck’s node list and the cluster’s match. Then retry the revert.',
       zh: '请先在“配置漂移”页面处理该差异，再恢复该修订。',
     },
   });
@@ -135,7 +135,7 @@ function foreignError(): AppError {
 function hostError(gone: string[], add: NewNode[]): AppError {
   const nodes = add.filter(({ host }) => gone.includes(host)).map(({ alias }) => alias);
   return new AppError('SETUP-BACK-HOST', {
-    en: `The configuration revision that you chose has ${nodes.join(', ')} on ${gone.join(', ')}. The Hosts page no longer lists ${gone.join(', ')}.`,
+    en: `The configuration revision that you chose puts nodes ${nodes.join(', ')} on hosts that are no longer on the Hosts page: ${gone.join(', ')}.`,
     zh: `该修订中 ${nodes.join('、')} 所在的主机 ${gone.join('、')} 已不在主机清单中。`,
     remedy: {
       en: 'Add and check the host on the Hosts page, then revert the configuration.',

@@ -27,7 +27,7 @@ export function goneFindings(
         ...about,
         rule: 'SETUP-HOST-UNSEEN',
         message: {
-          en: `Deck cannot confirm that ${host} is permanently lost. The host is not responding, and no leader controller can report the state of ${names.en}`,
+          en: `Deck cannot confirm that ${host} is permanently lost. The host is not responding, and there is no leader controller to ask about ${names.en}`,
           zh: `${host} 对 Deck 无响应，且没有 leader 可确认 ${names.zh} 是否仍在运行，无法认定主机已失效`,
         },
       };
@@ -38,7 +38,7 @@ export function goneFindings(
         rule: 'SETUP-HOST-LIVES',
         seen: seen.join(', '),
         message: {
-          en: `Deck cannot reach ${host}, but that host is not down. The leader controller reports ${list(seen).en} as running there`,
+          en: `Deck cannot reach ${host}, but the host is still up: the leader controller sees ${list(seen).en} running on it`,
           zh: `${host} 对 Deck 无响应，但 leader 仍检测到 ${list(seen).zh} 在运行，主机并未失效`,
         },
       };
@@ -57,12 +57,12 @@ export function goneFindings(
       accept: 'read' as const,
       rule: 'SETUP-HOST-GONE',
       message: {
-        en: `Deck will not change anything on ${host}, so the config files there will still point to this cluster. If that host comes back online, do not start ${names.en} on it`,
+        en: `Deck will not change anything on ${host}, so its nodes stay configured for this cluster. If that host comes back online, do not start the removed nodes: ${names.en}`,
         zh: `Deck 不会在 ${host} 上执行任何操作。其进程的配置仍指向本集群，若该主机恢复，请勿在其上启动 ${names.zh}`,
       },
       why: {
-        en: `${host} is not responding, so you can remove ${names.en} only if the host is permanently lost.`,
-        zh: `${host} 无响应，仅当该主机已永久失效时才能移除 ${names.zh}。`,
+        en: `${host} is not responding, so Deck cannot stop its nodes. Remove ${names.en} only if the host is permanently lost.`,
+        zh: `${host} 无响应，无法停止其节点。仅当该主机已永久失效时才能移除 ${names.zh}。`,
       },
       remedy: {
         en: 'If the host will come back online, wait for it. Deck can then stop the host’s nodes before removing them.',

@@ -52,7 +52,7 @@ function* checkTools({ tools, python, root }: HostFacts, { containers }: Planned
       zh: '未安装 unzip。',
       seen: python ? `python3 ${python} can be used instead` : 'neither unzip nor python3',
       why: {
-        en: 'The package is a zip file, and DolphinDB’s upgrade script needs unzip.',
+        en: 'The DolphinDB package is a zip file that must be unpacked on the host. DolphinDB’s upgrade script also needs unzip.',
         zh: '安装包为 zip 文件，官方升级脚本也依赖 unzip。',
       },
       remedy: { en: 'Install unzip.', zh: '请安装 unzip。' },
@@ -105,7 +105,7 @@ function* checkRunning(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
       zh: '该主机上还有其他 DolphinDB 进程在运行。',
       seen: others.map(describe).join('; '),
       why: {
-        en: 'The other DolphinDB processes compete with the new nodes for memory, disks and ports. Deck does not use DolphinDB’s stopAllNode.sh, because that script stops every DolphinDB process on the host.',
+        en: 'The other DolphinDB processes on this host compete with the new nodes for memory, disks and ports. DolphinDB’s stopAllNode.sh script would stop those processes too, so Deck does not use it to stop nodes.',
         zh: '它们共享内存、磁盘和端口；官方 stopAllNode.sh 会将其一并停止，因此 Deck 不使用该脚本。',
       },
       remedy: {

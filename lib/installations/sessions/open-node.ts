@@ -64,11 +64,11 @@ function stranger(node: NodeArgs, found: Said, cluster: string | undefined): Ddb
 function unproven(node: NodeArgs): DdbError {
   const at = `${node.address}:${node.port}`;
   return new DdbError('DDB-OTHER-NODE', {
-    en: `Deck cannot tell whether the node at ${at} is ${node.alias} of this cluster.`,
+    en: `A DolphinDB node answers at ${at}, but Deck cannot confirm that it is this cluster’s node ${node.alias}.`,
     zh: `无法确认 ${at} 上的节点是否为本集群的 ${node.alias}。`,
     seen: 'getHomeDir(): no answer for guests; SSH: no answer',
     remedy: {
-      en: 'Deck needs SSH to identify the process on the node’s port. Check on the Hosts page why the host cannot be reached.',
+      en: 'Deck cannot reach the host over SSH, so it cannot check which process is using the node’s port. Check the host’s connection on the Hosts page.',
       zh: 'Deck 需通过 SSH 查看占用该端口的进程：请在“主机”页检查 SSH 无法连接的原因。',
     },
   });

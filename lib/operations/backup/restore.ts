@@ -48,8 +48,8 @@ function otherNodes({ cluster, facts: { backup } }: It): Finding[] {
   const hosts = [...new Set(names)].join(', ');
   return [
     finding.error('RESTORE-HOSTS', {
-      en: `These hosts differ between the backup and the current cluster: ${hosts}.`,
-      zh: `集群的主机与备份时不同：${hosts}。`,
+      en: `The backup does not match the cluster’s current hosts and installation directories. Affected hosts: ${hosts}.`,
+      zh: `集群的主机或安装目录与备份不一致：${hosts}。`,
       remedy: {
         en: 'Choose a backup that was taken after the cluster’s hosts changed, or undo the host change first.',
         zh: '请选择主机变更之后的备份，或先撤销主机变更。',
@@ -80,7 +80,7 @@ function losses({ cluster: { name }, facts: { backup } }: It): Finding[] {
     zh: `集群将丢失 ${at} UTC 之后的全部变更：数据、表、账户、权限和作业。`,
     accept: 'word',
     why: {
-      en: 'This backup contains metadata, not table rows. Rows written after the backup remain on disk, but the cluster cannot find them with the restored metadata.',
+      en: 'This backup contains metadata, not table rows. Rows written after the backup remain on disk. The restored metadata has no record of those rows, so queries cannot find them.',
       zh: '备份只含元数据，不含数据行。此后写入的数据仍在文件中，但较旧的元数据不认识它们。',
     },
     remedy: typeName(name),

@@ -69,7 +69,7 @@ async function saveCopies(ctx: ActionContext, args: ControllersArgs): Promise<Co
       const where = `${copy.host}:${copy.path}`;
       ctx.log(
         {
-          en: `${where}: Deck cannot preserve the comments in this file. ${text.en}`,
+          en: `${where}: DolphinDB removes comments when it saves this config file, and Deck could not copy the file first. ${text.en}`,
           zh: `${where}：无法保留注释。${text.zh}`,
         },
         'err',
@@ -98,7 +98,7 @@ async function restore(ctx: ActionContext, copy: Copy, committed: string): Promi
       });
       ctx.log({ en: `${where}: comments restored from ${saved}`, zh: `${where}：已从 ${saved} 恢复注释` });
     } else if (rewritten === undefined) {
-      const en = `${where}: the controller has not rewritten this file yet. The file’s comments are saved in ${saved} in case the rewrite removes them`;
+      const en = `${where}: the controller has not rewritten this config file yet. When it does, it may remove the file’s comments. A copy with the comments is in ${saved}`;
       ctx.log({ en, zh: `${where}：尚未被重写。若控制节点之后清除了注释，可从 ${saved} 找回` }, 'err');
     }
   });
@@ -114,7 +114,7 @@ async function restoreAll(ctx: ActionContext, args: ControllersArgs, copies: Cop
     } catch (error) {
       const { text } = toAppError(error);
       const [where, saved] = [`${copy.host}:${copy.path}`, savedPath(copy, ctx.runId)];
-      const en = `${where}: comments were not restored; they are in ${saved}. ${text.en}`;
+      const en = `${where}: Deck could not restore the comments that DolphinDB removes when it saves this config file. A copy with the comments is in ${saved}. ${text.en}`;
       ctx.log({ en, zh: `${where}：未能恢复注释，可从 ${saved} 找回。${text.zh}` }, 'err');
     }
   };

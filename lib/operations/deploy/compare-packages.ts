@@ -29,7 +29,7 @@ export const comparePackages: Action<ComparePackagesArgs> = {
     // A host that already has this version unpacked skips the download and has no zip.
     if (new Set(found.flatMap(({ hash }) => hash ?? [])).size <= 1) return;
     throw new AppError('DEPLOY-PACKAGES-DIFFER', {
-      en: 'The hosts did not download the same package.',
+      en: 'The DolphinDB package that the hosts downloaded is not identical on every host.',
       zh: '各主机下载到的安装包不一致。',
       seen,
       remedy: {

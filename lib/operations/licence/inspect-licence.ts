@@ -51,7 +51,7 @@ function compare({ node, terms, online }: InspectLicenceArgs, found: LoadedLicen
   if (!sameTerms(found, terms))
     throw refused(
       {
-        en: `${node.alias} reads the new licence file differently from Deck: the licence terms do not match.`,
+        en: `Deck and node ${node.alias} both read the new licence file, but they found different licence terms in it.`,
         zh: `${node.alias} 读到的授权内容与预期不同。`,
       },
       seen,
@@ -59,7 +59,7 @@ function compare({ node, terms, online }: InspectLicenceArgs, found: LoadedLicen
   if (online && found.authorization !== terms.authorization)
     throw refused(
       {
-        en: `The licence type is ${found.authorization}, not ${terms.authorization}, so the licence cannot be loaded without a restart.`,
+        en: `The type of the new licence is ${found.authorization}, but Deck expected ${terms.authorization}. Changing the licence type requires a restart of the nodes.`,
         zh: `授权类型为 ${found.authorization} 而非 ${terms.authorization}，无法在线更新。`,
       },
       seen,

@@ -91,7 +91,7 @@ export function canGather(version: string): boolean {
 
 function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean): Finding[] {
   const risk = finding.warning('SETUP-HA-RISK', {
-    en: 'DolphinDB rates the switch to high availability as high risk: partitions may go missing, become inconsistent, or reappear after deletion. Deck verifies the result and keeps the files of the previous single controller so that you can switch back',
+    en: 'DolphinDB rates the switch to high availability as high risk: partitions may go missing, become inconsistent, or reappear after deletion. Deck verifies the result. It also keeps the files of the controller that runs the cluster now, so that you can switch back',
     zh: 'DolphinDB 将此变更列为高风险操作：变更后可能出现分区丢失、不一致或垃圾分区。Deck 会逐项核对，并保留原控制节点以便回退',
     accept: 'read',
     remedy: {
@@ -124,7 +124,7 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
       ? []
       : [
           finding.warning('SETUP-HA-REHEARSAL', {
-            en: 'I have tested this change on a copy of the cluster. (You can also run a rehearsal on this cluster first: Deck makes the change and then undoes it.)',
+            en: 'I have tested this change on a copy of the cluster. If you have no copy, you can first rehearse on this cluster: Deck enables high availability and then switches back.',
             zh: '已在本集群的副本上演练过。（也可先在此处演练。）',
             accept: 'answer',
           }),
@@ -145,7 +145,7 @@ function goingBack({ written }: NonNullable<HaFacts['back']>): Finding[] {
   const names = written.map(({ database }) => database).join(', ');
   return [
     finding.error('SETUP-HA-WRITTEN', {
-      en: 'Data has been written to these databases since high availability was enabled. The previous single controller has no record of that data. If you switch back to that controller, the data will be lost or unreadable',
+      en: 'Data has been written to these databases since high availability was enabled. Switching back to a single controller restores the metadata from before that time, so the newer data will be lost or unreadable',
       zh: '以下数据库在启用高可用后有写入，原控制节点无法识别这些内容，回退后将丢失或无法读取',
       accept: 'read',
       seen: names,
@@ -192,12 +192,12 @@ export function haConsequences({ ha }: NodeChange, rehearse = false): Text[] {
       zh: `集群将停止并启动${rehearse ? '三' : '两'}次，停机时间约为${rehearse ? '三' : '两'}次重启加一次元数据备份，通常为数分钟。`,
     },
     {
-      en: 'Deck counts databases, tables, rows and users before and after the change, and compares the counts. The files and metadata of the previous single controller are not changed.',
+      en: 'Deck counts databases, tables, rows and users before and after enabling high availability, and compares the counts. The files and metadata of the controller that runs the cluster now are not changed.',
       zh: '变更前统计数据库、表、行数和用户，变更后逐项核对。原控制节点的配置文件和元数据保持不变。',
     },
     {
-      en: 'Existing data keeps its current number of replicas. If the data has only one replica, choose “Restore replicas…” after this change.',
-      zh: '已有数据的副本数不变；若为单副本，请在完成后执行“补齐副本…”。',
+      en: 'Enabling high availability does not add replicas to existing data. If the data has only one replica, add more afterwards with “Restore replicas…” on the Nodes Setup page.',
+      zh: '已有数据的副本数不变；若为单副本，请在完成后到“节点管理”中执行“补齐副本…”。',
     },
     ...(rehearse
       ? [

@@ -35,7 +35,7 @@ export function loginRemedy(
   if (canBecome && UnixUser.safeParse(user).success)
     return {
       remedy: {
-        en: `The SSH user can switch to ${user}. Enter ${user} in the SSH credential’s “DolphinDB user” field.`,
+        en: `Deck must run commands as ${user}, and the SSH user is allowed to switch to that account. Enter ${user} in the SSH credential’s “DolphinDB user” field.`,
         zh: `当前登录用户可以切换为 ${user}，请将凭据的“DolphinDB 运行用户”设为 ${user}。`,
       },
       repair: { kind: 'work-as', hosts: [{ id }], user },
@@ -100,7 +100,7 @@ function wrongAddress(host: HostAt, nodes: Addressed[]): TakeOverFinding[] {
         zh: `节点的地址为 ${address}，仅其所在主机可以访问。`,
         ...about,
         remedy: {
-          en: `Enter ${address} in the host’s “Address for nodes” field. Deck then reaches the nodes through SSH.`,
+          en: `Enter ${address} in the host’s “Address for nodes” field. Because that address works only on the host itself, Deck will connect to the nodes through SSH.`,
           zh: `请将该主机的节点地址设为 ${address}，Deck 将经 SSH 访问这些节点。`,
         },
       })
@@ -129,7 +129,7 @@ function unreachable({ id, closedPorts = {} }: SeenHost, members: Member[]): Tak
     ...subjectOf(members),
     seen: members.map(({ site }) => `${site.host}:${site.port}: ${closedPorts[site.port]}`).join('\n'),
     remedy: {
-      en: 'An administrator can make Deck connect to the nodes at their host’s SSH address or through an SSH tunnel. Alternatively, make the nodes’ host names resolvable on Deck’s machine and open the node ports to that machine.',
+      en: 'Open the node ports to the machine that runs Deck, and make sure that it can resolve the nodes’ host names. Alternatively, an administrator can set Deck to connect to each host’s SSH address or through an SSH tunnel.',
       zh: '管理员可以让 Deck 改连主机的 SSH 地址或经 SSH 转发；也可以在 Deck 所在机器上配置主机名解析，并对其开放这些端口。',
     },
   });

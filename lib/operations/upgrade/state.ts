@@ -55,8 +55,8 @@ const refused = {
   ],
   end: [
     'UPGRADE-END-STATE',
-    'You cannot force this upgrade to end in its current state.',
-    '该升级当前不能强制结束。',
+    'You can close an upgrade without a rollback only while the upgrade or its rollback is in a failed state.',
+    '仅在升级或回退失败后才能强制结束升级。',
   ],
 } as const satisfies Partial<Record<Offer, readonly string[]>>;
 

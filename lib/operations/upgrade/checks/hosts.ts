@@ -49,7 +49,7 @@ function program({ from }: UpgradeFacts, at: InstallationFacts): Finding[] {
       host,
       seen: `SHA-256 ${binarySha256}`,
       why: {
-        en: 'The DolphinDB executable was replaced outside Deck. Rolling back this upgrade restores that replacement, not the executable that Deck installed.',
+        en: 'Someone replaced the DolphinDB executable without using Deck. If you roll back this upgrade, you get the executable that is on the host now, not the one that Deck installed.',
         zh: '该文件已被手工替换；回退时恢复的是当前文件。',
       },
     }),
