@@ -81,7 +81,7 @@ test('unprotected databases raise one alert, and none before the cluster has a p
   expect(await protectionMetricsText(now)).toMatch(/^deck_database_has_backup_policy\{.*dfs:\/\/a"\} 0$/m);
   await policy({ selection: [{ database: 'dfs://a', tables: ['t'] }] });
   expect(await alertsAfter()).toEqual([
-    'Some or all tables of dfs://a, dfs://b are not covered by a backup policy.',
+    'These databases have tables that are not covered by a backup policy: dfs://a, dfs://b.',
   ]);
   await policy({ name: 'all' });
   expect(await alertsAfter()).toEqual([]);
