@@ -57,7 +57,7 @@ export function DocumentSources({ documents }: { documents: CurrentDocument[] })
           title={
             troubled.some((d) => d.source === 'stored')
               ? t({
-                  en: 'Deck could not read some config files and shows read-only copies marked “as last stored”. Your edits do not apply to those files.',
+                  en: 'Deck could not read some config files, so you cannot edit them. It shows its last saved copy of each, marked “as last stored”.',
                   zh: '部分配置文件无法读取。标为“上次保存的内容”的文件暂不能编辑，统一编辑时也会跳过。',
                 })
               : undefined

@@ -82,7 +82,7 @@ function HalfControllers({ clusterId, half, mayEdit }: Omit<Props, 'onAgain'>) {
       }
     >
       {t({
-        en: 'The cluster may be down, because a switch between one controller and several (high availability) was interrupted. Resume the switch, or return to the original single controller. That controller still has the cluster’s metadata from before the switch.',
+        en: 'A switch between one controller and several (high availability) was interrupted, so the cluster may be down. Resume the switch, or go back to one controller. The controller that ran alone before still has its metadata.',
         zh: '单控制节点与高可用之间的切换中断，集群可能已停止。可继续执行，或回退到原控制节点，其元数据保持完整。',
       })}
     </Notice>
@@ -104,7 +104,7 @@ export function WayBackNotice({ clusterId, origin }: { clusterId: string; origin
   return (
     <Notice action={<BackLink clusterId={clusterId} origin={origin} />}>
       {t({
-        en: 'High availability is enabled. Until new data is written, you can still switch the cluster back to its original single controller.',
+        en: 'This cluster was switched from one controller to several for high availability. You can undo the switch until new data is written.',
         zh: '已启用高可用。原控制节点的配置文件和元数据仍保留；如需回退，请在写入新数据之前进行。',
       })}
     </Notice>

@@ -62,7 +62,7 @@ export const protectionKinds = {
       zh: '部分表未被任何已启用的备份策略覆盖。每个集群只产生一条告警，且仅针对已有策略或恢复点的集群。',
     },
     remedy: {
-      en: 'Add the databases that the alert names to a backup policy on the cluster’s Backups tab.',
+      en: 'Open the cluster’s Backups tab and add the affected databases to a backup policy.',
       zh: '请在集群的“备份”页将这些数据库加入备份策略。',
     },
     standard: warning,

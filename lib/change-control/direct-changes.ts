@@ -35,7 +35,7 @@ async function beforeHostChange(hostId: string): Promise<void> {
 async function beforeRemove(clusterId: string): Promise<void> {
   if (!isInUse(await rulesOf(clusterId))) return;
   throw new AppError('CHANGE-CONTROLLED', {
-    en: 'You cannot remove a cluster from Deck while the cluster has freeze windows or requires approval for changes.',
+    en: 'You cannot remove this cluster from Deck while its changes are restricted by freeze windows or need a second user’s approval.',
     zh: '该集群已设置冻结时段或双人审批，不能移除。',
     remedy: {
       en: 'Ask an administrator to turn off change control for the cluster first.',

@@ -155,7 +155,7 @@ function closedError({ leaving }: GateArgs, seen: Text): AppError {
     ...what,
     seen: seen.en,
     remedy: {
-      en: 'If any nodes are stopped, start the cluster. This starts only the stopped nodes. Wait until data recovery and any long transactions have finished, then resume this run.',
+      en: 'Start any stopped nodes by starting the cluster; running nodes are not affected. Wait until data recovery and any long transactions have finished, then resume this run.',
       zh: '请启动集群（已在运行的节点不受影响）并等待恢复和长事务结束，然后继续执行此任务。',
     },
   });

@@ -27,7 +27,7 @@ export function goneFindings(
         ...about,
         rule: 'SETUP-HOST-UNSEEN',
         message: {
-          en: `Deck cannot confirm that ${host} is permanently lost. The host is not responding, and there is no leader controller to ask about ${names.en}`,
+          en: `Deck cannot confirm that ${host} is permanently lost. The host is not responding, and no leader controller can report the state of ${names.en}`,
           zh: `${host} 对 Deck 无响应，且没有 leader 可确认 ${names.zh} 是否仍在运行，无法认定主机已失效`,
         },
       };

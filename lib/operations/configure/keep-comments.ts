@@ -98,7 +98,7 @@ async function restore(ctx: ActionContext, copy: Copy, committed: string): Promi
       });
       ctx.log({ en: `${where}: comments restored from ${saved}`, zh: `${where}：已从 ${saved} 恢复注释` });
     } else if (rewritten === undefined) {
-      const en = `${where}: the controller has not rewritten this config file yet. When it does, it may remove the file’s comments. A copy with the comments is in ${saved}`;
+      const en = `${where}: the controller may remove this config file’s comments when it next saves the file. A copy with the comments is in ${saved}`;
       ctx.log({ en, zh: `${where}：尚未被重写。若控制节点之后清除了注释，可从 ${saved} 找回` }, 'err');
     }
   });

@@ -39,7 +39,7 @@ export function onlineObstacles(loaded: LicenceTerms, candidate: LicenceTerms): 
   }
   if (loaded.bindCpu !== null && candidate.bindCpu !== null && loaded.bindCpu !== candidate.bindCpu)
     found.push({
-      en: 'CPU binding (bindCPU) takes effect only at startup',
+      en: 'The new licence changes the CPU binding (bindCPU), which takes effect only at startup',
       zh: 'CPU 绑定（bindCPU）仅在进程启动时生效',
     });
   return found;

@@ -93,7 +93,9 @@ export const moveNodeData: Action<CarryNodeArgs> = {
   describe: (args) => ({
     commands: handedOf(args).flatMap((each) => {
       const [half, moved] = [asideOf(each, 'half'), asideOf(each, 'moved')];
-      const [all, of] = each.byContent ? ['/*', '   # a mount point stays'] : ['', ''];
+      const [all, of] = each.byContent
+        ? ['/*', '   # only the contents move, because the directory is a mount point']
+        : ['', ''];
       return [
         shell`ssh ${args.from.address} tar -C ${each.path} -cf - . | tar -C ${half} -xpf -   # directly or through Deck; compare SHA-256 of every file`,
         `${shell`ssh ${args.from.address} mv ${each.path}`}${all} ${quote(moved)}${of}`,

@@ -29,7 +29,7 @@ export const uploadCopy: Action<z.infer<typeof UploadArgs>> = {
   args: UploadArgs,
   describe: ({ pointId }) => ({
     commands: [
-      `# Deck sends the files of ${pointId} that the target lacks, reads them back, and then writes the manifest`,
+      `# Deck uploads the files of restore point ${pointId} that are not yet off-site, reads them back, and then writes the manifest`,
     ],
   }),
   async apply(ctx, { target: { id: targetId }, pointId, hostId, verifyAll }) {
@@ -66,9 +66,7 @@ export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
   name: 'offsite-prune',
   args: PruneArgs,
   describe: () => ({
-    commands: [
-      '# Deck deletes the copies that the policy no longer keeps, and the files that only they need',
-    ],
+    commands: ['# Deck deletes expired off-site copies. Files shared with a remaining copy are kept'],
   }),
   async apply(ctx, { target: { id: targetId }, policyId, pointId }) {
     const policy = (await policiesOf(ctx.clusterId)).find(({ id }) => id === policyId);

@@ -89,7 +89,7 @@ function over(): AppError {
 
 function startRollbackAgain(): AppError {
   return new AppError('ROLLBACK-ANEW', {
-    en: 'This rollback was interrupted before all nodes had stopped, so clients may have written more data. Before it rolls back, Deck must check again for new data that would be lost.',
+    en: 'This rollback was interrupted while some nodes were still running, so clients may have written more data. Deck must check again whether rolling back would lose data.',
     zh: '该回退在集群完全停止之前结束：自上次检查新数据以来可能又有写入。',
     remedy: {
       en: 'Click Roll back on the Upgrade page to start the rollback again. Deck will first check whether the rollback would lose newly written data.',
@@ -111,7 +111,7 @@ function unfinished(to: string): AppError {
 
 function notFinalized(to: string): AppError {
   return new AppError('UPGRADE-OPEN', {
-    en: `The upgrade to ${to} has not been finalized, so it can still be rolled back. This operation is blocked because it would make the backup for that rollback out of date.`,
+    en: `You can still roll back the upgrade to ${to}, because it has not been finalized. Deck blocks this operation because the cluster would no longer match the backup that a rollback restores.`,
     zh: `到 ${to} 的升级尚未确认完成：此操作会使升级备份与集群不再匹配。`,
     remedy: {
       en: 'First finalize the upgrade to make it permanent, or roll it back.',
