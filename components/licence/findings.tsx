@@ -69,7 +69,7 @@ export function Findings({ data, onAgain }: Props) {
           <p>{waiting.join(', ')}</p>
           <p>
             {t({
-              en: 'Click “Replace”. Then choose which licence the cluster should use: the file on the host, or the licence that the nodes have loaded.',
+              en: 'The licence file on the host differs from the licence that these nodes are using. Click “Replace”, then choose which of the two licences the cluster should use.',
               zh: '请用该文件执行“更换”让节点加载，或用节点正在使用的授权许可更换该文件。',
             })}
           </p>

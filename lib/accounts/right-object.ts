@@ -14,7 +14,7 @@ export function objectOf({ how, right, object }: Pick<RightChange, 'how' | 'righ
       en: `You can deny ${right} only for all databases at once.`,
       zh: `${right} 只能对全部数据库禁止。`,
       remedy: {
-        en: 'To deny the permission, enter * (all databases). To remove the permission only for databases with this prefix, revoke it instead.',
+        en: 'To deny the permission, enter * (all databases). To remove a permission that was granted for a database name prefix, revoke the permission instead.',
         zh: '请填写 *，或改为撤销该前缀。',
       },
     });

@@ -64,7 +64,7 @@ export const storageSignatures: Signature[] = [
       zh: '定时作业或函数视图依赖未加载的插件或模块：$1。',
     },
     {
-      en: 'Add the missing plugin or module to preloadModules. If an update of the plugin or module renamed a function, reinstall the previous version. Then delete the scheduled job or function view that uses the function’s old name.',
+      en: 'Add the missing plugin or module to preloadModules. The error can also mean that an update of the plugin or module renamed a function. In that case, reinstall the previous version so that the node can start. Then delete the scheduled job or function view that uses the function’s old name.',
       zh: '请将其加入 preloadModules。若函数在更新后改名，请先回退插件或模块，并删除该作业或视图。',
     },
   ),

@@ -145,7 +145,7 @@ function* repeated(nodes: readonly Process[]): Iterable<Finding> {
     if (resolved)
       yield finding.error('V-TOP-03', {
         ...locationIn(node),
-        en: `${address} is used by ${show(resolved.alias)} (line ${resolved.line}) and ${show(alias)}`,
+        en: `The address ${address} is used by two nodes: ${show(resolved.alias)} (line ${resolved.line}) and ${show(alias)}`,
         zh: `${address} 同时被 ${show(resolved.alias)}（第 ${resolved.line} 行）和 ${show(alias)} 使用`,
         ...aboutNode(node),
       });

@@ -43,7 +43,7 @@ export async function dial(
 }
 
 function droppedError({ address, port }: SshTarget, cause: Error): AppError {
-  const seen = `${cause.message} (sshd refuses new connections: MaxStartups or PerSourcePenalties)`;
+  const seen = `${cause.message} (sshd refuses new connections: check its MaxStartups and PerSourcePenalties limits)`;
   return unreachable(address, port, { seen, cause });
 }
 

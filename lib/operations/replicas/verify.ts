@@ -43,7 +43,7 @@ export async function untilHealthy(
     zh: `无法确认 ${open.length} 个 chunk 的副本状态正常。`,
     seen: [...seen, ...(await onStorageLeader(storage, recoveryFailures))].join('\n'),
     remedy: {
-      en: 'Start any stopped data nodes and resume the run. If no node is stopped, open Replicas on the Data tab and try the next repair option listed there.',
+      en: 'Start any stopped data nodes and resume the run. If no node is stopped, open Replicas on the Data tab and try another way to repair the chunks.',
       zh: '若有数据节点已停止，请启动后继续执行。否则请打开“数据”页的“副本”，尝试下一种修复方式。',
     },
   });

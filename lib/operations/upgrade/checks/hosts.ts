@@ -22,7 +22,7 @@ function ownership({ clusterId }: UpgradeFacts, { host, dir, recorded }: Install
   if (recorded?.clusterId === clusterId) return [];
   return [
     finding.error('UPGRADE-NOT-OURS', {
-      en: `According to Deck’s records, the directory ${dir} on ${host} does not belong to this cluster`,
+      en: `Deck has no record that the installation directory ${dir} on ${host} belongs to this cluster`,
       zh: `Deck 没有 ${host} 上的 ${dir} 属于本集群的记录`,
       host,
     }),
