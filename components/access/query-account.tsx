@@ -27,7 +27,7 @@ export function QueryLogin({ clusterId, logIn }: { clusterId: string; logIn: Act
       <Form className="flex max-w-md flex-col gap-3 p-4" onSubmit={() => run({ clusterId, user, password })}>
         <p className="text-muted">
           {t({
-            en: 'This cluster runs your scripts with your own DolphinDB account. Deck keeps the password in memory until you sign out.',
+            en: 'On this cluster, you run scripts under your own DolphinDB account. Deck keeps the password in memory until you sign out.',
             zh: '该集群使用您自己的 DolphinDB 账户执行脚本。Deck 仅在内存中保留密码，退出登录后即清除。',
           })}
         </p>

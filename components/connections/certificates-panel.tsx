@@ -89,7 +89,7 @@ function ReviewDialog({ row, offered, rows, accept, onClose }: ReviewProps) {
         {offered === 'plain' ? (
           <p>
             {t({
-              en: 'Check that enableHTTPS is set, then restart the node. If you allow a connection without HTTPS instead, the cluster’s password crosses the network unencrypted.',
+              en: 'Check that enableHTTPS is set, then restart the node. You can also let Deck connect without HTTPS, but Deck then sends the cluster’s password unencrypted.',
               zh: '请检查 enableHTTPS 配置并重启该节点。若选择允许，集群密码将以明文在网络中传输。',
             })}
           </p>

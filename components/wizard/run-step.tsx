@@ -127,7 +127,10 @@ export function RunStep(props: Props) {
           blocked={
             blocked ||
             (missing.length > 0 &&
-              t({ en: 'Complete this step and the earlier ones first.', zh: '请先完成本步及之前的步骤。' }))
+              t({
+                en: 'First fill in what is missing on this and earlier wizard pages.',
+                zh: '请先完成本步及之前的步骤。',
+              }))
           }
           onClick={() => setAsking(until)}
         >

@@ -53,7 +53,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'host-unreachable': {
     name: { en: 'Host unreachable', zh: '主机不可达' },
     explanation: {
-      en: 'A host is not responding on any of its DolphinDB ports. When no controller is available either, Deck also tries SSH to the host before it raises this alert.',
+      en: 'A host is not responding on any of its DolphinDB ports. If the cluster has no available controller, Deck first checks whether the host still responds over SSH.',
       zh: '主机上所有节点的端口均无任何响应。没有可用的控制节点时，Deck 还会先尝试通过 SSH 连接。',
     },
     remedy: {
@@ -179,7 +179,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'config-drift': {
     name: { en: 'Configuration drift', zh: '配置漂移' },
     explanation: {
-      en: 'The configuration was changed outside Deck. Deck’s stored copy now differs from the config files on the hosts, or from the controllers’ own copy in Raft.',
+      en: 'The configuration was changed outside Deck. Deck’s stored copy no longer matches the cluster’s config files, either on the hosts or in the controllers’ Raft storage.',
       zh: '配置在 Deck 之外被修改，Deck 记录、Raft 组与主机文件不一致。',
     },
     remedy: {
@@ -204,7 +204,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'backup-missing': {
     name: { en: 'Scheduled backup missing', zh: '定时备份缺失' },
     explanation: {
-      en: 'A scheduled backup failed, cannot start or is overdue. This rule sets how many backup intervals may pass without a successful backup. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
+      en: 'A scheduled backup failed, cannot start or is overdue. It is overdue when no scheduled backup has succeeded for the number of backup intervals set in this rule. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
       zh: '最近一次定时备份失败、到期的备份无法开始，或在该数量的备份周期内没有成功的定时备份。下一次备份成功或关闭定时备份后解除。',
     },
     remedy: {

@@ -28,7 +28,10 @@ export const approvalNeeded = (): AppError =>
   new AppError('CHANGE-APPROVAL-NEEDED', {
     en: 'A second user must approve changes to this cluster.',
     zh: '该集群的变更需要另一位用户审批。',
-    remedy: { en: 'Start the operation again to request approval.', zh: '请重新发起操作以提交审批。' },
+    remedy: {
+      en: 'Submit the operation again, this time as a request for approval.',
+      zh: '请重新发起操作以提交审批。',
+    },
   });
 
 export const overrideForbidden = (): AppError =>
@@ -49,7 +52,7 @@ export const selfApproval = (): AppError =>
 
 export const planChanged = (): AppError =>
   new AppError('CHANGE-PLAN-CHANGED', {
-    en: 'The cluster has changed since this request was made, so the operation’s steps would now differ from the steps in the request.',
+    en: 'The cluster has changed since this request was made. The steps listed in the request are now out of date.',
     zh: '集群已发生变化，当前计划与申请时的计划不一致。',
     remedy: { en: 'Start the operation again to review the new plan.', zh: '请重新发起操作并检查新的计划。' },
   });

@@ -31,7 +31,7 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
     ...(retried > 0
       ? [
           {
-            en: `Hosts or clusters had rejected ${retried} of the logins saved in Deck. The next time Deck starts, it will retry each of those logins once.`,
+            en: `${retried} of the logins saved in Deck had been suspended because a host or cluster rejected them. The next time Deck starts, it will retry each of those logins once.`,
             zh: `下次启动时，Deck 会对 ${retried} 个曾被拒绝的登录各重试一次。`,
           },
         ]

@@ -123,10 +123,10 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
 
 function foreignError(): AppError {
   return new AppError('CONFIG-OTHER-NODES', {
-    en: 'Deck finds no nodes to add or remove for this configuration revision. However, the running cluster’s node list differs from Deck’s records.',
-    zh: 'Deck 中的节点与该修订一致，只有集群自身的节点列表不同。',
+    en: 'Deck cannot revert to this configuration revision, because the running cluster’s node list differs from Deck’s records.',
+    zh: '集群自身的节点列表与 Deck 的记录不一致，因此无法恢复该修订。',
     remedy: {
-      en: 'Under Config → Drift, make Deck’s node list and the cluster’s match. Then retry the revert.',
+      en: 'Open Config → Drift and resolve the differences in the node list. Then retry the revert.',
       zh: '请先在“配置漂移”页面处理该差异，再恢复该修订。',
     },
   });

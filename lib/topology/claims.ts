@@ -170,7 +170,7 @@ function belongs(what: string, { kind, name }: Owner): Text {
 }
 
 const wanted = (what: string, name: string): Text => ({
-  en: `${name ? `The newer draft cluster ${name}` : 'A newer draft cluster'} also uses ${what}, so that draft must be changed`,
+  en: `${name ? `The newer draft cluster ${name}` : 'A newer draft cluster'} also uses ${what}. Change that draft before deploying it`,
   zh: `较晚创建的草稿 ${name} 也使用 ${what}，该草稿须另行选择`,
 });
 
@@ -178,7 +178,7 @@ function remedyFor(owner: Owner, choose: Text): Text {
   const { kind, name } = owner;
   if (kind === 'draft' && name)
     return {
-      en: `${choose.en}, or delete the draft cluster ${name}, which reserved your choice.`,
+      en: `${choose.en}, or delete the draft cluster ${name} to end the conflict.`,
       zh: `${choose.zh}，或删除先占用它的草稿 ${name}。`,
     };
   if (kind === 'program')

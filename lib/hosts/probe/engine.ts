@@ -78,7 +78,7 @@ function rootFindings({ uid, user }: EngineFacts): Finding[] {
     zh: `Deck 以用户 ${user} 操作该主机，而容器及其文件属于 root。`,
   };
   const remedy = {
-    en: 'Use a root credential for this host. Or use a credential that has sudo, and set its “DolphinDB user” field to root.',
+    en: 'Connect to this host as root. Alternatively, connect as a user with sudo, and set “DolphinDB user” to root in the host’s SSH credential.',
     zh: '请为主机配置 root 凭据，或在具有 sudo 权限的凭据中将“DolphinDB 运行用户”设为 root。',
   };
   return [error('H-CNT-04', message, remedy)];

@@ -10,7 +10,7 @@ import { fileText } from './verify-base';
 
 function notThere(where: string, key: string, seen: string): AppError {
   return new AppError('CONFIG-READ-BACK', {
-    en: `Deck saved the config file ${key} and read it back from ${where}. The content differs from what Deck saved.`,
+    en: `Deck saved the config file ${key}, but the copy that it then read from ${where} has different content.`,
     zh: `${key} 已写入，但从 ${where} 读回的内容与写入的不一致。`,
     seen,
     remedy: {
