@@ -48,7 +48,7 @@ export function AddHosts({ credentials, actions, jumps, done }: Props) {
           hosts.length > 1
             ? { en: `${hosts.length} hosts: ${shown}`, zh: `共 ${hosts.length} 台主机：${shown}` }
             : {
-                en: 'Host names or IP addresses, ranges (10.0.0.80-82), host:port, or columns from a spreadsheet.',
+                en: 'Enter host names, IP addresses, ranges (10.0.0.80-82) or host:port. You can also paste columns from a spreadsheet.',
                 zh: '主机名或 IP 地址、范围（10.0.0.80-82）、主机:端口，或从表格粘贴的列。',
               },
         )}

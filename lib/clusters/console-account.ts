@@ -25,7 +25,7 @@ export function unconfirmed(
 }
 
 const whereConfirmed: Text = {
-  en: 'Type the password again under “Account on the cluster” in step 4 of the deployment wizard. Or ask an administrator to allow Deck, in that step, to send the stored password to the cluster’s nodes.',
+  en: 'In step 4 of the deployment wizard, type the password again under “Account on the cluster”. Alternatively, an administrator can open that step and approve sending the stored password to the nodes.',
   zh: '请在向导第 4 步的“集群账户”中重新输入密码，或由管理员在该处确认这些地址。',
 };
 
@@ -36,7 +36,7 @@ export function notConfirmed(
   remedy = whereConfirmed,
 ): AppError {
   return new AppError('CLUSTER-ACCOUNT-ADDRESS', {
-    en: `Deck did not send the stored password of ${consoleUser} to ${addresses.join(', ')}. To protect that password, Deck sends it only to node addresses that an administrator has approved or that the password was entered for.`,
+    en: `Deck did not send the stored password of ${consoleUser} to ${addresses.join(', ')}. Deck sends this password only to approved node addresses. An administrator can approve an address, or you can approve it by entering the password again.`,
     zh: `${consoleUser} 的已存密码尚未确认可用于 ${addresses.join('、')}，因此不会发送。`,
     remedy,
   });

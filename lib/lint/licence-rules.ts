@@ -77,7 +77,7 @@ function nodeCount({ processes, workers }: Model, { maxNodes: most }: LicenceFac
   if (most === undefined || most <= 0 || processes.length <= most) return [];
   const location = workers[0] ? { file: workers[0].file ?? '' } : undefined;
   const certain = workers.length > most;
-  const en = `The licence allows ${most} nodes. The cluster has ${workers.length} data and compute nodes, or ${processes.length} nodes if controllers and agents also count`;
+  const en = `The licence allows ${most} nodes. The cluster has ${workers.length} data and compute nodes. If the licence also counts controllers and agents, the total is ${processes.length} nodes`;
   const zh = `授权许可允许 ${most} 个节点，集群有数据节点和计算节点 ${workers.length} 个，全部进程 ${processes.length} 个`;
   return [finding[certain ? 'error' : 'warning']('V-RES-06', { ...locationIn(location), en, zh })];
 }

@@ -174,7 +174,7 @@ function* checkSelinux({ selinux }: HostFacts): Iterable<Finding> {
       zh: '可能阻止非常规目录中的程序以服务方式启动。',
     },
     remedy: {
-      en: 'If a service does not start, check the host’s audit log first.',
+      en: 'If a service does not start, first check the host’s audit log for SELinux denials.',
       zh: '若服务无法启动，请先查看主机的审计日志。',
     },
   });

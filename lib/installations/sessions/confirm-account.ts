@@ -78,7 +78,7 @@ export async function confirmJoining(
   if (actor.role === 'administrator') return store(tx, cluster, { consoleAddresses }, actor);
   if (password) return store(tx, cluster, typedPassword(clusterId, password, consoleAddresses), actor);
   throw notConfirmed(cluster, addresses, {
-    en: 'Enter the password of Deck’s DolphinDB account when you apply this change to the cluster. Or ask a Deck administrator to apply the change, because administrators do not need to enter the password.',
+    en: 'When you apply this change, enter the password of the DolphinDB account that Deck uses for this cluster. Or ask a Deck administrator, who can apply the change without the password.',
     zh: '请在执行变更时输入该密码，或由管理员执行变更。',
   });
 }

@@ -19,7 +19,7 @@ function copiedFinding(host: string, surveys: Survey[]): Finding[] {
   if (lines.length === 0) return [];
   const message = surveys.some(({ isUncompared }) => isUncompared)
     ? {
-        en: `Deck will copy these files to ${host} only if they differ from the originals in the downloaded DolphinDB package`,
+        en: `Deck will copy the listed files to ${host}, except for files that are identical to those in the downloaded DolphinDB package`,
         zh: `以下文件中与下载的安装包不同的部分将复制到 ${host}`,
       }
     : {
@@ -63,7 +63,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
     ...about(
       'leftOut',
       finding.warning('SETUP-FILES-LEFT', {
-        en: `Deck will not copy these paths to ${host}. Deck skips paths that are unreadable, larger than ${limit} or have too many files. It also skips directories that contain node data or another DolphinDB installation`,
+        en: `Deck will not copy the listed paths to ${host}. It skips anything that is unreadable or larger than ${limit}. It also skips directories that contain too many files, node data or another DolphinDB installation`,
         zh: `以下内容不会复制到 ${host}：其中含有节点数据或另一套安装、超过 ${limit}、文件过多或无法读取`,
         accept: 'read',
         remedy: {

@@ -35,7 +35,7 @@ export function loginRemedy(
   if (canBecome && UnixUser.safeParse(user).success)
     return {
       remedy: {
-        en: `Deck must run commands as ${user}, and the SSH user is allowed to switch to that account. Enter ${user} in the SSH credential’s “DolphinDB user” field.`,
+        en: `Enter ${user} in the SSH credential’s “DolphinDB user” field. Deck will then log in as the SSH user and switch to ${user} to run commands.`,
         zh: `当前登录用户可以切换为 ${user}，请将凭据的“DolphinDB 运行用户”设为 ${user}。`,
       },
       repair: { kind: 'work-as', hosts: [{ id }], user },
@@ -109,7 +109,7 @@ function wrongAddress(host: HostAt, nodes: Addressed[]): TakeOverFinding[] {
         zh: '集群配置中的主机名或地址与 Deck 主机清单中的不一致。',
         ...about,
         remedy: {
-          en: 'In each host’s “Address for nodes” field, enter the name or address that the cluster’s configuration uses. Deck’s machine does not need to resolve these names. The cluster and the hosts’ SSH addresses stay unchanged.',
+          en: 'In each host’s “Address for nodes” field, enter the name or address that the cluster’s configuration uses. You can enter a name even if Deck’s machine cannot resolve it. This does not change the cluster or the hosts’ SSH addresses.',
           zh: '请将其设为各主机的节点地址。SSH 地址和集群均保持不变，Deck 所在机器也无需能解析这些主机名。',
         },
       });
