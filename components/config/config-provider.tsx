@@ -61,7 +61,7 @@ export function isEditable(mayEdit: boolean, document: CurrentDocument): boolean
 }
 
 const editedMeanwhile = {
-  en: 'The change was not loaded because you made edits at the same time. To replace your edits, try again.',
+  en: 'Deck did not load the change into the editor, because it would replace your new edits. To replace them, try again.',
   zh: '期间您又做了修改，修改已保留。如需替换，请再次操作。',
 };
 

@@ -59,7 +59,7 @@ export async function withSecret<Id extends ProviderId>(
   if (RECIPIENT[id].every((key) => Reflect.get(stored.config, key) === Reflect.get(config, key)))
     return { ...config, secret: await storedSecret(id) };
   throw new AppError('SIGN-IN-RETYPE', {
-    en: 'You changed the server address, the CA certificate or the account. For safety, Deck will not send the saved password or client secret with the changed settings.',
+    en: 'You changed the sign-in provider’s address, CA certificate or account. For safety, Deck will not use the saved password or client secret with the new settings.',
     zh: '地址、CA 证书或账户已更改，Deck 不会发送已保存的机密信息。',
     remedy: { en: 'Type the bind password or client secret again.', zh: '请重新输入绑定密码或客户端密钥。' },
   });

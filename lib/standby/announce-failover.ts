@@ -18,7 +18,7 @@ export async function announceFailover({ self, previous }: Term, interrupted: nu
       event: 'deck.failover',
       title: { en: `${self.name} is now the active Deck`, zh: `${self.name} 已成为主 Deck` },
       message: {
-        en: `The Deck on ${self.name} has taken over from the Deck on ${previous.name}.${runs.en}`,
+        en: `The standby Deck server ${self.name} has taken over from ${previous.name}, which was the active Deck server.${runs.en}`,
         zh: `${self.name} 上的 Deck 已接替 ${previous.name} 上的 Deck。${runs.zh}`,
       },
       path: '/runs',

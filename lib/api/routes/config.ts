@@ -34,7 +34,7 @@ const Config = named(
         source: z
           .enum(['group', 'file', 'stored'])
           .describe(
-            'Where Deck read the file: `group` is the controllers’ Raft group, and `file` is the disk of a host. `stored` is Deck’s last saved copy, used when the file cannot be read now.',
+            'Where Deck read the file. `group`: from the storage that the controllers share through Raft. `file`: from the disk of a host. `stored`: from Deck’s last saved copy, because the file cannot be read now.',
           ),
         problem: Text.optional(),
       }),

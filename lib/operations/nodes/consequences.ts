@@ -96,7 +96,7 @@ export function returnConsequences({ add }: NodeChange): Text[] {
   if (data.length === 0) return [];
   return [
     {
-      en: `When you add ${namesOf(data)} back to the cluster, any data still on disk from before the removal is used again.`,
+      en: `When you add ${namesOf(data)} back to the cluster, each node reuses any of its old data that is still on its host.`,
       zh: `${namesOf(data)} 将沿用其遗留在主机上的数据（如仍存在）。`,
     },
   ];

@@ -96,7 +96,7 @@ const unreached = (move: CarryNodeArgs) =>
 
 const doubtful = (alias: string) =>
   finding.error('MOVE-LAST-COPY', {
-    en: `The data of ${alias} on its old host may be the only copy. The node has left the cluster, or its move to a new host was not verified. I confirm that I no longer need the data on the old host.`,
+    en: `The data of ${alias} on its old host may be the only copy. Either the node was removed from the cluster after it moved, or the move was not verified. I confirm that I no longer need the data on the old host.`,
     zh: `${alias} 已退出集群或其迁移未通过核对，旧数据可能是最后一份。我确认不再需要。`,
     accept: 'answer',
     alias,

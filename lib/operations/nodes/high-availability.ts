@@ -91,7 +91,7 @@ export function canGather(version: string): boolean {
 
 function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean): Finding[] {
   const risk = finding.warning('SETUP-HA-RISK', {
-    en: 'DolphinDB rates the switch to high availability as high risk: partitions may go missing, become inconsistent, or reappear after deletion. Deck verifies the result. It also keeps the files of the controller that runs the cluster now, so that you can switch back',
+    en: 'DolphinDB rates the switch to high availability as high risk: partitions may go missing, become inconsistent, or reappear after deletion. Deck verifies the result. Deck also keeps the current controller’s files, so that you can return to a single controller',
     zh: 'DolphinDB 将此变更列为高风险操作：变更后可能出现分区丢失、不一致或垃圾分区。Deck 会逐项核对，并保留原控制节点以便回退',
     accept: 'read',
     remedy: {
@@ -124,7 +124,7 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
       ? []
       : [
           finding.warning('SETUP-HA-REHEARSAL', {
-            en: 'I have tested this change on a copy of the cluster. If you have no copy, you can first rehearse on this cluster: Deck enables high availability and then switches back.',
+            en: 'I have tested this change on a copy of the cluster. (Without a copy, run a rehearsal on this cluster first. In a rehearsal, Deck enables high availability and then disables it again.)',
             zh: '已在本集群的副本上演练过。（也可先在此处演练。）',
             accept: 'answer',
           }),
@@ -192,7 +192,7 @@ export function haConsequences({ ha }: NodeChange, rehearse = false): Text[] {
       zh: `集群将停止并启动${rehearse ? '三' : '两'}次，停机时间约为${rehearse ? '三' : '两'}次重启加一次元数据备份，通常为数分钟。`,
     },
     {
-      en: 'Deck counts databases, tables, rows and users before and after enabling high availability, and compares the counts. The files and metadata of the controller that runs the cluster now are not changed.',
+      en: 'Deck counts databases, tables, rows and users before and after enabling high availability, and compares the counts. Deck does not change the current controller’s files or metadata.',
       zh: '变更前统计数据库、表、行数和用户，变更后逐项核对。原控制节点的配置文件和元数据保持不变。',
     },
     {

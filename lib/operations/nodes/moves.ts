@@ -155,7 +155,7 @@ async function weighOne(asked: Move): Promise<Weighed> {
     findings: [
       ...deep.map((path) =>
         finding.error('SETUP-MOVE-MOUNT', {
-          en: `Deck cannot move ${path}, because it is a mount point inside a data directory of ${alias}. Mount that file system at a directory named in the node’s configuration, not at a subdirectory`,
+          en: `Deck cannot move ${path}, because it is a mount point inside a data directory of ${alias}. Deck supports a mount point only at a directory named in the node’s configuration. Mount the file system there instead`,
           zh: `${path} 挂载在 ${alias} 数据目录的深层子目录中，请将其挂载到配置所指定的目录`,
           alias,
           seen: path,
@@ -224,7 +224,7 @@ export function moveConsequences(moves: Move[]): Text[] {
         ]
       : []),
     {
-      en: 'The old host keeps a copy of the data in directories whose names end in .deck-moved. When you finalize the node move, Deck deletes that copy.',
+      en: 'After a node moves, its old host keeps a copy of the data in directories whose names end in .deck-moved. Once you are satisfied with the move, finalize it, and Deck deletes that copy.',
       zh: '原主机上的数据保留在以 .deck-moved 结尾的目录中，确认完成迁移后才会删除。',
     },
   ];

@@ -76,7 +76,7 @@ async function testUser(connection: Connection, typed: string, report: TestRepor
         en: `${name} cannot sign in, because none of this user’s groups has a role in Deck.`,
         zh: `${name} 不属于任何已分配角色的用户组，无法登录。`,
         remedy: {
-          en: 'Assign a Deck role to one of the user’s groups. If some of the user’s groups are not listed, enter or correct the group base DN.',
+          en: 'Assign a Deck role to one of the user’s groups. If Deck did not find all of the user’s groups, enter or correct the group base DN.',
           zh: '请为该用户所属的某个组分配角色。如果列出的用户组不全，请填写或更正用户组 Base DN。',
         },
       }),

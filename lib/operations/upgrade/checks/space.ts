@@ -111,7 +111,7 @@ function largePrograms({ host, dir, programBytes = 0 }: InstallationFacts): Find
         zh: '停机时间会延长；复制超过 30 分钟则备份失败。',
       },
       remedy: {
-        en: 'Before you upgrade, move any files that you added out of DolphinDB’s server directory.',
+        en: 'If you keep your own files in DolphinDB’s server directory, move them elsewhere before you upgrade.',
         zh: '请先将自己的文件移出该目录。',
       },
     }),
