@@ -105,7 +105,7 @@ export function RulesForm({ clusterId, initial, zones, save }: Props) {
       <h3 className="mt-2 font-semibold">{t({ en: 'Direct changes', zh: '直接变更' })}</h3>
       <p className="text-muted">
         {t({
-          en: 'Some actions take effect at once, with no plan to review. These direct changes are: changing a DolphinDB account, closing a session, applying a fix from a host check, and running a script on the Query tab as the cluster’s administrator.',
+          en: 'Direct changes take effect at once, with no plan to review. They include changing a DolphinDB account, closing a session and applying a fix to a host. Running a script on the Query tab as the cluster’s administrator is also a direct change.',
           zh: '部分操作不经任务直接生效：修改账户、关闭会话、修复主机，以及以集群管理员账户执行的查询脚本。',
         })}
       </p>

@@ -122,7 +122,7 @@ function* spill(model: Model, node: Process): Iterable<Finding> {
     if (hit !== undefined) {
       yield finding.error('V-PTH-14', {
         ...locationIn(given),
-        en: `The node empties its tempResultsSpillDir ${show(given.value)} at every start. That would delete the files in ${show(hit)}, which the node uses for ${name}`,
+        en: `The directory ${show(hit)} is used for ${name}, but is inside tempResultsSpillDir ${show(given.value)}. The node empties tempResultsSpillDir at every start, which would delete those files`,
         zh: `tempResultsSpillDir ${show(given.value)} 包含 ${name} ${show(hit)}：该目录每次启动都会被清空`,
         alias: node.alias,
       });

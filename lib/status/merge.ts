@@ -150,7 +150,7 @@ function takenAddresses({ calls }: Observed): Text[] {
   };
   return [
     {
-      en: `${first.en}${others.en} Deck does not read or change nodes that are not part of this cluster. Before you start this cluster, stop the nodes that occupy its ports, or give it different ports.`,
+      en: `${first.en}${others.en} Nodes from outside this cluster are using its ports. Deck does not read or change those nodes. Before you start this cluster, stop those nodes or give this cluster different ports.`,
       zh: `${first.zh}${others.zh}Deck 不会读取或修改这些节点：请先停止占用地址的节点再启动本集群，或更换端口。`,
     },
   ];

@@ -38,7 +38,7 @@ export function unreachableFindings(
     return [{ ...item, remedy }];
   }
   const remedy = {
-    en: 'Bring the host back online, or skip it. You can skip this host because none of its nodes is running. A skipped host keeps the old licence file until you replace the licence again.',
+    en: 'Bring the host back online, or update the licence on the other hosts only. You can skip this host because none of its nodes is running. A skipped host keeps the old licence file until you replace the licence again.',
     zh: '请先恢复该主机；也可暂时跳过：其上没有节点在运行，旧文件会保留到再次更换授权许可为止。',
   };
   return [{ ...item, remedy, accept: 'word' }];

@@ -43,6 +43,6 @@ export const homeConsequence: Text = {
 
 /** The same where the change had only prepared hosts. */
 export const untouchedConsequence: Text = {
-  en: 'The interrupted run only prepared hosts for new or moved nodes, so the cluster keeps running unchanged. The binaries already installed on those hosts stay there for your next attempt.',
+  en: 'The interrupted run only prepared hosts and did not change any nodes, so the cluster keeps running unchanged. The DolphinDB binaries that the run installed stay on those hosts for your next attempt.',
   zh: '该变更仅完成了主机准备，集群保持原状运行。已安装的程序会保留，可供再次变更时使用。',
 };

@@ -76,7 +76,7 @@ function heldServices({ installations }: FoundCluster): Finding[] {
       zh: `其他 Deck 在 ${host.name} 上的升级或恢复被中断，系统服务无法启动节点。`,
     };
     const remedy = {
-      en: `Check that all hosts have the same version of the DolphinDB binaries. Then run this command to let systemd start the nodes again: rm ${path}`,
+      en: `Check that all hosts have the same version of the DolphinDB binaries. Then delete the file that blocks systemd from starting the nodes: rm ${path}`,
       zh: `请先确认各主机的程序版本一致，然后执行：rm ${path}`,
     };
     return [finding.error('TAKE-HELD', { ...message, host: host.address, remedy })];

@@ -62,7 +62,7 @@ const said = {
     zh: 'Deck 尚未启动过新版本节点。改动之前会将主机现状与备份（如有）比对。',
   },
   kept: {
-    en: 'The rollback does not restore the old metadata, so data written since the upgrade is not lost.',
+    en: 'The rollback keeps the cluster’s current metadata, so data written since the upgrade is not lost.',
     zh: '元数据保持现状：升级以来写入的数据会保留。',
   },
 } satisfies Record<string, Text>;

@@ -55,7 +55,7 @@ const refused = {
   ],
   end: [
     'UPGRADE-END-STATE',
-    'You can close an upgrade without a rollback only while the upgrade or its rollback is in a failed state.',
+    'Closing an upgrade ends it without a rollback. You can do this only while the upgrade or its rollback is in a failed state.',
     '仅在升级或回退失败后才能强制结束升级。',
   ],
 } as const satisfies Partial<Record<Offer, readonly string[]>>;

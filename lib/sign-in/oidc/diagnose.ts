@@ -48,7 +48,7 @@ function testOffers(provider: Provider, { findings }: TestReport): void {
   if (claims && !claims.some((claim) => claim === groupsClaim || groupsClaim.startsWith(`${claim}.`)))
     findings.push(
       finding.warning('OIDC-GROUPS', {
-        en: `The provider does not list ${show(groupsClaim)} as a supported claim. Make sure that the provider sends this claim to Deck.`,
+        en: `The provider does not list ${show(groupsClaim)} as a supported claim. Deck reads each user’s groups from this claim, so make sure that the provider sends it.`,
         zh: `身份提供方未列出声明 ${show(groupsClaim)}。请确认它会向 Deck 发送该声明。`,
         seen: claims.join(', '),
       }),

@@ -73,7 +73,7 @@ function uncompared(all: EditedFiles[]): Finding[] {
   const suspects = pathsIn(all);
   const message = url
     ? {
-        en: `The hosts will download the original package of version ${from}. Deck compares it with your dolphindb.dos, modules and trading calendars to find and preserve your edits. If the download fails, the new version’s files replace your edited files`,
+        en: `To find and preserve your edits, Deck compares your dolphindb.dos, modules and trading calendars with the originals. The hosts will download the original package of version ${from} for this comparison. If the download fails, the new version’s files replace your edited files`,
         zh: `各主机将下载 ${from} 版本，以识别并保留对 dolphindb.dos、模块和交易日历的修改。若下载失败，这些文件将被新版本替换`,
       }
     : {
@@ -82,7 +82,7 @@ function uncompared(all: EditedFiles[]): Finding[] {
       };
   const details = {
     why: {
-      en: `The upgrade preserves your own modules and the dates in your trading calendars. Deck also copies the current files to ${saved} in each installation directory.`,
+      en: `The upgrade preserves your own modules and the dates in your trading calendars. Before it replaces files that you may have edited, Deck saves copies to ${saved} in each installation directory.`,
       zh: `自定义模块和交易日历中的日期会保留。现有文件将保存到各安装目录的 ${saved} 中。`,
     },
     remedy: {
