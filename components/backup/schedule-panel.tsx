@@ -102,7 +102,7 @@ export function SchedulePanel({ clusterId, value, next, hosts, mayEdit, save }: 
           disabled={!mayEdit}
           label={t({ en: 'Directory on the hosts', zh: '主机上的目录' })}
           help={t({
-            en: 'Leave empty to store backups in .deck/backups in each installation directory. This setting applies to all future backups, including those taken by upgrades.',
+            en: 'If you leave this field empty, Deck stores backups in the .deck/backups folder of each DolphinDB installation. The setting applies to all future backups, including those taken during upgrades.',
             zh: '留空则使用各安装目录下的 .deck/backups。仅对之后的备份（含升级时的备份）生效。',
           })}
           value={baseDir}

@@ -29,7 +29,7 @@ const byBatch: typeof byHost = {
   cancelling: { en: 'Cancelling after this batch', zh: '将在本批结束后取消' },
   finishes: { en: 'Deck finishes the current batch first.', zh: '会先完成当前批次。' },
   safer: {
-    en: 'If you cancel now, DolphinDB still completes the replica moves that have started, but Deck does not verify the result. You can let this batch finish first:',
+    en: 'Replicas are being moved in batches. If you cancel now, DolphinDB still completes the replica moves that have started, but Deck does not verify the result. You can let this batch finish first:',
     zh: '立即取消时，DolphinDB 仍会完成已开始的迁移，但 Deck 不再核验。也可以先让本批完成：',
   },
 };

@@ -26,7 +26,7 @@ export function BroughtBack({ revision, nodeChange, left }: Props) {
         <dd>
           {left.length === 0
             ? t({
-                en: 'Nothing. All other settings already match the revision you are reverting to.',
+                en: 'All other settings already match the configuration revision you are reverting to.',
                 zh: '无：其余配置与该修订一致',
               })
             : null}
@@ -43,7 +43,7 @@ export function BroughtBack({ revision, nodeChange, left }: Props) {
       {left.length > 0 ? (
         <p className="px-4 pb-4">
           {t({
-            en: `Reverting the nodes does not restore the settings under “Not reverted”. To restore those settings too, revert to configuration revision ${revision} again after the nodes are reverted.`,
+            en: `This change reverts only the list of nodes, not the settings under “Not reverted”. To restore those settings too, wait for the change to finish. Then revert to configuration revision ${revision} a second time.`,
             zh: `以上条目保持现状。节点恢复后，可再次恢复修订 ${revision} 以恢复这些条目。`,
           })}
         </p>

@@ -48,7 +48,7 @@ function ofControllers({ spec, claims }: SetupView): Migration {
   return {
     title: { en: `Grow to ${count + 2} controllers`, zh: `扩展到 ${count + 2} 个控制节点` },
     about: {
-      en: 'Adding two controllers lets the cluster survive one extra controller failure. The new controllers copy the cluster’s metadata from the existing controllers.',
+      en: 'With two more controllers, the cluster can survive one more controller failure than it can now. The new controllers copy the cluster’s metadata from the existing controllers.',
       zh: '扩展后可多容忍一个控制节点故障。新控制节点从现有控制节点同步元数据。',
     },
     counts: [2],

@@ -102,11 +102,11 @@ function memory(
   const reason =
     limit < tightest.share
       ? {
-          en: `85% of the licence limit of ${limit} GB per node`,
+          en: `The licence allows ${limit} GB of memory per node. The suggested value is 85% of that limit`,
           zh: `授权许可每节点上限 ${limit} GB 的 85%`,
         }
       : {
-          en: `${host} has ${gb} GB of memory. Controllers and the agent take ${taken} GB. This value is 85% of the rest, divided by ${counted(count, 'node')}`,
+          en: `${host} has ${gb} GB of memory. Controllers and the agent take ${taken} GB. The suggested memory limit is 85% of the rest, divided by ${counted(count, 'node')}`,
           zh: `${host} 的内存 ${gb} GB，扣除控制节点和代理节点 ${taken} GB，由 ${count} 个节点均分后取 85%`,
         };
   const suggestions: Suggestion[] = [
@@ -187,7 +187,7 @@ function executors(workers: readonly NodeSpec[]): Suggestion[] {
       name: 'remoteExecutors',
       value,
       reason: {
-        en: `the number of data and compute nodes (${workers.length}) minus 1`,
+        en: `The suggested value is the number of data and compute nodes (${workers.length}) minus 1`,
         zh: `数据节点和计算节点共 ${workers.length} 个，减 1`,
       },
     },

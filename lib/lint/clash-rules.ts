@@ -66,7 +66,7 @@ function* samePortInFiles({ controllers, agents, rows }: Model): Iterable<Findin
     if (clash === undefined) continue;
     yield finding.error('V-TOP-03', {
       ...locationIn(locationOf(item, 'localSite')),
-      en: `${key} is used by ${show(clash)} and ${show(item.site.alias)}`,
+      en: `The address ${key} is used by ${show(clash)} and ${show(item.site.alias)}`,
       zh: `${key} 同时被 ${show(clash)} 和 ${show(item.site.alias)} 使用`,
       ...aboutNode(item.site),
     });

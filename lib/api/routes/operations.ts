@@ -32,7 +32,7 @@ const Review = named(
         key: z
           .string()
           .describe(
-            'To confirm this finding, add this key to the `consent.accepted` list when you start the operation.',
+            'Identifies this check result. To accept the result and proceed, add the key to the `consent.accepted` list when you start the operation.',
           ),
       }),
     ),
@@ -152,7 +152,7 @@ function routesOf(kind: Kind): ApiRoute[] {
       path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/start`,
       summary: `${summaryOf(kind)}: start`,
       description: described(
-        'Repeats the checks of the `review` call, then starts the operation. If a check result (finding) has an `accept` field, you must confirm that result in the `consent` field of your request.',
+        'Checks the cluster again, as the `review` call does, then starts the operation. Some check results have an `accept` field. You must confirm each of those results in the `consent` field of your request.',
       ),
       starts: true,
       body: Asked.extend({ consent: Consent.default({ accepted: [] }), ...StartOptions.shape }),

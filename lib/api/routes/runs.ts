@@ -37,7 +37,7 @@ const RunSummary = named(
     active: z
       .boolean()
       .describe(
-        'False once the run has ended or paused. After that, the run’s status changes only if you act, for example by resuming the run.',
+        'Whether the run is still in progress. False once the run has ended or paused. The run’s status then changes only if you act, for example by resuming the run.',
       ),
     done: z.number().describe('The number of completed steps.'),
     total: z.number(),
@@ -162,7 +162,7 @@ export const runRoutes: ApiRoute[] = [
     path: '/runs/{runId}/resume',
     summary: 'Resume a paused, failed, cancelled or interrupted run',
     description:
-      'A change freeze that blocks starting a run also blocks resuming it. If starting the run needs approval from a second user, so does resuming it.',
+      'You cannot resume a run during a change freeze that would block starting it. If a second user must approve starting the run, a second user must also approve resuming it.',
     starts: true,
     body: StartOptions,
     response: Started,

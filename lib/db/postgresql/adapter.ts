@@ -74,7 +74,7 @@ async function begin(start: () => Promise<Transaction>, waitMs: number): Promise
     const lease = currentLease();
     if (lease && (await tx.executeRaw(plain(`SELECT FROM _deck_lease WHERE epoch = ${lease.epoch}`))) === 0)
       throw new Error(
-        'This Deck server may no longer write to the shared database, because another Deck is active now.',
+        'This Deck server can no longer write to the shared database, because another Deck is active now and has taken over.',
       );
     return tx;
   } catch (error) {

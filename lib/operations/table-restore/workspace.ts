@@ -76,7 +76,7 @@ function badCopy({ node }: WorkspaceArgs, seen: string): AppError {
     zh: `${node.address} 上的备份文件副本与恢复点不一致。未改动任何表。`,
     seen,
     remedy: {
-      en: 'Check the disk of the host that received the backup files, then resume the run.',
+      en: 'The backup files may have been damaged when they were copied. Check the disk of the host that received the backup files, then resume the run.',
       zh: '请检查该主机的磁盘，然后继续执行该任务。',
     },
   });

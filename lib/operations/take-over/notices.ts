@@ -14,7 +14,7 @@ function unplaced(host: SeenHost, process: ServerProcess): TakeOverFinding[] {
   if (container && !hasInstallation(process))
     return [
       finding.info('TAKE-CONTAINER', {
-        en: 'Deck cannot manage this DolphinDB container. The node’s configuration, data and logs must be in a directory of their own inside the container.',
+        en: 'Deck cannot manage this DolphinDB container, because the container has no dedicated directory for the node’s configuration, data and logs.',
         zh: 'DolphinDB 所在容器没有存放配置、数据和日志的独立目录，Deck 无法管理。',
         ...about,
       }),
@@ -100,7 +100,7 @@ function withoutController({ host, site, controllers }: Member): TakeOverFinding
     host: host.name,
     seen: `${host.name}: ${site.alias}`,
     remedy: {
-      en: 'Add the controllers’ hosts to your selection, or start the controllers if they are down. Then scan again.',
+      en: 'Also select the hosts that run the controllers, or start the controllers if they are down. Then scan the hosts again.',
       zh: '请同时勾选控制节点所在主机，或启动控制节点，然后重新扫描。',
     },
   });

@@ -96,7 +96,7 @@ export function notThere(address: string, url: string, seen: string): AppError {
 /** Returns the error for a success that cannot be proven, because what the script has unpacked was not kept. */
 export function unproven(address: string, seen: string): AppError {
   return new AppError('UPGRADE-SCRIPT-UNPROVEN', {
-    en: `upgrade.sh on ${address} reported success, but Deck cannot verify the installed files. No copy of the package is left to compare them with.`,
+    en: `upgrade.sh on ${address} reported success, but Deck cannot verify the installed files. The unpacked upgrade package was not kept, so Deck has nothing to compare the files with.`,
     zh: `${address} 上的 upgrade.sh 报告成功，但无法与安装包核对。`,
     seen,
     remedy: perhapsTouched,
