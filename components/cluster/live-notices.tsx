@@ -56,7 +56,7 @@ function LeadershipNotice({ status }: { status: ClusterStatus }) {
   return (
     <Notice kind="error" title={t({ en: 'No quorum', zh: '失去多数派' })}>
       {t({
-        en: `Controllers responding: ${alive} of ${total}. Electing a leader needs ${Math.floor(total / 2) + 1}. The node states below come from Deck’s own checks of ports and processes.`,
+        en: `Controllers responding: ${alive} of ${total}. At least ${Math.floor(total / 2) + 1} must respond to elect a leader. The node states below come from Deck’s own checks of ports and processes.`,
         zh: `${total} 个控制节点中仅 ${alive} 个响应，选举 leader 至少需要 ${Math.floor(total / 2) + 1} 个。以下信息来自对端口和进程的探测。`,
       })}
     </Notice>

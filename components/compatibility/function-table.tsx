@@ -14,7 +14,7 @@ function confirmation({ listed, columns, unread }: FunctionResult): Text {
   const found = listed
     ? { en: 'Name and argument count', zh: '函数名、参数个数' }
     : {
-        en: 'Name only, because DolphinDB’s function list, defs(), omits this function',
+        en: 'Deck checked the name but not the argument count, because DolphinDB’s defs() does not list this function',
         zh: '仅函数名（defs() 未列出）',
       };
   if (columns) return { en: `${found.en}, result columns`, zh: `${found.zh}、返回列` };

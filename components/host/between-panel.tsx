@@ -48,7 +48,7 @@ export function BetweenPanel({ hosts, check }: Props) {
         </Button>
         <p className="w-full text-[13px] text-muted">
           {t({
-            en: 'On each host, Deck briefly listens on the ports you enter, unless they are in use. The other hosts then try to connect to those ports. Deck stops listening automatically.',
+            en: 'This check tests whether the hosts can reach each other on the ports you enter. Deck briefly opens each unused port, and the other hosts try to connect to it. The ports close again automatically.',
             zh: '检查期间会在空闲端口上临时监听，由其他主机尝试连接；监听会自动结束。',
           })}
         </p>

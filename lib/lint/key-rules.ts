@@ -161,7 +161,7 @@ function* modeFindings(file: ConfigFile, entries: readonly CfgEntry[]): Iterable
   if (!entry) {
     yield finding.warning('V-FIL-12', {
       ...inFile(file),
-      en: `mode=${expected} is missing. The process will start as a standalone server unless you pass -mode on the command line`,
+      en: `This file does not set mode=${expected}. DolphinDB will start as a standalone server unless you pass -mode on the command line`,
       zh: `缺少 mode=${expected}；若命令行未指定 -mode，进程会以单节点模式启动`,
     });
     return;

@@ -19,8 +19,8 @@ function rowsElsewhere({ hosts }: ClusterSpec, documents: Documents): { host: st
 }
 
 const removeOrAdd = {
-  en: 'If Deck was interrupted while adding or removing these nodes, resume or revert that change in Nodes Setup. If another tool added the nodes, remove them with that tool. To keep the nodes instead, stop them, then add their host in Nodes Setup and give the nodes the same aliases and ports as before.',
-  zh: '若是 Deck 中的节点变更中断所致，请在“节点管理”中继续或撤回该变更；否则请在添加这些节点的地方将其从列表中移除；或停止这些节点，再在“节点管理”中添加该主机，并使用相同的别名和端口。',
+  en: 'Some nodes are on a host that Deck does not know as part of this cluster. If Deck was interrupted while adding or removing these nodes, resume or revert that change in Nodes Setup. If another tool added the nodes, remove them with that tool. To keep the nodes instead, stop them and add their host in Nodes Setup. Use the same node aliases and ports as before.',
+  zh: '部分节点所在的主机在 Deck 中不属于该集群。若是 Deck 中的节点变更中断所致，请在“节点管理”中继续或撤回该变更；否则请在添加这些节点的地方将其从列表中移除；或停止这些节点，再在“节点管理”中添加该主机，并使用相同的别名和端口。',
 };
 
 /** Returns the error for "no drift" in the named files (default: all), or for files that could not be read. */
@@ -57,7 +57,7 @@ export function restoreRefusal(
   if (parseNodes(now).rows.length === 0 || !otherNodes(wanted, now)) return undefined;
   const elsewhere = rowsElsewhere(spec, present);
   return new AppError('CONFIG-DRIFT-NODES', {
-    en: 'The cluster’s node list differs from the list stored in Deck. Deck will not restore the stored list, because that would add or remove nodes without any safety checks.',
+    en: 'The cluster’s node list differs from the list stored in Deck. Deck will not overwrite the cluster’s list, because that would add or remove nodes without any safety checks.',
     zh: '集群节点列表与 Deck 保存的节点不同。直接写回会在不检查进程、副本和代理节点的情况下增减节点。',
     remedy:
       elsewhere.length > 0
@@ -76,7 +76,7 @@ export function adoptRefusal(spec: ClusterSpec, stored: Documents, after: Docume
   const elsewhere = rowsElsewhere(spec, after);
   if (elsewhere.length === 0)
     return new AppError('CONFIG-DRIFT-UNREADABLE', {
-      en: 'Deck cannot parse the node list in these config files, so it cannot adopt the files as its stored configuration.',
+      en: 'Deck cannot save the cluster’s current config files as its own copy, because it cannot parse the node list in them.',
       zh: 'Deck 无法解析这些配置文件中的节点列表，因此无法采纳。',
       seen: textOf(after, 'cluster.nodes'),
       remedy: {
@@ -86,7 +86,7 @@ export function adoptRefusal(spec: ClusterSpec, stored: Documents, after: Docume
     });
   const hosts = [...new Set(elsewhere.map(({ host }) => host))];
   return new AppError('CONFIG-DRIFT-HOST', {
-    en: `The cluster’s node list names hosts that you have not added to this cluster in Deck: ${hosts.join(', ')}. Deck cannot save this list as its stored configuration, because it could not monitor or remove the nodes on those hosts.`,
+    en: `The cluster’s node list names hosts that you have not added to this cluster in Deck: ${hosts.join(', ')}. Deck cannot accept this list, because it would be unable to monitor or remove the nodes on those hosts.`,
     zh: `列表中有节点位于 ${hosts.join('、')}，Deck 中该集群没有此主机。采纳后将无法监控或移除这些节点。`,
     seen: elsewhere.map(({ raw }) => raw).join('\n'),
     remedy: removeOrAdd,

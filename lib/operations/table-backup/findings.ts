@@ -25,7 +25,7 @@ export function settingsObstacle(cluster: ResolvedCluster, { version }: ServerFa
   if (!cluster.installations.some(({ controller, watchedOnly }) => controller && watchedOnly))
     return undefined;
   return {
-    en: 'Deck needs SSH access to every controller to back up users and permissions. The restore point will have only the tables.',
+    en: 'This backup will contain only the tables. To back up users and permissions too, Deck needs SSH access to every controller.',
     zh: '备份用户与权限需要能通过 SSH 登录所有控制节点所在主机，恢复点将仅包含库表。',
   };
 }

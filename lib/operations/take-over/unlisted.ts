@@ -23,7 +23,7 @@ export function unlistedNodes(cluster: FoundCluster): Finding[] {
       seen: lines.join('\n'),
       accept: 'read',
       why: {
-        en: 'Deck does not monitor, back up or restart nodes that are missing from the cluster’s node list. An upgrade would still replace the binaries that those nodes use.',
+        en: 'Deck does not monitor, back up or restart nodes that are missing from the cluster’s node list. However, upgrading the cluster would also replace the binaries of those unlisted nodes.',
         zh: 'Deck 不会监控、备份或重启这些节点，而升级会替换它们正在使用的程序文件。',
       },
       remedy: {

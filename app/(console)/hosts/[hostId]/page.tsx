@@ -41,7 +41,10 @@ export default async function HostPage({ params }: { params: Promise<{ hostId: s
           `${host.username}@${host.address}:${host.port}`,
           host.via && t({ en: `through ${host.via}`, zh: `经跳板机 ${host.via}` }),
           host.nodePorts === 'ssh-address' &&
-            t({ en: 'Deck connects to the nodes at this host’s SSH address', zh: '节点端口连接 SSH 地址' }),
+            t({
+              en: 'Deck uses this host’s SSH address to reach its DolphinDB nodes too',
+              zh: '节点端口连接 SSH 地址',
+            }),
           host.nodePorts === 'ssh' && t({ en: 'node ports through SSH', zh: '节点端口经 SSH 转发' }),
           host.hostKey,
         ]
