@@ -208,7 +208,9 @@ test('a death is shown with its evidence, a new leader with a notice, and a lost
   await test.step('without a majority the page says so and still tells which nodes run', async () => {
     await killNode(hostOf(second), 'controller');
     await expect(page.getByText('No quorum', { exact: true })).toBeVisible();
-    await expect(page.getByText('Controllers responding: 1 of 3. Electing a leader needs 2.')).toBeVisible();
+    await expect(
+      page.getByText('Controllers responding: 1 of 3. At least 2 must respond to elect a leader.'),
+    ).toBeVisible();
     await expect(cell(page, second, 'state')).toContainText('stopped');
     await expect(cell(page, 'datanode1', 'state')).toContainText('running');
     await expect(page.getByText(/^Updated (just now|\d s ago)/)).toBeVisible();
