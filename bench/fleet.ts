@@ -21,8 +21,12 @@ const PAGE_ROUNDS = 20;
 
 type Deck = Awaited<ReturnType<typeof benchDeck>>;
 
-const p95 = (values: number[]): string =>
-  (values.toSorted((a, b) => a - b)[Math.ceil(values.length * 0.95) - 1] ?? 0).toFixed(0).padStart(6);
+function printTimes(what: string, times: number[]): void {
+  const at = (share: number) => times.toSorted((a, b) => a - b)[Math.ceil(times.length * share) - 1] ?? 0;
+  console.log(
+    `  ${what.padEnd(28)} ${at(0.95).toFixed(0).padStart(6)} ms (p95), median ${at(0.5).toFixed(0)} ms`,
+  );
+}
 
 async function measureLoad(what: string, pid: number): Promise<void> {
   const [cpu, from] = [cpuSeconds(pid), performance.now()];
@@ -54,7 +58,7 @@ async function measurePages({ url, cookie }: Deck, clusterId: string): Promise<v
       if (!answer.ok) throw new Error(`${path} answered ${answer.status}.`);
       times.push(performance.now() - from);
     }
-    console.log(`  ${name.padEnd(28)} ${p95(times.slice(1))} ms (p95)`);
+    printTimes(name, times.slice(1));
   }
 }
 
@@ -69,9 +73,7 @@ async function measureDeaths(tabs: Tab[], simulation: ChildProcess | undefined):
     }
     return times;
   };
-  console.log(
-    `  ${'a dead node is shown'.padEnd(28)} ${p95((await Promise.all(tabs.map(die))).flat())} ms (p95)`,
-  );
+  printTimes('a dead node is shown', (await Promise.all(tabs.map(die))).flat());
 }
 
 /** Clusters of 100 simulated nodes, with a week of metrics and a million audit entries. */
@@ -117,6 +119,7 @@ export async function benchFleet(): Promise<void> {
     await measurePages(deck, ids[0] as string);
     await measureDeaths(tabs, simulations[0]);
     console.log(`  ${'memory at the end'.padEnd(28)} ${rssMegabytes(deck.pid).toFixed(0).padStart(6)} MB`);
+    console.log(`  ${'peak memory'.padEnd(28)} ${rssMegabytes(deck.pid, 'VmHWM').toFixed(0).padStart(6)} MB`);
   } finally {
     for (const tab of tabs) tab.close();
     await deck.remove();
