@@ -1,8 +1,12 @@
 // Loaded before Next. Node ends any request that is not complete after five minutes, which would cut the upload of a large package
 // over a slow line; front.mjs ends what is half sent instead. Headers must still arrive within a minute.
 import http from 'node:http';
+import { setFlagsFromString } from 'node:v8';
 import { guarded } from './front.mjs';
 import { serveTls } from './tls.mjs';
+
+// On a large machine, V8 lets the heap grow to four times its live size before it collects garbage.
+setFlagsFromString('--heap-growing-percent=60');
 
 const options = {
   deckUrl: process.env.DECK_URL ?? 'http://localhost:3000',
