@@ -1,4 +1,5 @@
 import 'server-only';
+import { z } from 'zod';
 import { type Access, fullAccess, visibleClusters } from '@/lib/access';
 import { db } from '@/lib/db/client';
 import type { Prisma } from '@/lib/db/generated/client';
@@ -21,15 +22,18 @@ const include = {
 
 type Stored = Prisma.ClusterGetPayload<{ include: typeof include }>;
 
-function summary(cluster: Stored): ClusterSummary {
-  const spec = ClusterSpec.parse(cluster.spec);
+/** All that a summary needs. Validating every node of a fleet would slow down the list. */
+const Outline = z.object({ ha: z.boolean(), nodes: z.array(z.unknown()) });
+
+function summary(cluster: Omit<Stored, 'hosts'>, hosts: number): ClusterSummary {
+  const spec = Outline.parse(cluster.spec);
   const [run] = cluster.runs;
   const version = cluster.package ? versionName(cluster.package) : undefined;
   return {
     id: cluster.id,
     name: cluster.name,
     deployed: cluster.deployedAt !== null,
-    hosts: cluster.hosts.length,
+    hosts,
     nodes: spec.nodes.length,
     ha: spec.ha,
     updatedAt: cluster.updatedAt.toISOString(),
@@ -40,9 +44,12 @@ function summary(cluster: Stored): ClusterSummary {
 
 /** Returns all clusters and drafts in order of names. */
 export async function listClusters(access: Access = fullAccess): Promise<ClusterSummary[]> {
-  return (
-    await db().cluster.findMany({ where: { id: visibleClusters(access) }, include, orderBy: { name: 'asc' } })
-  ).map(summary);
+  const clusters = await db().cluster.findMany({
+    where: { id: visibleClusters(access) },
+    include: { package: include.package, runs: include.runs, _count: { select: { hosts: true } } },
+    orderBy: { name: 'asc' },
+  });
+  return clusters.map((cluster) => summary(cluster, cluster._count.hosts));
 }
 
 /** Returns the deployed clusters with the aliases of their nodes, in order of names. */
@@ -66,7 +73,7 @@ export async function getCluster(id: string): Promise<ClusterView> {
   if (!cluster) throw noSuchCluster();
   const spec = ClusterSpec.parse(cluster.spec);
   return {
-    ...summary(cluster),
+    ...summary(cluster, cluster.hosts.length),
     revision: cluster.revision,
     spec,
     image: cluster.package?.image ?? false,

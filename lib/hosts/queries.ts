@@ -7,7 +7,7 @@ import type { HostRow } from './schemas';
 import { shownHost, visibleHosts } from './visible';
 
 const include = {
-  credential: true,
+  credential: { select: { name: true, username: true } },
   via: { select: { name: true } },
   clusters: { include: { cluster: { select: { id: true, name: true } } } },
 } as const;
