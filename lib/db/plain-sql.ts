@@ -27,6 +27,17 @@ export interface PlainSql {
   close(): Promise<void>;
 }
 
+/** By default, libSQL holds VACUUM's copy of the database in memory. The copy goes beside the file, because /tmp may be small. */
+function rewrite(database: Database.Database, directory: string): void {
+  database.exec(`PRAGMA temp_store=FILE; PRAGMA temp_store_directory='${directory.replaceAll("'", "''")}'`);
+  try {
+    database.exec('VACUUM; PRAGMA wal_checkpoint(TRUNCATE)');
+  } finally {
+    // The setting applies to the whole process.
+    database.exec("PRAGMA temp_store_directory=''");
+  }
+}
+
 /** Begins a transaction on an SQLite file. */
 export function beginSqlite(file: string): PlainSql {
   const database = new Database(file, { timeout: 15_000 });
@@ -40,7 +51,7 @@ export function beginSqlite(file: string): PlainSql {
     all,
     run: async (sql, values = []) => database.prepare(sql).run(values).changes,
     commit: async () => void database.exec('COMMIT'),
-    scrub: async () => void database.exec('VACUUM; PRAGMA wal_checkpoint(TRUNCATE)'),
+    scrub: async () => rewrite(database, path.dirname(file)),
     close: async () => {
       if (database.inTransaction) database.exec('ROLLBACK');
       database.close();
