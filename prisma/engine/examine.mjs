@@ -6,6 +6,8 @@ import Database from 'libsql';
 import { refusal } from './refusal.mjs';
 
 const { R_OK, W_OK } = constants;
+/** From this size on, the check skips the metrics. Reading them would delay a fleet's every start by minutes. */
+const LARGE_BYTES = 2 ** 30;
 
 /** Makes the data directory, for this user alone; throws when Deck could not write there. */
 export function openDirectory(dataDir, file) {
@@ -38,8 +40,16 @@ function read(file) {
   const database = openUnchanged(file);
   try {
     const rows = (sql) => database.prepare(sql).all();
-    const [{ quick_check: fault }] = rows('PRAGMA quick_check(1)');
-    if (fault !== 'ok') throw new Error(fault);
+    const parts =
+      statSync(file).size < LARGE_BYTES
+        ? ['1']
+        : rows("SELECT name FROM sqlite_master WHERE type = 'table' AND name != 'NodeSample'").map(
+            ({ name }) => `"${name}"`,
+          );
+    for (const part of parts) {
+      const [{ quick_check: fault }] = rows(`PRAGMA quick_check(${part})`);
+      if (fault !== 'ok') throw new Error(fault);
+    }
     const [{ tables }] = rows("SELECT count(*) AS tables FROM sqlite_master WHERE type = 'table'");
     return { tables, migrations: tables ? rows('SELECT * FROM _prisma_migrations') : [] };
   } finally {

@@ -197,3 +197,16 @@ test('a new data directory is for its user alone', () => {
   expect(start().status).toBe(0);
   expect(execFileSync('stat', ['-c', '%a', dir], { encoding: 'utf8' })).toBe('700\n');
 });
+
+test.each([
+  ['NodeSample', 0],
+  ['User', 1],
+])('a large database is checked except for its metrics: damage in %s exits with %i', (table, status) => {
+  const database = new Database(file);
+  const [{ rootpage }] = database.prepare('SELECT rootpage FROM sqlite_master WHERE name = ?').all([table]);
+  database.close();
+  writeFileSync(file, readFileSync(file).fill(0xa5, (rootpage - 1) * 4096, rootpage * 4096));
+  expect(start().said).toContain('is damaged');
+  truncateSync(file, 2 ** 30);
+  expect(start().status).toBe(status);
+});
