@@ -2,6 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { db } from '@/lib/db/client';
+import { sealStored } from '@/lib/db/seal-stored';
 import { storeCluster } from '@/lib/testing/rows';
 import { databaseEnv } from '@/lib/testing/test-database';
 import { arrange } from '../e2e/support/arrange';
@@ -13,7 +14,7 @@ import { Tab } from './status-tab';
 
 const SECONDS = Number(process.env.BENCH_SECONDS ?? 60);
 const CLUSTERS = Number(process.env.BENCH_CLUSTERS ?? 100);
-/** A week of metrics takes about 170 MB per cluster. */
+/** A week of metrics takes about 220 MB per cluster. */
 const WITH_HISTORY = Number(process.env.BENCH_HISTORY ?? 10);
 const TABS = 10;
 const PER_PROCESS = 50;
@@ -83,6 +84,8 @@ export async function benchFleet(): Promise<void> {
   Object.assign(process.env, await databaseEnv(dataDir));
   const database = process.env.DECK_TEST_DATABASE ?? 'sqlite';
   delete process.env.DECK_TEST_DATABASE;
+  // Deck does this once, at its first start, when the database is still small.
+  await sealStored();
   const ids: string[] = [];
   for (let at = 0; at < CLUSTERS; at++) {
     const spec = simulatedSpec(10, at);
