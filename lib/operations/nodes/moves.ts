@@ -155,7 +155,7 @@ async function weighOne(asked: Move): Promise<Weighed> {
     findings: [
       ...deep.map((path) =>
         finding.error('SETUP-MOVE-MOUNT', {
-          en: `Deck cannot move ${path}, because it is a mount point inside a data directory of ${alias}. Deck supports a mount point only at a directory named in the node’s configuration. Mount the file system there instead`,
+          en: `Deck cannot move ${path}, because it is a mount point inside a data directory of ${alias}. Mount the file system on the data directory itself, not on one of its subdirectories`,
           zh: `${path} 挂载在 ${alias} 数据目录的深层子目录中，请将其挂载到配置所指定的目录`,
           alias,
           seen: path,
