@@ -38,7 +38,7 @@ export function loneRefusal(away: { alias: string }[], lone: { count: number; ex
     accept: 'word',
     ...(only && more.length === 0 && { alias: only.alias }),
     remedy: {
-      en: 'First start the nodes that hold the other replicas of the affected chunks. To continue with that data unavailable instead, type the confirmation text shown below.',
+      en: 'First start the nodes that hold the other replicas of the affected chunks. Or, if you accept that these chunks will be unavailable, type the confirmation text shown below.',
       zh: '请先启动其他副本所在的节点；若确认接受，请输入指定内容。',
     },
   });

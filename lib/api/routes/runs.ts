@@ -162,7 +162,7 @@ export const runRoutes: ApiRoute[] = [
     path: '/runs/{runId}/resume',
     summary: 'Resume a paused, failed, cancelled or interrupted run',
     description:
-      'You cannot resume a run during a change freeze that would block starting it. If a second user must approve starting the run, a second user must also approve resuming it.',
+      'Change freezes and approval by a second user apply to resuming a run, just as they apply to starting a run.',
     starts: true,
     body: StartOptions,
     response: Started,

@@ -23,7 +23,7 @@ function undocumented({ cluster: { spec }, nodeChange }: SetupFacts): Finding[] 
           zh: '此次控制节点变更依赖官方文档未说明的行为：Raft 组须在重启后接受新的成员和地址。Deck 仅在模拟器上测试过该流程',
         }
       : {
-          en: 'Switching between a single controller and high availability relies on undocumented behaviour. DolphinDB’s manual only outlines the procedure. One of its steps writes the controller’s metadata to disk. Deck does that by restarting the cluster. Deck’s procedure has been tested only on a simulator',
+          en: 'Switching between a single controller and high availability relies on undocumented behaviour. DolphinDB’s manual only outlines the procedure. Deck restarts the cluster to write the controller’s metadata to disk. Deck’s procedure has been tested only on a simulator',
           zh: '单控制节点与高可用之间的切换依赖官方文档未说明的行为：官方仅给出概要，其中的 master checkpoint 步骤由重启集群代替。Deck 仅在模拟器上测试过该流程',
         };
   return [finding.warning('SETUP-UNDOCUMENTED', { ...message, remedy })];

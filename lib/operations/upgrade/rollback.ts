@@ -58,7 +58,7 @@ const said = {
     zh: '尚未替换任何程序：无需恢复，也不会丢失数据。仅以旧版本启动未运行的节点。',
   },
   'never-started': {
-    en: 'No node has been started on the new version. Before rolling back, Deck checks that no data has been written since the pre-upgrade backup, if that backup exists.',
+    en: 'No node has been started on the new version. If a pre-upgrade backup exists, Deck first checks that no data has been written since that backup.',
     zh: 'Deck 尚未启动过新版本节点。改动之前会将主机现状与备份（如有）比对。',
   },
   kept: {
