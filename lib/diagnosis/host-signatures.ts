@@ -73,7 +73,7 @@ export const hostSignatures: Signature[] = [
       zh: '无法执行启动脚本，通常是因为脚本使用了 Windows 换行符。',
     },
     {
-      en: 'Convert the start script to Unix line endings with `dos2unix`. In a container image, the script is named default_cmd. Rebuild the image after you convert it.',
+      en: 'Convert the start script to Unix line endings with `dos2unix`. If the node runs in a container, convert the script default_cmd and rebuild the image.',
       zh: '请用 dos2unix 转换该脚本（镜像中为 default_cmd）；若脚本在镜像内，请重新构建镜像。',
     },
   ),

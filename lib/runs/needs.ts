@@ -49,7 +49,7 @@ const notWritable = (host: string, user: string, dirs: string[]): Finding =>
     zh: `用户 ${user} 对 ${host} 上的 ${dirs.join('、')} 没有写权限。`,
     host,
     remedy: {
-      en: 'Give the SSH user write permission on these directories, or switch the host to the SSH credential of the directories’ owner.',
+      en: 'Give the SSH user write permission on these directories, or have Deck sign in to the host as the user who owns them.',
       zh: '请为该用户授予写权限，或为该主机改用目录属主的凭据。',
     },
   });

@@ -18,7 +18,7 @@ export const operationHelp: Record<string, [summary: string, input?: string]> = 
   'rolling-restart': ['Restart nodes one at a time', nodes],
   configure: [
     'Change parameters in config files',
-    'Read the files from `/clusters/{clusterId}/config`. For each file that you change, send its `key` and the whole new `text`. Also send the file’s `hash` from that response in the field `baseHash`. Parameters of data and compute nodes are in `cluster.cfg`. If you send `***` for a secret, its current value is not changed. With `restart: "rolling"`, the run restarts the affected nodes one at a time. With `online: true`, the run also sets values on running nodes where DolphinDB allows that.',
+    'Get the config files from `/clusters/{clusterId}/config`, which returns a `hash` for each file. For each file that you change, send its `key`, the whole new `text`, and its `hash` as `baseHash`. Parameters of data and compute nodes are in `cluster.cfg`. If you send `***` for a secret, its current value is not changed. With `restart: "rolling"`, the run restarts the affected nodes one at a time. With `online: true`, the run also sets values on running nodes where DolphinDB allows that.',
   ],
   'set-online': ['Set a parameter on running nodes without changing files'],
   setup: ['Add, remove or move nodes'],
@@ -35,7 +35,7 @@ export const operationHelp: Record<string, [summary: string, input?: string]> = 
   licence: ['Replace the licence', '`licenceId` is an id from `/licences`.'],
   backup: [
     'Back up metadata and configuration',
-    'Set `mode` to `stop` to have Deck stop the cluster for the backup. Use `stopped` if the cluster is already stopped, or `running` to back it up while it runs. Set `programs` to also back up the DolphinDB binaries.',
+    'Set `mode` to `stop` to have Deck stop the cluster for the backup. Use `stopped` if the cluster is already stopped, or `running` to back it up while it runs. With `programs: true`, the backup includes the DolphinDB binaries.',
   ],
   'verify-backup': ['Verify a metadata backup', `${backup} \`how: "proof"\` makes a test restore.`],
   'delete-backup': ['Delete a metadata backup', backup],

@@ -84,7 +84,7 @@ export async function replicaFindings(
     if (lone.count > 0)
       return [
         finding.error('SETUP-LAST-REPLICA', {
-          en: `The last good replica of ${counted(lone.count, 'chunk')} is on ${mute.join(', ')}, which you are removing. Deck can move the data only while that node and a remaining data node are both running`,
+          en: `The last good replica of ${counted(lone.count, 'chunk')} is on ${mute.join(', ')}, which you are removing. To move the data, Deck needs that node and another data node to be running`,
           zh: `${lone.count} 个 chunk 的最后一个完好副本位于 ${mute.join('、')}，须在该节点和另一个数据节点均运行时才能迁出`,
           seen: lone.examples.join(', '),
         }),
