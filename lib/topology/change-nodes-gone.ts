@@ -57,7 +57,7 @@ export function goneFindings(
       accept: 'read' as const,
       rule: 'SETUP-HOST-GONE',
       message: {
-        en: `Deck will not change anything on ${host}, so its nodes stay configured for this cluster. If that host comes back online, do not start the removed nodes: ${names.en}`,
+        en: `Deck will not change anything on ${host}, so its config files will still point to this cluster. If that host comes back online, do not start the removed nodes: ${names.en}`,
         zh: `Deck 不会在 ${host} 上执行任何操作。其进程的配置仍指向本集群，若该主机恢复，请勿在其上启动 ${names.zh}`,
       },
       why: {

@@ -16,7 +16,7 @@ export default async function ForbiddenPage({ searchParams }: { searchParams: Pr
       {t(
         isLimited
           ? {
-              en: `This page requires the ${roleNames[needed].en} role, either on the cluster that the page belongs to or on all clusters. An administrator can change your roles in Settings.`,
+              en: `To open this page, you need the ${roleNames[needed].en} role for this cluster or for all clusters. An administrator can change your roles in Settings.`,
               zh: `需要对该集群或所有集群具有“${roleNames[needed].zh}”角色。管理员可在“设置”中调整。`,
             }
           : {
