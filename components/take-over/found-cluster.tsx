@@ -27,7 +27,7 @@ const leaving = {
   zh: '不会重启任何节点，Deck 仅在各主机的安装目录中写入自身的记录文件 .deck.json。',
 };
 const remaking = {
-  en: 'The cluster keeps running while Deck prepares the new containers. The cluster is down while its files are being copied.',
+  en: 'First, Deck prepares the new containers while the cluster keeps running. Then the cluster is down while Deck copies its files.',
   zh: '复制文件期间集群不可用；在此之前的准备工作不影响运行。',
 };
 const isRemade = ({ findings }: TakeOverReview) => findings.some(({ rule }) => rule === 'TAKE-REMADE');

@@ -8,7 +8,7 @@ export const protectionKinds = {
   'table-backup-failed': {
     name: { en: 'Table backup failed', zh: '库表备份失败' },
     explanation: {
-      en: 'The most recent backup run by a backup policy failed or could not start. The alert clears when a backup succeeds.',
+      en: 'A backup policy’s most recent backup failed or could not start. The alert clears when a backup succeeds.',
       zh: '某个策略最近一次备份失败或未能开始。备份成功后解除。',
     },
     remedy: {

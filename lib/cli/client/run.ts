@@ -72,7 +72,8 @@ function fieldList({ properties = {}, required = [] }: Schema): string {
 /** Starts an operation. Without a name, lists the operations that this Deck has. */
 export async function run(name: string, context: Context): Promise<number> {
   const { api, out, flags } = context;
-  if (name === '' && flags.cluster) throw new UsageError('run needs an operation ("deck run" lists them)');
+  if (name === '' && flags.cluster)
+    throw new UsageError('specify an operation; to list the operations, enter "deck run" with no options');
   const operations = await api.list<OperationInfo>('/operations');
   if (name === '') {
     for (const { name, summary, input } of operations)

@@ -51,7 +51,7 @@ function otherNodes({ cluster, facts: { backup } }: It): Finding[] {
       en: `The backup does not match the cluster’s current hosts and installation directories. Affected hosts: ${hosts}.`,
       zh: `集群的主机或安装目录与备份不一致：${hosts}。`,
       remedy: {
-        en: 'Choose a newer backup that matches the cluster’s current hosts. To use this backup, first return the cluster to the hosts and directories it had then.',
+        en: 'Choose a newer backup that matches the cluster’s current hosts. To use this backup instead, first undo the changes to the cluster’s hosts and installation directories.',
         zh: '请选择主机变更之后的备份，或先撤销主机变更。',
       },
     }),
