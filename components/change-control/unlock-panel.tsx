@@ -66,7 +66,7 @@ export function UnlockPanel({ unlock, ...props }: Props) {
                 zh: `直接变更已解锁，${until} 恢复锁定。`,
               })
             : t({
-                en: 'Deck blocks these actions: changing DolphinDB accounts, closing sessions, applying the fixes that host checks offer, and running scripts on the Query tab with the cluster’s administrator account.',
+                en: 'Deck blocks these actions: changing DolphinDB accounts, closing sessions, applying fixes to hosts, and running scripts on the Query tab with the cluster’s administrator account.',
                 zh: 'Deck 会阻止修改账户、关闭会话、修复主机，以及以集群管理员账户执行的查询脚本。',
               })}
         </p>

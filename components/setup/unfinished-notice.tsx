@@ -82,7 +82,7 @@ function HalfControllers({ clusterId, half, mayEdit }: Omit<Props, 'onAgain'>) {
       }
     >
       {t({
-        en: 'A switch between one controller and several (high availability) was interrupted, so the cluster may be down. Resume the switch, or go back to one controller. The controller that ran alone before still has its metadata.',
+        en: 'A switch between one controller and several (high availability) was interrupted, so the cluster may be down. Resume the switch, or go back to one controller. The original controller still has its metadata.',
         zh: '单控制节点与高可用之间的切换中断，集群可能已停止。可继续执行，或回退到原控制节点，其元数据保持完整。',
       })}
     </Notice>

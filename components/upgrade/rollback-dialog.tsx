@@ -46,7 +46,7 @@ export function RollbackDialog({ which, upgrade, onClose }: Props) {
               />
               <span>
                 {t({
-                  en: 'Keep the current metadata, so that data written during the upgrade is not lost. The old version may be unable to read this metadata, unless DolphinDB’s release notes rate the upgrade as compatibility level 5. If the nodes fail to start, clear this box and roll back again.',
+                  en: 'Keep the current metadata, so that data written during the upgrade is not lost. The old version is guaranteed to read this metadata only if DolphinDB’s release notes list compatibility level 5. If the nodes fail to start, clear this box and roll back again.',
                   zh: '保留当前元数据：升级期间写入的数据不会丢失。要求旧版本能够读取这些元数据，仅兼容性等级 5 有此保证；若无法读取，节点将不能启动，此时可使用备份中的元数据重新回退。',
                 })}
               </span>

@@ -40,7 +40,7 @@ export function observeProtection(
     case 'table-backup-failed':
       return policies.map(({ policy: { name }, backup }) =>
         aboutAttempt(name, backup, {
-          en: `The last backup run by the backup policy ${name} failed.`,
+          en: `The last backup for the backup policy ${name} failed.`,
           zh: `策略 ${name} 最近一次备份失败。`,
         }),
       );

@@ -33,7 +33,7 @@ function encodeChecked(original: Buffer | undefined, text: string, where: string
     en: `Deck did not write ${where}. Your change would make the file’s character encoding impossible to detect, so Deck would misread the file.`,
     zh: `未写入 ${where}：修改后将无法识别该文件的编码。`,
     remedy: {
-      en: 'Convert the file to UTF-8 on the host. To keep the current encoding instead, leave a long Chinese comment in the file. Deck needs enough Chinese text to recognise that encoding.',
+      en: 'Convert the file to UTF-8 on the host, or make sure that it contains a long Chinese comment. Deck uses the Chinese text to detect the file’s encoding.',
       zh: '请在文件中保留一行较长的中文注释，或先在主机上将其转换为 UTF-8。',
     },
   });

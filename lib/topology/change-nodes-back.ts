@@ -111,7 +111,7 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
     return present ? [`then: ${nodeLine(node)}`, `now:  ${nodeLine(present)}`] : [];
   });
   return new AppError('SETUP-BACK-MOVED', {
-    en: `Reverting to this revision would change the address, role or group of ${aliases.join(', ')}. That means removing and re-adding a node, which takes two separate changes.`,
+    en: `Deck cannot revert to this revision in one step, because that would change the address, role or group of ${aliases.join(', ')}.`,
     zh: `该修订中 ${aliases.join('、')} 的地址、类型或所属组与现在不同，同一次变更无法先移除再添加同名节点。`,
     seen: rows.join('\n'),
     remedy: {

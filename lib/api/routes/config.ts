@@ -30,7 +30,7 @@ const Config = named(
       Document.extend({
         hash: z
           .string()
-          .describe('The hash of the file as you read it. Send it as `baseHash` when you change the file.'),
+          .describe('The hash of the file in this response. Send it as `baseHash` when you change the file.'),
         source: z
           .enum(['group', 'file', 'stored'])
           .describe(
