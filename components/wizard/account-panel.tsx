@@ -102,7 +102,7 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
     <Notice
       kind="warning"
       title={t({
-        en: `Deck will not send the stored password of ${consoleUser} to ${addresses.join(', ')} without confirmation.`,
+        en: `Deck will not send the stored password of ${consoleUser} to ${addresses.join(', ')} until these addresses are confirmed.`,
         zh: `${consoleUser} 的已存密码尚不会发送到 ${addresses.join('、')}。`,
       })}
       action={

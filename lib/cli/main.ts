@@ -50,7 +50,7 @@ async function run(argv: string[]): Promise<number> {
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (!command)
     throw new UsageError(
-      `${name === '' ? 'no command' : `unknown command ${show(name)}`}: ${[...Object.keys(serverCommands), ...clientCommands].join(', ')}, lint, render, parse or explain (see --help)`,
+      `${name === '' ? 'no command' : `unknown command ${show(name)}`}: use ${[...Object.keys(serverCommands), ...clientCommands].join(', ')}, lint, render, parse or explain (see --help)`,
     );
   if (argument === undefined)
     throw new UsageError(`${name} needs a ${name === 'render' ? 'file' : 'directory'} (see --help)`);

@@ -114,7 +114,7 @@ async function restoreAll(ctx: ActionContext, args: ControllersArgs, copies: Cop
     } catch (error) {
       const { text } = toAppError(error);
       const [where, saved] = [`${copy.host}:${copy.path}`, savedPath(copy, ctx.runId)];
-      const en = `${where}: Deck could not restore the comments that DolphinDB removes when it saves this config file. A copy with the comments is in ${saved}. ${text.en}`;
+      const en = `${where}: Deck could not restore the comments in this config file. A copy with the comments is in ${saved}. ${text.en}`;
       ctx.log({ en, zh: `${where}：未能恢复注释，可从 ${saved} 找回。${text.zh}` }, 'err');
     }
   };

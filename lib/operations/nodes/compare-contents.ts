@@ -69,7 +69,7 @@ function lacks(missing: string[]): AppError {
     zh: '变更前的部分数据库、表、数据或用户缺失。',
     seen: missing.slice(0, 30).join('\n'),
     remedy: {
-      en: 'Deck has deleted nothing. Resume the run to check again for the missing data. If no one deleted the data on purpose, undo your change on the Nodes Setup page: revert it, or change the nodes back yourself. If this run was taking over a cluster in containers, see “Revert to the old containers” in the manual.',
+      en: 'Deck has deleted nothing. Resume the run to check again for the missing data. If no one deleted the data on purpose, undo your change on the Nodes Setup page. If this run was taking over a cluster in containers, see “Revert to the old containers” in the manual.',
       zh: 'Deck 未删除任何数据。请继续执行以重新核对。若缺失的内容并非由用户删除，请在“节点管理”中撤回变更或执行相反的变更。接管的容器见手册中关于接管的页面。',
     },
   });
@@ -88,7 +88,7 @@ export const compareContents: Action<CompareContentsArgs> = {
     const before = await readNote(ctx, args, args.of);
     if (!before)
       return ctx.log({
-        en: 'skipped the check for missing data: the earlier run was interrupted before it changed any nodes',
+        en: 'no need to check for missing data: the earlier run did not change any nodes',
         zh: '没有记录，说明未做过更改',
       });
     let missing: string[] = [];

@@ -103,7 +103,7 @@ function largePrograms({ host, dir, programBytes = 0 }: InstallationFacts): Find
   if (programBytes < LARGE_PROGRAMS) return [];
   return [
     finding.warning('V-UPG-06', {
-      en: `${dir}/server on ${host} holds ${formatBytes(programBytes)}. Deck backs up this whole directory, not only the binaries, while the nodes are stopped`,
+      en: `${dir}/server on ${host} is large (${formatBytes(programBytes)}). Deck backs up this whole directory while the nodes are stopped`,
       zh: `${host} 上的 ${dir}/server 共有 ${formatBytes(programBytes)}，停机期间会全部作为程序备份`,
       host,
       why: {
