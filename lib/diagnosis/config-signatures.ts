@@ -115,7 +115,7 @@ export const configSignatures: Signature[] = [
       zh: 'cluster.cfg 中某行指定了节点别名，却又使用了 <ALIAS>。',
     },
     {
-      en: 'In that line of cluster.cfg, replace the placeholder <ALIAS> with the node’s name. To apply the line to several nodes instead, keep <ALIAS> and start the line with a node name pattern, such as node%.',
+      en: 'In that line of cluster.cfg, replace the placeholder <ALIAS> with the node’s name. If the line is meant for several nodes, keep <ALIAS> and change the node name at the start of the line to a pattern, such as node%.',
       zh: '请直接写出别名，或在前面使用通配符 %。',
     },
   ),

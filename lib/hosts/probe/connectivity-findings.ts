@@ -62,7 +62,7 @@ function blockedPort({ to, port, result, behind }: Reach, group: Reach[], seenFi
   const what =
     result === 'filtered' ? { en: 'no response', zh: '没有响应' } : { en: 'refused', zh: '连接被拒绝' };
   return finding.error('V-NET-09', {
-    en: `Port ${port} on host ${to} is listening but cannot be reached from ${from.join(', ')} (${what.en}). The likely cause is that ${cause.en}.`,
+    en: `Port ${port} on host ${to} cannot be reached from ${from.join(', ')} (${what.en}), although a process is listening on it. The likely cause is that ${cause.en}.`,
     zh: `从 ${from.join('、')} 无法访问 ${to} 的端口 ${port}（${what.zh}），而该端口已有监听：${cause.zh}。`,
     host: to,
     seen: [...new Set(group.map((one) => `${one.from}: ${one.seen}`))].join('; '),

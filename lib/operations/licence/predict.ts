@@ -84,7 +84,7 @@ function tooLittleMemory(candidate: LicenceTerms, nodes: PredictedNode[]): Findi
   const [first] = short;
   if (!first) return [];
   const text = {
-    en: `The licence allows ${allowed} GB of memory per node, less than maxMemSize=${first.memoryGb} on ${first.alias}${short.length > 1 ? ` and ${short.length - 1} more` : ''}.`,
+    en: `The licence allows only ${allowed} GB of memory per node, but maxMemSize is ${first.memoryGb} on ${first.alias}${short.length > 1 ? ` and also too high on ${short.length - 1} more` : ''}.`,
     zh: `授权许可每节点仅允许 ${allowed} GB 内存，低于 ${first.alias}${short.length > 1 ? ` 等 ${short.length} 个节点` : ''}的 maxMemSize=${first.memoryGb}。`,
   };
   const remedy = {
@@ -112,7 +112,7 @@ function warningsOf(candidate: LicenceTerms, nodes: PredictedNode[], now: Date):
   if (wide)
     found.push(
       finding.warning('LICENCE-CORES', {
-        en: `The licence allows ${counted(cores, 'core')} per node, fewer than workerNum=${wide.workers} on ${wide.alias}.`,
+        en: `The licence allows only ${counted(cores, 'core')} per node, but workerNum is ${wide.workers} on ${wide.alias}.`,
         zh: `授权许可每节点仅允许 ${cores} 核，低于 ${wide.alias} 的 workerNum=${wide.workers}。`,
       }),
     );

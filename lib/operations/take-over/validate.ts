@@ -123,7 +123,7 @@ function wrongProject({ host, at, started, site }: Member): Finding[] {
     zh: `${site.alias} 的容器使用的文件位于 ${project ?? '未知位置'}，而不是 ${at.programs}。`,
   };
   const remedy = {
-    en: `The Compose project directory must have the same path on the host as inside the containers. Stop the containers and move the directory to that path on the host. Then run docker compose up -d in that directory.`,
+    en: `Stop the containers. On the host, move the Compose project directory to the path that it has inside the containers. Then run docker compose up -d in that directory.`,
     zh: `请停止容器，将项目移至与容器内一致的路径，并在该处执行 docker compose up -d。`,
   };
   return [finding.error('TAKE-PROJECT', { ...message, host: site.host, alias: site.alias, remedy })];
