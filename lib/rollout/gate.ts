@@ -168,7 +168,7 @@ function loneError({ leaving }: GateArgs, seen: Text): AppError {
     zh: `部分数据仅存于 ${data}：停止期间无法读写这些数据，继续等待也不会改变。`,
     seen: seen.en,
     remedy: {
-      en: 'Add a second replica of the affected data, then resume the run. If this run is an upgrade, you can roll it back instead. If it is a rolling restart, you can instead restart the remaining nodes from the Overview page and accept the downtime.',
+      en: 'Add a second replica of the affected data, then resume the run. Or, for an upgrade, roll back. For a rolling restart, you can also accept the downtime and restart the remaining nodes from the Overview page.',
       zh: '请为这些数据增加副本后继续执行。若为重启，也可在集群概览页对剩余节点重新发起滚动重启，并输入指定内容确认接受；若为升级，可以回退。',
     },
   });

@@ -66,7 +66,7 @@ function unproven(node: NodeArgs): DdbError {
   return new DdbError('DDB-OTHER-NODE', {
     en: `A DolphinDB node answers at ${at}, but Deck cannot confirm that it is this cluster’s node ${node.alias}.`,
     zh: `无法确认 ${at} 上的节点是否为本集群的 ${node.alias}。`,
-    seen: 'the node does not answer getHomeDir() without a login, and its host does not answer over SSH',
+    seen: 'Deck cannot identify the node: getHomeDir() needs a login, and the host is unreachable over SSH',
     remedy: {
       en: 'Deck cannot reach the host over SSH, so it cannot check which process is using the node’s port. Check the host’s connection on the Hosts page.',
       zh: 'Deck 需通过 SSH 查看占用该端口的进程：请在“主机”页检查 SSH 无法连接的原因。',

@@ -81,7 +81,7 @@ function unidentified(host: SeenHost, { pid, role, user, config, args }: Started
 function renamedExecutables({ name, renamed = [] }: SeenHost): TakeOverFinding[] {
   return renamed.map(({ pid, executable, mode }) =>
     finding.warning('TAKE-RENAMED', {
-      en: 'Nodes run from an executable that is not named dolphindb. Deck can manage the nodes only if the executable has that name.',
+      en: 'The DolphinDB executable on this host is not named dolphindb. Deck can manage the nodes only if the executable has that name.',
       zh: '节点的可执行文件名不是 dolphindb，Deck 无法管理以其他文件名运行的节点。',
       host: name,
       seen: `${name}: PID ${pid}, ${executable} (${mode})`,

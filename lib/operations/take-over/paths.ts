@@ -58,8 +58,8 @@ export function misfits({ host, at, members }: NamedInstallation): Finding[] {
   const count = (role: Started['role']) => at.started.filter((each) => each.role === role).length;
   if (count('controller') > 1 || count('agent') > 1) {
     const message = {
-      en: `Several controllers or agents run from ${at.programs}. Deck needs a separate installation directory for each controller or agent.`,
-      zh: `多个控制节点或代理节点共用 ${at.programs}，Deck 要求每个节点使用独立的安装目录。`,
+      en: `Several controllers or agents run from ${at.programs}. Deck allows at most one controller and one agent per installation directory.`,
+      zh: `多个控制节点或代理节点共用 ${at.programs}，Deck 要求每个安装目录最多运行一个控制节点和一个代理节点。`,
     };
     const seen = members.map(({ site }) => site.alias).join(', ');
     return [{ rule: 'TAKE-SHARED', ...subject, message, seen }];
