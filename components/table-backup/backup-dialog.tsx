@@ -38,7 +38,7 @@ function Estimate({ databases, destination, neededBytes, freeBytes }: BackupRevi
                   <br />
                   {measured
                     ? t({
-                        en: `The last backup blocked the whole database once, for ${final}`,
+                        en: `The last backup locked the whole database for ${final}`,
                         zh: `整库一次：上次为 ${final}`,
                       })
                     : t({ en: `Whole database, once: about ${final}`, zh: `整库一次：约 ${final}` })}

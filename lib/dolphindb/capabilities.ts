@@ -64,7 +64,7 @@ const table = {
   getHomeDir: {
     args: [0],
     fallback: {
-      en: 'If this DolphinDB function is unavailable, Deck checks over SSH which node is running.',
+      en: 'If this DolphinDB function is unavailable, Deck verifies the node’s identity over SSH.',
       zh: '改为通过 SSH 确认节点身份。',
     },
   },

@@ -19,7 +19,7 @@ function rowsElsewhere({ hosts }: ClusterSpec, documents: Documents): { host: st
 }
 
 const removeOrAdd = {
-  en: 'Some nodes are on a host that Deck does not know as part of this cluster. If Deck was interrupted while adding or removing these nodes, resume or revert that change in Nodes Setup. If another tool added the nodes, remove them with that tool. To keep the nodes instead, stop them and add their host in Nodes Setup. Use the same node aliases and ports as before.',
+  en: 'Some nodes are on a host that you have not added to this cluster in Deck. If Deck was interrupted while adding or removing these nodes, resume or revert that change in Nodes Setup. If another tool added the nodes, remove them with that tool. To keep that tool’s nodes, stop them and add their host in Nodes Setup with the same node aliases and ports.',
   zh: '部分节点所在的主机在 Deck 中不属于该集群。若是 Deck 中的节点变更中断所致，请在“节点管理”中继续或撤回该变更；否则请在添加这些节点的地方将其从列表中移除；或停止这些节点，再在“节点管理”中添加该主机，并使用相同的别名和端口。',
 };
 
@@ -86,7 +86,7 @@ export function adoptRefusal(spec: ClusterSpec, stored: Documents, after: Docume
     });
   const hosts = [...new Set(elsewhere.map(({ host }) => host))];
   return new AppError('CONFIG-DRIFT-HOST', {
-    en: `The cluster’s node list names hosts that you have not added to this cluster in Deck: ${hosts.join(', ')}. Deck cannot accept this list, because it would be unable to monitor or remove the nodes on those hosts.`,
+    en: `The cluster’s node list contains hosts that you have not added to this cluster in Deck: ${hosts.join(', ')}. Deck cannot accept this list, because it would be unable to monitor or remove the nodes on those hosts.`,
     zh: `列表中有节点位于 ${hosts.join('、')}，Deck 中该集群没有此主机。采纳后将无法监控或移除这些节点。`,
     seen: elsewhere.map(({ raw }) => raw).join('\n'),
     remedy: removeOrAdd,

@@ -135,7 +135,7 @@ function validate(it: Repair): Finding[] {
   if (targets.length === 0)
     return [
       finding.error('REPAIR-UNSUITABLE', {
-        en: 'This repair does not apply to the selected chunks. Their state may have changed since the last check. It is also possible that they have no good replica, or that no data node can store another replica',
+        en: 'This repair does not apply to the selected chunks. They may have changed since the last check, or they may have no good replica. There may also be no data node that can store another replica',
         zh: '此修复不适用于这些 chunk：其问题已发生变化，或没有可保留的副本、可用的目标节点',
         remedy: {
           en: 'Choose “Check now” on the Replicas page, and check the free disk space of the data nodes.',
