@@ -61,7 +61,7 @@ export function isEditable(mayEdit: boolean, document: CurrentDocument): boolean
 }
 
 const editedMeanwhile = {
-  en: 'Deck did not load the change into the editor, because it would replace your new edits. To replace them, try again.',
+  en: 'Deck kept your new edits and did not load the change. To discard your edits and load the change, try again.',
   zh: '期间您又做了修改，修改已保留。如需替换，请再次操作。',
 };
 

@@ -53,7 +53,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'host-unreachable': {
     name: { en: 'Host unreachable', zh: '主机不可达' },
     explanation: {
-      en: 'A host is not responding on any of its DolphinDB ports. If the cluster has no available controller, Deck first checks whether the host still responds over SSH.',
+      en: 'A host is not responding on any of its DolphinDB ports. If no controller is available, Deck also tries SSH before it reports the host as unreachable.',
       zh: '主机上所有节点的端口均无任何响应。没有可用的控制节点时，Deck 还会先尝试通过 SSH 连接。',
     },
     remedy: {

@@ -74,7 +74,7 @@ function oneAddress({ installations }: FoundCluster): Finding[] {
     const spare = spareSites(host).map(({ alias }) => alias);
     return [
       finding.info('TAKE-AGENTS', {
-        en: `After Deck takes over the cluster, all nodes on ${host.name} will share one address and need only one agent. Deck will keep the agent ${agent} and remove ${spare.join(', ')}. Even with one address, several replicas of the same partition may be stored on this host.`,
+        en: `After Deck takes over the cluster, all nodes on ${host.name} will share one address and need only one agent. Deck will keep the agent ${agent} and remove ${spare.join(', ')}. This host may still hold several replicas of the same partition.`,
         zh: `${host.name} 上的节点将共用一个地址：由 ${agent} 启动全部节点，${spare.join('、')} 将移除。同一分区的多个副本仍可能位于该主机。`,
         host: host.address,
       }),
@@ -91,7 +91,7 @@ function amongPrograms({ spec, documents }: FoundCluster, { host, at }: NamedIns
   );
   return locations.map((location) => {
     const message = {
-      en: `cluster.cfg makes data nodes write to ${location}. This directory contains the image’s binaries and is not on a Docker volume. To manage the cluster, Deck must recreate its containers, but it cannot copy the data from this directory into the new containers.`,
+      en: `Deck must recreate the containers to manage this cluster, but it cannot copy the data that cluster.cfg places in ${location}. That directory contains the image’s binaries and is not on a Docker volume.`,
       zh: `cluster.cfg 让数据节点写入 ${location}，该路径包含镜像内的程序，且不在任何卷上。Deck 须重建容器才能管理，但无法复制此类目录中的数据。`,
     };
     const remedy = {

@@ -111,7 +111,7 @@ function unfinished(to: string): AppError {
 
 function notFinalized(to: string): AppError {
   return new AppError('UPGRADE-OPEN', {
-    en: `You can still roll back the upgrade to ${to}, because it has not been finalized. Deck blocks this operation because the cluster would no longer match the backup that a rollback restores.`,
+    en: `Deck blocks this operation until you finalize or roll back the upgrade to ${to}. The operation would make the cluster differ from the backup that a rollback restores.`,
     zh: `到 ${to} 的升级尚未确认完成：此操作会使升级备份与集群不再匹配。`,
     remedy: {
       en: 'First finalize the upgrade to make it permanent, or roll it back.',
