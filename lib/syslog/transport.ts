@@ -22,7 +22,7 @@ async function exchange(
     ? tls.connect({ host, port, ...secure, ...(net.isIP(host) ? {} : { servername: host }) })
     : net.connect({ host, port });
   const late = new Error(
-    `the server did not read the messages and close the connection within ${timeoutMs / 1000} s`,
+    `timed out after ${timeoutMs / 1000} s waiting for the server to read the messages and close the connection`,
   );
   const unreachable = new Error(`no connection within ${timeoutMs / 1000} s`);
   const timer = setTimeout(() => socket.destroy(socket.connecting ? unreachable : late), timeoutMs);

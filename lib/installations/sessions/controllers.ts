@@ -50,7 +50,7 @@ function controllerDown(node: NodeArgs, view: LeaderView, running: boolean, seen
   const all = view.controllers.length;
   const leader = view.leader?.alias ?? '';
   return new AppError('DEPLOY-CONTROLLER-DOWN', {
-    en: `${node.alias} on ${node.address} ${running ? 'is running but does not respond' : 'is not running'}. Controllers responding: ${up} of ${all}${leader ? `, and ${leader} is the leader` : ', and there is no leader'}. This run needs every controller to respond.`,
+    en: `${node.alias} on ${node.address} ${running ? 'is running but does not respond' : 'is not running'}. Controllers responding: ${up} of ${all}. ${leader ? `The leader is ${leader}` : 'There is no leader'}. This run needs every controller to respond.`,
     zh: `${node.address} 上的 ${node.alias} ${running ? '在运行但无响应' : '未在运行'}：${all} 个控制节点中有 ${up} 个应答${leader ? `，leader 为 ${leader}` : '，当前没有 leader'}。此任务要求全部控制节点在线。`,
     seen,
     remedy: {

@@ -75,7 +75,7 @@ export const verifyCluster: Action<VerifyArgs> = {
           (at) =>
             shell`echo ${`${licenceSha256}  ${pathsOf(at).licence}`} | sha256sum -c   # on ${at.address}`,
         ),
-        '# sign in on the leader with the console account; license()',
+        '# sign in on the leader with the DolphinDB account that Deck uses, and call license()',
       ],
     };
   },

@@ -45,7 +45,7 @@ export const restoreTableRights: Action<RightsArgs> = {
   describe: ({ rights }) => ({
     commands: rights.map(
       ({ account, right, allowed, object }) =>
-        shell`# on the leader, if missing: ${allowed ? 'grant' : 'deny'}("${account}", ${right}, "${object}")`,
+        shell`# on the leader, if this permission is not set yet: ${allowed ? 'grant' : 'deny'}("${account}", ${right}, "${object}")`,
     ),
   }),
   apply: (ctx, { controllers, rights }) =>
