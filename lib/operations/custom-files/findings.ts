@@ -63,7 +63,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
     ...about(
       'leftOut',
       finding.warning('SETUP-FILES-LEFT', {
-        en: `Deck will not copy the listed paths to ${host}. It skips anything that is unreadable or larger than ${limit}. It also skips directories that contain too many files, node data or another DolphinDB installation`,
+        en: `Deck will not copy the listed paths to ${host}. It skips anything that is unreadable or larger than ${limit}. It also skips directories that contain node data, another DolphinDB installation or too many files`,
         zh: `以下内容不会复制到 ${host}：其中含有节点数据或另一套安装、超过 ${limit}、文件过多或无法读取`,
         accept: 'read',
         remedy: {

@@ -77,7 +77,7 @@ async function requireMergeable(ctx: HostContext, args: SaveEditsArgs, saved: Sa
     zh: `${ctx.conn.address} 上对 ${path} 的修改与 ${args.to} 版本的该文件冲突。尚未停止任何节点。`,
     seen: `${newPathsOf(args.dir).server}/${INIT_SCRIPT}`,
     remedy: {
-      en: 'Undo your changes to the original lines of the conflicting file. Put your own code at the end of the file or in startup.dos instead. Then resume the run.',
+      en: 'Restore the original lines of dolphindb.dos. Move your own code to the end of that file or to startup.dos. Then resume the run.',
       zh: '请恢复原有内容，将新增内容移至文件末尾或 startup.dos，然后继续执行。',
     },
   });
@@ -134,7 +134,7 @@ export const saveEdits = hostAction<SaveEditsArgs>({
             zh: `已修改的文件：${edited.join('、') || '无'}`,
           }
         : {
-            en: `Your edits to DolphinDB’s files will not be merged into the new version. Deck finds edits by comparing the files with the original ${from} package, but does not have that package. The current files are saved in ${copy}`,
+            en: `Deck cannot merge your edits to DolphinDB’s files into the new version, because it has no original ${from} package to compare the files with. The current files are saved in ${copy}`,
             zh: `没有 ${from} 的安装包，无法合并修改。现有文件已保存到 ${copy}`,
           },
     );
