@@ -31,7 +31,7 @@ export const recordLaunch = hostAction<z.infer<typeof RecordLaunchArgs>>({
             ? ', supervisord'
             : '';
       ctx.log({
-        en: `${node.alias}: recorded how the node was started: environment variables, resource limits, user ${settings.user}${by}`,
+        en: `${node.alias}: saved the node’s environment variables and resource limits (runs as user ${settings.user}${by})`,
         zh: `${node.alias}：用户 ${settings.user}，已记录环境变量和资源限制${by}`,
       });
     }

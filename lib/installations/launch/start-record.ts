@@ -80,7 +80,7 @@ export async function startFromRecord(
   const options = { ...briefly(ctx, `start ${node.alias}`), root: as !== 'login', stdin };
   const { stdout } = await ctx.conn.exec(as === 'systemd' ? throughSystemd(command) : command, options);
   ctx.log({
-    en: `started ${script ?? node.alias} with the environment, resource limits and umask that Deck recorded earlier from the process of node ${template.record.alias}`,
+    en: `started ${script ?? node.alias} with the saved environment, resource limits and umask of node ${template.record.alias}`,
     zh: `已按 ${template.record.alias} 记录的环境变量、资源限制和 umask 启动 ${script ?? node.alias}`,
   });
   const lost = [

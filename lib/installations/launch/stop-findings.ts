@@ -138,7 +138,7 @@ export function stopNotes(node: NodeArgs, { unit, supervision }: Inspection): Fi
   if (!unit?.launches || (unit.gentle && !unit.shared)) return [];
   const text = unit.shared
     ? {
-        en: `The systemd unit ${unit.unit} on ${address} runs other processes besides ${alias}. Deck stops only ${alias}, not the whole unit. Afterwards, systemd will not restart ${alias} after a crash until you restart the whole unit.`,
+        en: `The systemd unit ${unit.unit} on ${address} runs other processes besides ${alias}. Deck stops only ${alias}, not the whole unit. This turns off systemd’s automatic restart of ${alias} after a crash. To turn it back on, restart the whole unit.`,
         zh: `${address} 上的 ${unit.unit} 不只运行 ${alias}，Deck 仅停止该进程。在整个服务重启之前，systemd 不会在 ${alias} 崩溃后将其拉起。`,
       }
     : {

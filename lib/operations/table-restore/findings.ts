@@ -21,7 +21,7 @@ function inputProblem({ input, facts }: RestoreCase): Finding | undefined {
   const { database, table, partitions, newDatabase, newTable } = input;
   if (((table || newDatabase) && !database) || ((partitions || newTable) && !table))
     return finding.error('RESTORE-SELECTION', {
-      en: 'Your selection is incomplete. To choose a table or enter a new database name, first choose a database. To choose partitions or enter a new table name, first choose a table.',
+      en: 'Your selection is incomplete. Choose the database first, then the table, then any partitions. Before you enter a new name, choose the database or table that it applies to.',
       zh: '选择表或重命名数据库前，请先选择数据库；选择分区或重命名表前，请先选择表。',
     });
   if (newDatabase && (!DATABASE_NAME.test(newDatabase) || isDrillDatabase(newDatabase)))

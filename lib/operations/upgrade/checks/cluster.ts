@@ -102,7 +102,7 @@ function restarts({ restartInterval }: UpgradeFacts): Finding[] {
   if (!restartInterval) return [];
   return [
     finding.info('V-OPS-03', {
-      en: `The leader controller normally restarts stopped nodes after ${restartInterval} s. This will not happen during the upgrade, because Deck stops the controllers too`,
+      en: `Deck stops the controllers too, so they will not restart stopped nodes during the upgrade. Normally, the leader controller restarts a stopped node after ${restartInterval} s`,
       zh: `leader 会在 ${restartInterval} 秒后重新拉起节点；升级期间 Deck 会一并停止控制节点`,
     }),
   ];
