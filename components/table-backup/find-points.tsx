@@ -73,7 +73,7 @@ export function FindPoints({ clusterId, destinations: { nodes, directory: usual 
         <Form onSubmit={() => run({ clusterId, nodeAlias, directory })}>
           <p className="text-muted">
             {t({
-              en: 'If you have reinstalled Deck or added this cluster again, Deck does not list the earlier restore points. Search for them here. The restore points that you find are kept until you delete them.',
+              en: 'Search for restore points that are missing from the list, for example after you reinstall Deck. The restore points that you find are kept until you delete them.',
               zh: '适用于重新安装 Deck 或重新接管集群之后。找到的恢复点会一直保留，直到手动删除。',
             })}
           </p>

@@ -56,7 +56,7 @@ export const Finding = named(
       .enum(['read', 'word', 'answer'])
       .optional()
       .describe(
-        'Present if you must confirm this check result before the operation starts. The value says how to confirm. `read`: confirm that you have read the result. `word`: also send the operation’s confirmation word, which users type in the console. `answer`: confirm a fact that Deck cannot check.',
+        'Present if you must confirm this check result before the operation starts. `read`: confirm that you have read the result. `word`: confirm the result and send the operation’s confirmation word. `answer`: confirm a fact that Deck cannot check.',
       ),
   }),
 );

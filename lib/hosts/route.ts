@@ -42,7 +42,7 @@ export async function changedRoute(
   if (circle !== -1) {
     const names = way.slice(0, circle).map(({ name }) => name);
     throw new AppError('HOST-WAY', {
-      en: `This choice of jump host would create a loop: ${host.name} is itself a jump host on the route to ${names.join(', ')}.`,
+      en: `This jump host would create a loop: Deck already connects to ${names.join(', ')} through ${host.name}.`,
       zh: `${names.join('、')} 本身须经 ${host.name} 连接。`,
       remedy: { en: 'Choose another host.', zh: '请选择其他主机。' },
     });
