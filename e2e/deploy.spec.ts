@@ -270,7 +270,7 @@ async function firstQuery(page: Page): Promise<void> {
 
 async function databaseStep(page: Page): Promise<void> {
   await runScript(page, 'Create a database and a partitioned table');
-  await runScript(page, 'Generate one day of bars and append them');
+  await runScript(page, 'Insert one day of sample price bars');
   await expect(page.getByText(`${rows} rows appended`)).toBeVisible();
   await expect(panel(page, 'Databases').getByText('dfs://testDB')).toBeVisible();
   await expect(panel(page, 'Databases').getByText('testTB')).toBeVisible();

@@ -103,7 +103,7 @@ test('a failed backup is reported once, until a backup succeeds or the policy is
     await db().backupPolicy.update({ where: { id }, data: { lastRunId: await run(status) } });
     return alertsAfter();
   };
-  const failed = ['The last backup run by the backup policy nightly failed.'];
+  const failed = ['The last backup for the backup policy nightly failed.'];
   expect(await last('failed')).toEqual(failed);
   expect(await last('cancelled')).toEqual(failed);
   expect(await last('succeeded')).toEqual([]);

@@ -27,7 +27,7 @@ db.createPartitionedTable(table=schemaTable, tableName=tbName, partitionColumns=
   },
   {
     id: 'append',
-    title: { en: 'Generate one day of bars and append them', zh: '模拟一天的 K 线数据并写入' },
+    title: { en: 'Insert one day of sample price bars', zh: '模拟一天的 K 线数据并写入' },
     source: `n = 1210000
 randPrice = round(10+rand(1.0, 100), 2)
 randVolume = 100+rand(100, 100)

@@ -115,7 +115,7 @@ function retireStage(change: Change, goes: (node: NodeArgs) => boolean): PlanSta
   const there = living(change);
   // A container that was stopped stays so.
   const gone = [...controllersOf(there), ...agentsOf(there)].filter((node) => goes(node) && !node.project);
-  const title = { en: 'Disable automatic start of the nodes that leave', zh: '禁用已移出节点的系统服务' };
+  const title = { en: 'Disable automatic start of the removed nodes', zh: '禁用已移出节点的系统服务' };
   return stageOf('retire', title, gone.map(retireStep));
 }
 
