@@ -12,7 +12,14 @@ import { downloadBase, imageRepository } from '@/lib/settings/settings';
 import { singleton } from '@/lib/singleton';
 import { imageIn, parseImageName } from './image-name';
 import { inspectPackage } from './inspect';
-import { type PackageArch, type PackageVariant, packageFileName, packageUrl, parsePackageName } from './name';
+import {
+  isVersion,
+  type PackageArch,
+  type PackageVariant,
+  packageFileName,
+  packageUrl,
+  parsePackageName,
+} from './name';
 import { keepFile, packagePath, type Received, uploadedFile } from './receive';
 import { inspectImage, isSavedImage } from './saved-image';
 import { type PackageRow, RegisterDownloadInput, RegisterImageInput } from './schemas';
@@ -115,6 +122,16 @@ export async function registerDownload(raw: RegisterDownloadInput, actor: Actor)
     string,
     PackageVariant | undefined,
   ];
+  if (!isVersion(version) || !/^(ABI|JIT)?$/i.test(variant ?? ''))
+    throw new AppError('PACKAGE-NAME', {
+      en: 'This is not a DolphinDB version number.',
+      zh: '这不是有效的 DolphinDB 版本号。',
+      seen: input.version,
+      remedy: {
+        en: 'Enter a version such as 3.00.4 or 2.00.12.1_ABI.',
+        zh: '请输入版本号，例如 3.00.4 或 2.00.12.1_ABI。',
+      },
+    });
   const name = { version, variant, arch: input.arch as PackageArch };
   const fileName = packageFileName(name);
   parsePackageName(fileName);

@@ -101,3 +101,13 @@ test('the deploy review shows a low open-files limit once for all hosts, without
   await choose(await registerImage({ image: 'v3.00.4' }, actor));
   expect(await warnings('start')).toEqual([]);
 });
+
+test.each(['abc', '3.00.4_GPU'])(
+  'the typed version %s is rejected without mention of a file',
+  async (version) => {
+    await expect(registerDownload({ version }, actor)).rejects.toMatchObject({
+      code: 'PACKAGE-NAME',
+      text: { en: 'This is not a DolphinDB version number.' },
+    });
+  },
+);
