@@ -24,5 +24,5 @@ console.log(`
 
   DolphinDB is simulated: the hosts run real SSH and a test program in place of the database.
   Hosts, package and licence are loaded. Choose "Deploy a cluster". Ctrl-C stops the demo and deletes everything.
-  DolphinDB 为模拟器。主机、安装包和许可证已就绪，请选择“部署集群”。按 Ctrl-C 结束演示并删除全部数据。
+  DolphinDB 为模拟器。主机、安装包和授权许可已就绪，请选择“部署集群”。按 Ctrl-C 结束演示并删除全部数据。
 `);

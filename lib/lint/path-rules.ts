@@ -59,7 +59,7 @@ function* settingFindings(
   if (exact && value.includes(MACRO)) {
     yield finding.error('V-PTH-01', {
       ...locationIn(location),
-      en: `The node will not start, because a line that applies only to ${show(qualifier)} contains <ALIAS>. DolphinDB replaces this placeholder with a node’s name only in lines that apply to several nodes`,
+      en: `The node will not start. DolphinDB does not allow the node-name placeholder <ALIAS> in a setting for a single node, such as this one for ${show(qualifier)}`,
       zh: `在明确指定别名 ${show(qualifier)} 时不能使用 <ALIAS>，节点将无法启动`,
       remedy: {
         en: `Change to ${show(value.replaceAll(MACRO, qualifier))}`,
