@@ -4,6 +4,7 @@ import { groupBy } from '@/lib/group-by';
 import { logger } from '@/lib/logger';
 import { outagesOf } from '@/lib/outages/outages';
 import type { ClusterStatus } from '@/lib/status/types';
+import { addReason } from './add-reason';
 import { evaluate, type Memory, memoryOf, openOf, subjectsOf } from './evaluate';
 import { readFacts } from './facts';
 import { observe, observeGone } from './observe';
@@ -92,7 +93,6 @@ async function withReasons(clusterId: string, events: AlertEvent[]): Promise<Ale
   return events.map((event) => {
     const why = event.type === 'raise' && event.kind === 'node-down' ? reasons.get(event.subject) : undefined;
     if (!why || event.type !== 'raise') return event;
-    const { en, zh } = event.message;
-    return { ...event, message: { en: `${en} ${why.en}`, zh: `${zh}${why.zh}` } };
+    return { ...event, message: addReason(event.message, why) };
   });
 }
