@@ -76,7 +76,7 @@ export default function ChangeDialog(props: Props) {
           {ha ? (
             <CheckboxField checked={rehearse === true} onChange={setRehearse}>
               {t({
-                en: 'Rehearsal only: run and verify every step, then return to the single controller',
+                en: 'Rehearsal only: switch to high availability and verify it, then undo the switch',
                 zh: '仅演练：完整执行并核对，结束后恢复由原控制节点管理',
               })}
             </CheckboxField>
