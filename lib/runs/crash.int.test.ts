@@ -24,8 +24,8 @@ interface Outcome {
   view: RunView;
 }
 
-function deck(mode: 'create' | 'resume') {
-  const args = ['--conditions=react-server', program, mode, world];
+function deck(mode: 'create' | 'resume', haltAt?: number) {
+  const args = ['--conditions=react-server', program, mode, world, String(haltAt ?? '')];
   const child = spawn(process.execPath, args, {
     env: { ...process.env, DECK_DATA: data },
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -56,10 +56,10 @@ async function killWhen(child: ChildProcess, exit: Promise<unknown>, fact: () =>
 }
 
 test('kill -9 in each stage, then boot and resume: the run comes to its right end and no effect happens twice', async () => {
-  const first = deck('create');
+  const first = deck('create', 1);
   await killWhen(first.child, first.exit, () => effects().length >= 1);
   for (const goal of [4, 7]) {
-    const next = deck('resume');
+    const next = deck('resume', goal);
     await killWhen(next.child, next.exit, () => effects().length >= goal);
   }
   const last = await deck('resume').exit;
