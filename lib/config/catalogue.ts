@@ -11,6 +11,8 @@ export interface Parameter {
   default: string | number | boolean | null;
   /** How the default is computed, where it is not a constant. */
   defaultExpr?: string;
+  /** `defaultExpr` in Chinese. Absent for a pure path or formula, which needs no translation. */
+  defaultExpr_zh?: string;
   min?: number;
   max?: number;
   unit?: string;
@@ -56,7 +58,10 @@ const LEGACY = new Set([
   'script',
 ]);
 
-/** Returns a parameter by its name or an old name of it; case-sensitive as the server is. Server side only: the catalogue weighs 100 kB. */
+/**
+ * Returns a parameter by its current or old name. Names are case-sensitive, as on the server.
+ * The catalogue is over 100 kB, so do not import it into the client code of a page with a size limit.
+ */
 export function parameter(name: string): Parameter | undefined {
   return byName.get(name);
 }
