@@ -72,7 +72,7 @@ test.describe('browser tests that only read', () => {
     ] as const) {
       await open(page, address);
       if (action.startsWith('Create')) {
-        await page.getByLabel('Name of the cluster').fill('by keyboard');
+        await page.getByLabel('Cluster name').fill('by keyboard');
         await tabTo(page, action);
         continue;
       }

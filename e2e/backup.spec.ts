@@ -140,7 +140,7 @@ test('a backup is taken while the cluster runs, proven, told apart from a damage
   await expect(page.getByText('No backups yet')).toBeVisible();
   await cutOff(page, clusterId, deck);
   await page.getByLabel('Back up metadata and configuration regularly').check();
-  await page.getByLabel('Keep').fill('2');
+  await page.getByLabel('Backups to keep').fill('2');
   await page.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByText('Saved.')).toBeVisible();
   await deck.restart();

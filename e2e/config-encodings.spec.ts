@@ -50,10 +50,10 @@ async function filesIn(dir: string): Promise<string[]> {
   return encoded.map((each) => Buffer.from(each, 'base64').toString('latin1'));
 }
 
-/** Returns the address of the cluster's Config pages. */
+/** Returns the address of the cluster's Config tabs. */
 async function takeOver(page: Page, name: string, port: string): Promise<string> {
   await page.goto('/clusters/take-over');
-  await page.getByRole('button', { name: 'Look for clusters' }).click();
+  await page.getByRole('button', { name: 'Scan for clusters' }).click();
   const panel = page.locator('section').filter({ hasText: port });
   await panel.getByLabel('Name in Deck').fill(name);
   await panel.getByLabel('Password').fill('123456');

@@ -214,7 +214,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     await expect(page.getByRole('row', { name: /workerNum.*admin/ })).toBeVisible();
     await page.getByRole('button', { name: 'Check now' }).click();
     await expect(page.getByText('No drift')).toBeVisible();
-    await page.getByRole('button', { name: 'Show again workerNum' }).click();
+    await page.getByRole('button', { name: 'Stop ignoring workerNum' }).click();
     await expect(page.getByText('1 ignored')).toBeHidden();
     await panel.getByRole('button', { name: 'Restore' }).click();
     await expect(review(page).getByText('- workerNum=1', { exact: true })).toBeVisible();
@@ -302,7 +302,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     await page.getByRole('button', { name: 'Set maxConnections now without restart' }).click();
     const dialog = page.getByRole('dialog', { name: 'Set maxConnections without restart' });
     await dialog.getByLabel('maxConnections').fill('601');
-    await dialog.getByRole('button', { name: 'Set now and keep' }).click();
+    await dialog.getByRole('button', { name: 'Set now and save' }).click();
     await expect(review(page).getByText('+ maxConnections=601')).toHaveCount(3);
     await expect(review(page).getByLabel('Also set these values on the running nodes')).toBeChecked();
     await expect(review(page).getByText('No node has to be restarted.')).toBeVisible();
@@ -388,8 +388,10 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     await fault(third, 'linkdown');
     await page.goto(`${config}/controller`);
     await expect(async () => {
-      await page.getByRole('button', { name: 'Read again' }).click();
-      await expect(page.getByText('as last stored').first()).toBeVisible({ timeout: 10_000 });
+      await page.getByRole('button', { name: 'Reload' }).click();
+      await expect(page.getByText('last saved copy', { exact: true }).first()).toBeVisible({
+        timeout: 10_000,
+      });
     }).toPass();
     await page.getByLabel('What to edit').selectOption('controller3');
     await expect(parameter(page, 'maxConnections')).toBeDisabled();

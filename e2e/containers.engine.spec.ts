@@ -55,7 +55,7 @@ async function deployed(page: Page, id: string): Promise<void> {
   await expect(page.getByRole('button', { name: 'Saved' })).toBeVisible();
   expect(await findings(page)).toEqual([]);
   await page.goto(`/clusters/new/${id}/configuration`);
-  await page.getByRole('radio', { name: 'Quick look' }).check();
+  await page.getByRole('radio', { name: 'Quick trial' }).check();
   await page.getByRole('button', { name: 'Save configuration' }).click();
   await expect(page.getByRole('button', { name: 'Saved' })).toBeVisible();
   await page.getByRole('button', { name: 'compose.yaml' }).click();

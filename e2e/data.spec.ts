@@ -59,7 +59,7 @@ test('scripts run whole or in part, can be cancelled, keep their variables, and 
     await editor.fill(script);
     await page.getByRole('button', { name: /^Run/ }).click();
   };
-  await page.getByRole('combobox', { name: 'On' }).selectOption('computenode1');
+  await page.getByRole('combobox', { name: 'Node' }).selectOption('computenode1');
   await run('n = 250; password = "Pq7-secret"; t = table(1..n as number); print("made"); t');
   await expect(page.getByText('Rows 1–100 of 250')).toBeVisible();
   await expect(page.getByText('made', { exact: true })).toBeVisible();

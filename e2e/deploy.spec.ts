@@ -112,7 +112,7 @@ async function uploadPackage(page: Page, { choose, aside }: Clicks): Promise<voi
 }
 
 async function newDraft(page: Page, name: string): Promise<string> {
-  await page.getByLabel('Name of the cluster').fill(name);
+  await page.getByLabel('Cluster name').fill(name);
   for (const address of hosts) await page.getByRole('checkbox', { name: address }).check();
   await page.getByRole('button', { name: 'Create draft and continue' }).click();
   await page.waitForURL('**/download');
@@ -134,13 +134,13 @@ async function unsavedRemains(page: Page, step: string, act: string, typed: Loca
 }
 
 async function downloadStep(page: Page): Promise<void> {
-  await expect(page.getByLabel('Install directory on every host')).toHaveValue(dir);
-  await page.getByLabel('Install directory on every host').fill('/opt/dolphin db');
+  await expect(page.getByLabel('Installation directory on every host')).toHaveValue(dir);
+  await page.getByLabel('Installation directory on every host').fill('/opt/dolphin db');
   await expect(page.getByText(/do not start if the path has spaces or non-ASCII characters/)).toBeVisible();
   await expect(page.getByRole('button', { name: 'Save' })).toBeDisabled();
   const refused = page.getByText(/do not start if the path has spaces or non-ASCII characters/);
-  await unsavedRemains(page, 'Download', 'Place the licence now', refused);
-  await page.getByLabel('Install directory on every host').fill(dir);
+  await unsavedRemains(page, 'Download', 'Install the licence now', refused);
+  await page.getByLabel('Installation directory on every host').fill(dir);
   await expect(page.getByRole('button', { name: 'Saved' })).toBeVisible();
 }
 
@@ -166,7 +166,7 @@ async function configurationStep(page: Page): Promise<Map<string, string>> {
   await expect(
     page.getByText('3 controllers form one Raft group. The cluster keeps working with up to 1 of them down.'),
   ).toBeVisible();
-  const preview = panel(page, 'Preview of the files');
+  const preview = panel(page, 'File preview');
   const previewed = new Map<string, string>();
   for (const [i, address] of hosts.entries()) {
     for (const file of files) {
@@ -210,7 +210,7 @@ async function watchRun(page: Page): Promise<string> {
   });
   const password = await beginShown(page, 'Deploy and start');
   const heading = page.getByRole('heading', { level: 1 });
-  const log = page.getByRole('log', { name: 'Log of the run' });
+  const log = page.getByRole('log', { name: 'Run log' });
   await expect(heading).toContainText('running');
   await expect(log.getByText(/SHA-256/).first()).toBeVisible();
   await expect(heading).toContainText('running');
@@ -382,7 +382,7 @@ test('from the first visit to 1.21 million rows on three hosts, and again withou
   await test.step('another draft on the same hosts keeps away from the first cluster and says why', async () => {
     await page.goto('/clusters/new');
     const id = await newDraft(page, 'second');
-    const directory = page.getByLabel('Install directory on every host');
+    const directory = page.getByLabel('Installation directory on every host');
     await expect(directory).toHaveValue(`${dir}-2`);
     await directory.fill(dir);
     await page.getByRole('button', { name: 'Save' }).click();

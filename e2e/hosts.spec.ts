@@ -211,7 +211,9 @@ test.describe('with three hosts', () => {
       );
       await page.goto('/hosts');
       await page.getByRole('link', { name: first }).click();
-      const panel = page.locator('section').filter({ has: page.getByRole('heading', { name: 'Facts' }) });
+      const panel = page
+        .locator('section')
+        .filter({ has: page.getByRole('heading', { name: 'Host details' }) });
       await expect(panel.locator('header time')).toBeVisible();
       await expect(panel.getByText(kernel)).toBeVisible();
       await expect(panel.getByText(name)).toBeVisible();
@@ -239,7 +241,7 @@ test.describe('with three hosts', () => {
       await form.getByRole('button', { name: 'Save' }).click();
       await expect(page.getByText('Saved.')).toBeVisible();
       await page.goto('/clusters/new');
-      await page.getByLabel('Name of the cluster').fill('by-download');
+      await page.getByLabel('Cluster name').fill('by-download');
       await page.getByRole('button', { name: 'Create draft and continue' }).click();
       await page.waitForURL('**/download');
       await page.getByLabel('Version', { exact: true }).fill(sandbox('VERSION'));

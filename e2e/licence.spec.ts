@@ -38,11 +38,11 @@ const files = async () => (await Promise.all(hosts.map((address) => hashesOf(add
 /** What the page and its dialog show. */
 function parts(page: Page) {
   const dialog = page.getByRole('dialog');
-  const prediction = dialog.getByRole('region', { name: 'Prediction' });
+  const prediction = dialog.getByRole('region', { name: 'Expected result' });
   return {
     dialog,
     prediction,
-    loaded: page.getByRole('region', { name: 'Loaded by the nodes' }),
+    loaded: page.getByRole('region', { name: 'Licences loaded by the nodes' }),
     onHosts: page.getByRole('region', { name: 'Files on the hosts' }),
     go: dialog.getByRole('button', { name: 'Replace', exact: true }),
     upload: (buffer: Buffer) =>
@@ -91,7 +91,7 @@ test('a better licence is taken without a restart, a smaller one with one; what 
     await page.goto(`/clusters/${id}`);
     await page.getByRole('link', { name: 'Licence', exact: true }).click();
     await expect(loaded.getByRole('row').filter({ hasText: client })).toHaveCount(12);
-    await expect(onHosts.getByRole('row').filter({ hasText: 'in place' })).toHaveCount(3);
+    await expect(onHosts.getByRole('row').filter({ hasText: 'current file' })).toHaveCount(3);
     expect(await findings(page)).toEqual([]);
   });
 

@@ -3,7 +3,7 @@ import { base, either } from './screenshots-studio.mjs';
 /** A draft whose nodes run in containers: its image, and the project among its files. */
 export async function containers({ page, button, both }) {
   await page.goto(`${base}/clusters/new`);
-  await page.getByLabel('Name of the cluster').fill('in-containers');
+  await page.getByLabel('Cluster name').fill('in-containers');
   await button('Create draft and continue').click();
   await page.waitForURL('**/download');
   await page.getByRole('radio', { name: 'Containers' }).check();
@@ -16,10 +16,8 @@ export async function containers({ page, button, both }) {
   await page.goto(page.url().replace(/download$/, 'configuration'));
   await both('containers-files', undefined, async () => {
     await page.getByText('network_mode: host').first().waitFor();
-    await page
-      .getByRole('heading', { name: either('Preview of the files', '文件预览') })
-      .evaluate((title) => {
-        title.scrollIntoView({ block: 'start' });
-      });
+    await page.getByRole('heading', { name: either('File preview', '文件预览') }).evaluate((title) => {
+      title.scrollIntoView({ block: 'start' });
+    });
   });
 }

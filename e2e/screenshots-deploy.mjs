@@ -32,7 +32,7 @@ async function prepareInventory({ page, button, both, signOut }) {
 
 async function prepareDraft({ page, button, both }) {
   await page.goto(`${base}/clusters/new`);
-  await page.getByLabel('Name of the cluster').fill('market-data');
+  await page.getByLabel('Cluster name').fill('market-data');
   await button('Create draft and continue').click();
   await page.waitForURL('**/download');
   await button('Saved').waitFor();

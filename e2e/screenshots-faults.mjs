@@ -49,7 +49,7 @@ const kinds = [
   {
     picture: 'fault-node-frozen',
     cause: () => signal('datanode3', 'STOP'),
-    shown: shows('datanode3', /not answering|无响应/),
+    shown: shows('datanode3', /not responding|无响应/),
     mend: () => signal('datanode3', 'CONT'),
   },
   {

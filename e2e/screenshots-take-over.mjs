@@ -10,7 +10,7 @@ export async function takeOver({ page, button, both }, clusterId) {
   await dialog.getByRole('button', { name: 'Remove', exact: true }).click();
   await page.waitForURL('**/clusters');
   await both('take-over', `${base}/clusters/take-over`, async () => {
-    await button(either('Look for clusters', '查找集群')).click();
+    await button(either('Scan for clusters', '查找集群')).click();
     await page.getByLabel(either('Password', '密码')).scrollIntoViewIfNeeded();
   });
 }

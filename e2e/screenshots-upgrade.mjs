@@ -40,7 +40,7 @@ async function begin(page, version) {
 
 const toTop = (locator) => locator.evaluate((element) => element.scrollIntoView({ block: 'start' }));
 
-const states = (page) => page.getByRole('region', { name: either('State of every host', '各主机状态') });
+const states = (page) => page.getByRole('region', { name: either('Host status', '各主机状态') });
 
 /** The whole cluster at once, to a version that does not start, and back. */
 async function failsAndGoesBack({ page, both }, address) {

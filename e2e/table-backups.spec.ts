@@ -53,7 +53,7 @@ database("dfs://scratch", VALUE, 1..2).createPartitionedTable(t, "t", "k")`);
   await page.goto(base);
   await page.getByRole('link', { name: 'Backups', exact: true }).click();
   const database = (name: string) =>
-    page.getByRole('region', { name: 'Protection of databases' }).getByRole('row', { name });
+    page.getByRole('region', { name: 'Backup status by database' }).getByRole('row', { name });
   await expect(database('dfs://ticks')).toContainText('no policy');
 
   const dialog = page.getByRole('dialog');
@@ -73,7 +73,9 @@ database("dfs://scratch", VALUE, 1..2).createPartitionedTable(t, "t", "k")`);
   const writer = retryingWriter(client);
   await onHost(first, `echo '{"hold":{"backup":70}}' > ${HOOKS}.json`);
   await page.getByRole('button', { name: 'Back up now…' }).click();
-  await expect(dialog.getByRole('row', { name: 'dfs://ticks' })).toContainText('Whole database, once: about');
+  await expect(dialog.getByRole('row', { name: 'dfs://ticks' })).toContainText(
+    'Writes to the whole database are blocked once, for about',
+  );
   await expect(dialog).toContainText(/Free space: \d/);
   await inspect(page);
   await dialog.getByRole('button', { name: 'Start backup' }).click();

@@ -17,7 +17,7 @@ test('a cluster with another user and with host names that only its servers reso
   await setUpByHand(made);
   await signIn(page);
   await page.goto('/clusters/take-over');
-  await page.getByRole('button', { name: 'Look for clusters' }).click();
+  await page.getByRole('button', { name: 'Scan for clusters' }).click();
   const errors = page.getByText('error', { exact: true });
   const dialog = page.getByRole('dialog');
 

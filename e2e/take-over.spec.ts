@@ -30,7 +30,7 @@ const found = (page: Page, name: Name) => page.locator('section').filter({ hasTe
 
 async function inspect(page: Page): Promise<void> {
   await page.goto('/clusters/take-over');
-  await page.getByRole('button', { name: 'Look for clusters' }).click();
+  await page.getByRole('button', { name: 'Scan for clusters' }).click();
   await expect(page.getByRole('heading', { name: /^Cluster of / })).toHaveCount(all.length);
 }
 

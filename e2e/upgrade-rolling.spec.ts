@@ -92,7 +92,7 @@ test('a rolling upgrade under a steady writer and reader, paused after the first
 
   await page.goto(`/clusters/${clusterId}/upgrade`);
   await expect(page.getByText('This cluster is running two versions')).toBeVisible();
-  const states = page.getByRole('region', { name: 'State of every host' });
+  const states = page.getByRole('region', { name: 'Host status' });
   await expect(states.getByRole('row').filter({ hasText: stops[0]?.host as string })).toContainText(newer);
   await expect(states.getByRole('row').filter({ hasText: leader as string })).toContainText(old);
   expect(await findings(page)).toEqual([]);

@@ -166,7 +166,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   await page.goto(`/clusters/${id}`);
   await expect(page.getByRole('button', { name: 'Start all' })).toBeDisabled();
   await page.goto(`/clusters/${id}/upgrade`);
-  const states = page.getByRole('region', { name: 'State of every host' });
+  const states = page.getByRole('region', { name: 'Host status' });
   for (const host of hosts)
     await expect(states.getByRole('row').filter({ hasText: host })).toContainText(broken);
   await expect(page.getByRole('button', { name: 'Retry the failed step' })).toBeVisible();
@@ -176,7 +176,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   const other = await context.newPage();
   await signIn(other, viewer);
   await other.goto(`/clusters/${id}/upgrade`);
-  await expect(other.getByRole('region', { name: 'State of every host' })).toBeVisible();
+  await expect(other.getByRole('region', { name: 'Host status' })).toBeVisible();
   await expect(other.getByRole('button', { name: /Retry|Roll back|Finalize|Check/ })).toHaveCount(0);
   await context.close();
 

@@ -57,7 +57,7 @@ export function AddAccount(props: {
       />
       <PasswordField value={input.password} onChange={(password) => setInput({ ...input, password })} />
       <CheckboxField checked={input.isAdmin} onChange={(isAdmin) => setInput({ ...input, isAdmin })}>
-        {t({ en: 'Administrator of the cluster', zh: '集群管理员' })}
+        {t({ en: 'Cluster administrator', zh: '集群管理员' })}
       </CheckboxField>
       {groups.map((group) => (
         <CheckboxField

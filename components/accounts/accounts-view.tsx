@@ -115,7 +115,7 @@ function AccountsTable(props: Deeds & { accounts: ClusterAccount[]; onAdd: () =>
   ];
   return (
     <Panel
-      title={t({ en: 'Accounts of the cluster', zh: '集群账户' })}
+      title={t({ en: 'Cluster accounts', zh: '集群账户' })}
       actions={
         mayChange ? (
           <Button small onClick={onAdd}>
@@ -133,7 +133,7 @@ function AccountsTable(props: Deeds & { accounts: ClusterAccount[]; onAdd: () =>
           })}
         </p>
       ) : (
-        <Table label={t({ en: 'Accounts of the cluster', zh: '集群账户' })} heads={heads}>
+        <Table label={t({ en: 'Cluster accounts', zh: '集群账户' })} heads={heads}>
           {accounts.map((account) => (
             <AccountLine key={account.name} {...props} account={account} />
           ))}

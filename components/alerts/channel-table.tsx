@@ -24,7 +24,7 @@ export function ChannelTable({ rows, actions }: { rows: ChannelRow[]; actions?: 
     { en: 'Name', zh: '名称' },
     { en: 'Type', zh: '类型' },
     { en: 'To', zh: '目标' },
-    { en: 'Sends', zh: '发送级别' },
+    { en: 'Severity', zh: '发送级别' },
     { en: 'Language', zh: '语言' },
     { en: 'State', zh: '状态' },
     ...(actions ? [{ en: 'Actions', zh: '操作' }] : []),

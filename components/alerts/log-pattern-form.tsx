@@ -57,7 +57,7 @@ export function LogPatternForm({ pattern, clusters, save, done }: Props) {
         {...field('name')}
       />
       <TextField
-        label={t({ en: 'Text in the log', zh: '日志中的内容' })}
+        label={t({ en: 'Text to match', zh: '日志中的内容' })}
         help={t({ en: 'Case-insensitive.', zh: '不区分大小写。' })}
         mono
         required

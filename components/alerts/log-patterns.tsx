@@ -37,7 +37,7 @@ export function LogPatterns({ patterns, clusters, mayEdit, save, remove }: Props
   const heads = [
     { en: 'Name', zh: '名称' },
     { en: 'Text', zh: '内容' },
-    { en: 'Where', zh: '范围' },
+    { en: 'Scope', zh: '范围' },
     { en: 'State', zh: '状态' },
     { en: 'Severity', zh: '级别' },
     ...(mayEdit ? [{ en: 'Actions', zh: '操作' }] : []),

@@ -79,16 +79,16 @@ export async function AuditTable({ rows, filter, next }: Props) {
   if (rows.length === 0)
     return <EmptyState title={t({ en: 'No entries match.', zh: '没有符合条件的记录。' })} />;
   const heads = [
-    { en: 'When', zh: '时间' },
-    { en: 'Who', zh: '人员' },
-    { en: 'What', zh: '操作' },
+    { en: 'Time', zh: '时间' },
+    { en: 'User', zh: '用户' },
+    { en: 'Action', zh: '操作' },
     { en: 'Cluster', zh: '集群' },
     { en: 'Outcome', zh: '结果' },
     { en: 'Details', zh: '详情' },
   ];
   return (
     <>
-      <Table label={t({ en: 'Audit trail', zh: '审计记录' })} heads={heads.map(t)}>
+      <Table label={t({ en: 'Audit log', zh: '审计日志' })} heads={heads.map(t)}>
         {rows.map((row) => (
           <Row key={row.id} row={row} />
         ))}

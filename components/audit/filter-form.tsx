@@ -10,7 +10,7 @@ import { getLocale, getT } from '@/lib/i18n/locale';
 import { ExportLink, RangeFields } from './range-fields';
 import { addressOf } from './words';
 
-/** The filter lives in the address, so that a view of the audit trail can be sent to someone else. */
+/** The filter lives in the address, so that a view of the audit log can be sent to someone else. */
 export async function AuditFilterForm({ filter, actions }: { filter: AuditFilter; actions: string[] }) {
   const [t, locale] = await Promise.all([getT(), getLocale()]);
   return (
@@ -21,7 +21,7 @@ export async function AuditFilterForm({ filter, actions }: { filter: AuditFilter
     >
       <TextField
         className="w-56"
-        label={t({ en: 'Person, object or action', zh: '人员、对象或操作' })}
+        label={t({ en: 'User, object or action', zh: '人员、对象或操作' })}
         name="text"
         defaultValue={filter.text}
       />

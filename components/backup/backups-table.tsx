@@ -42,7 +42,7 @@ function Check({ backup }: { backup: BackupView }) {
 export function BackupsTable({ clusterId, backups, mayOperate }: Props) {
   const t = useT();
   const heads = [
-    { en: 'Taken', zh: '备份时间' },
+    { en: 'Backup time', zh: '备份时间' },
     { en: 'Kind', zh: '类型' },
     { en: 'Version', zh: '版本' },
     { en: 'Contents', zh: '内容' },

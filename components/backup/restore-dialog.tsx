@@ -13,14 +13,14 @@ const parts: { part: Part; text: Text; help: Text }[] = [
     part: 'metadata',
     text: { en: 'Metadata', zh: '元数据' },
     help: {
-      en: 'Metadata is the definitions of databases, tables, accounts, permissions and jobs. In a high-availability cluster, the metadata also includes the files cluster.cfg and cluster.nodes.',
+      en: 'Metadata defines the databases, tables, accounts, permissions and jobs. In a high-availability cluster, it also includes the files cluster.cfg and cluster.nodes.',
       zh: '数据库、表、账户、权限和作业恢复到备份时的状态；高可用集群还包括 cluster.cfg 和 cluster.nodes。',
     },
   },
   {
     part: 'configuration',
     text: { en: 'Configuration files', zh: '配置文件' },
-    help: { en: 'The config files on every host.', zh: '所有主机上的配置文件恢复到备份时的状态。' },
+    help: { en: 'Restores the config files on every host.', zh: '所有主机上的配置文件恢复到备份时的状态。' },
   },
 ];
 

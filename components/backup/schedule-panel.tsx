@@ -92,7 +92,7 @@ export function SchedulePanel({ clusterId, value, next, hosts, mayEdit, save }: 
           max={200}
           required
           disabled={!mayEdit}
-          label={t({ en: 'Keep', zh: '保留份数' })}
+          label={t({ en: 'Backups to keep', zh: '保留份数' })}
           help={t({ en: 'Scheduled backups only.', zh: '仅限定时备份，其他备份不受影响。' })}
           value={keep}
           onChange={(event) => setKeep(event.target.value)}

@@ -59,7 +59,7 @@ function TakeDialog({ clusterId, onClose }: { clusterId: string; onClose: () => 
             })}
           </p>
           <fieldset className="flex flex-col gap-2">
-            <legend className="mb-1 font-medium">{t({ en: 'How', zh: '方式' })}</legend>
+            <legend className="mb-1 font-medium">{t({ en: 'Method', zh: '方式' })}</legend>
             {modes.map((each) => (
               <label key={each.mode} className="flex items-start gap-2">
                 <input

@@ -62,7 +62,7 @@ export function UnlockPanel({ unlock, ...props }: Props) {
         <p>
           {until
             ? t({
-                en: `Direct changes are unlocked until ${until}.`,
+                en: `Direct (unreviewed) changes are allowed until ${until}.`,
                 zh: `直接变更已解锁，${until} 恢复锁定。`,
               })
             : t({

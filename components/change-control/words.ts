@@ -9,7 +9,7 @@ export const stateWords: Record<RequestState, { tone: Tone; text: Text }> = {
   rejected: { tone: 'stopped', text: { en: 'rejected', zh: '已驳回' } },
   withdrawn: { tone: 'stopped', text: { en: 'withdrawn', zh: '已撤回' } },
   expired: { tone: 'stopped', text: { en: 'expired', zh: '已过期' } },
-  void: { tone: 'failed', text: { en: 'void', zh: '已失效' } },
+  void: { tone: 'failed', text: { en: 'no longer valid', zh: '已失效' } },
   missed: { tone: 'failed', text: { en: 'missed', zh: '已错过' } },
   blocked: { tone: 'failed', text: { en: 'blocked', zh: '被阻止' } },
 };

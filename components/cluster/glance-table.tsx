@@ -18,7 +18,7 @@ const roles: DdbRole[] = ['controller', 'agent', 'datanode', 'computenode', 'sin
 
 function stateOf({ state, down }: ClusterCondition): { tone: Tone; text: Text } {
   const states: Record<ClusterCondition['state'], { tone: Tone; text: Text }> = {
-    unseen: { tone: 'plain', text: { en: 'not seen yet', zh: '尚未探测' } },
+    unseen: { tone: 'plain', text: { en: 'not checked yet', zh: '尚未探测' } },
     stopped: { tone: 'stopped', text: { en: 'stopped', zh: '已停止' } },
     election: { tone: 'attention', text: { en: 'electing a leader', zh: '正在选举' } },
     'no-quorum': { tone: 'failed', text: { en: 'no quorum', zh: '失去多数派' } },

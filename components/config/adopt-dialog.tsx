@@ -46,11 +46,11 @@ export function AdoptDialog({ documentKey: key, review, onClose }: Props) {
       >
         <p>
           {t({
-            en: "Deck saves the cluster's current configuration as a new revision (version). Nothing is written to the cluster.",
+            en: 'Deck saves the cluster’s current configuration as a new revision in its history. Nothing is written to the cluster.',
             zh: '集群现有内容将作为新修订保存，不会向集群写入任何内容。',
           })}
         </p>
-        <Panel title={t({ en: 'Stored versus actual', zh: '从已保存内容到现有内容' })}>
+        <Panel title={t({ en: 'Changes from Deck’s copy', zh: '从已保存内容到现有内容' })}>
           <DocumentDiffs diffs={diffs} />
         </Panel>
         {findings.length > 0 ? (
@@ -58,7 +58,7 @@ export function AdoptDialog({ documentKey: key, review, onClose }: Props) {
             <FindingList findings={findings} />
           </Panel>
         ) : null}
-        <Panel title={t({ en: 'Taking effect', zh: '生效方式' })}>
+        <Panel title={t({ en: 'When it takes effect', zh: '生效方式' })}>
           <div className="flex flex-col gap-3 p-4">
             {restart.length === 0 ? (
               <p>{t({ en: 'No node has to be restarted.', zh: '无需重启节点。' })}</p>

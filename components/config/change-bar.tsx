@@ -10,7 +10,7 @@ import { counted } from '@/lib/text';
 import { useConfig } from './config-provider';
 import { useReview } from './use-review';
 
-/** Summarises unapplied edits on every Config page. Ctrl-S opens the review. */
+/** Summarises unapplied edits on every Config tab. Ctrl-S opens the review. */
 export function ChangeBar() {
   const t = useT();
   const config = useConfig();

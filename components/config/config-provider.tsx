@@ -61,8 +61,8 @@ export function isEditable(mayEdit: boolean, document: CurrentDocument): boolean
 }
 
 const editedMeanwhile = {
-  en: 'Deck kept your new edits and did not load the change. To discard your edits and load the change, try again.',
-  zh: '期间您又做了修改，修改已保留。如需替换，请再次操作。',
+  en: 'You edited the configuration while Deck was loading the earlier version, so Deck kept your edits. To replace them with that version, try again.',
+  zh: '加载较早版本期间您又修改了配置，因此 Deck 保留了这些修改。如需用该版本替换，请重试。',
 };
 
 const watchMs = { editing: 20_000, reading: 60_000 };

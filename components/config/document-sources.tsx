@@ -13,7 +13,7 @@ import { useConfig } from './config-provider';
 const sources: Record<CurrentDocument['source'], { tone: Tone; text: Text }> = {
   group: { tone: 'running', text: { en: 'from the Raft group', zh: '来自 Raft 组' } },
   file: { tone: 'running', text: { en: 'from the host', zh: '来自主机文件' } },
-  stored: { tone: 'attention', text: { en: 'as last stored', zh: '上次保存的内容' } },
+  stored: { tone: 'attention', text: { en: 'last saved copy', zh: '上次保存的内容' } },
 };
 
 const encodings = { gb18030: 'GBK', mixed: 'UTF-8 + GBK', 'utf-16le': 'UTF-16', 'utf-16be': 'UTF-16' };
@@ -48,7 +48,7 @@ export function DocumentSources({ documents }: { documents: CurrentDocument[] })
         ))}
         <Button small kind="quiet" busy={loading} onClick={refetch}>
           <RefreshCw aria-hidden className="size-3.5" />
-          {t({ en: 'Read again', zh: '重新读取' })}
+          {t({ en: 'Reload', zh: '重新读取' })}
         </Button>
       </div>
       {troubled.length > 0 ? (
@@ -57,7 +57,7 @@ export function DocumentSources({ documents }: { documents: CurrentDocument[] })
           title={
             troubled.some((d) => d.source === 'stored')
               ? t({
-                  en: 'Deck could not read some config files, so you cannot edit them. It shows its last saved copy of each, marked “as last stored”.',
+                  en: 'Deck could not read some config files, so you cannot edit them. For each of these files, it shows the last saved copy.',
                   zh: '部分配置文件无法读取。标为“上次保存的内容”的文件暂不能编辑，统一编辑时也会跳过。',
                 })
               : undefined

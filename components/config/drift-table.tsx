@@ -78,7 +78,7 @@ function Row({ item, withGroup, busy, onIgnore }: RowProps) {
             blocked={busy && t({ en: 'Saving…', zh: '正在保存…' })}
             onClick={() => onIgnore(item)}
           >
-            {ignored ? t({ en: 'Show again', zh: '恢复显示' }) : t({ en: 'Ignore', zh: '忽略' })}
+            {ignored ? t({ en: 'Stop ignoring', zh: '恢复显示' }) : t({ en: 'Ignore', zh: '忽略' })}
             <span className="sr-only"> {name}</span>
           </Button>
         ) : null}

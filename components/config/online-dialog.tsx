@@ -117,7 +117,7 @@ function OnlineDialog({ parameter, value, stored, aliases, onKeep, onClose }: Pr
                 openReview();
               }}
             >
-              {t({ en: 'Set now and keep', zh: '立即设置并写入配置' })}
+              {t({ en: 'Set now and save', zh: '立即设置并写入配置' })}
             </Button>
           )}
         </div>

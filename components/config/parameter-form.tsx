@@ -80,7 +80,7 @@ export function ParameterForm({ file, documents, all, onScope }: Props) {
           />
           <label className="flex items-center gap-1.5 text-[13px]">
             <input type="checkbox" checked={setOnly} onChange={(e) => setSetOnly(e.target.checked)} />
-            {t({ en: 'set only', zh: '仅显示已设置' })}
+            {t({ en: 'Only parameters that are set', zh: '仅显示已设置' })}
           </label>
           <Badge>
             {t({

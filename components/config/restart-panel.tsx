@@ -25,7 +25,7 @@ export function RestartPanel({ review }: { review: ConfigReview }) {
   const { session, update } = useConfig();
   const { overridden = [] } = review;
   return (
-    <Panel title={t({ en: 'Taking effect', zh: '生效方式' })}>
+    <Panel title={t({ en: 'When it takes effect', zh: '生效方式' })}>
       <div className="flex flex-col gap-3 p-4">
         {review.online.length > 0 ? <OnlineOffers review={review} /> : null}
         {overridden.length > 0 ? (

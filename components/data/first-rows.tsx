@@ -24,7 +24,7 @@ export function FirstRows(props: { clusterId: string; table: TableRef; mayRead: 
       actions={
         mayRead ? (
           <Button small busy={read.isPending} onClick={() => read.mutate()}>
-            {data ? t({ en: 'Read again', zh: '重新读取' }) : t({ en: 'Show 100 rows', zh: '查看前 100 行' })}
+            {data ? t({ en: 'Reload', zh: '重新读取' }) : t({ en: 'Show 100 rows', zh: '查看前 100 行' })}
           </Button>
         ) : undefined
       }
@@ -39,7 +39,7 @@ export function FirstRows(props: { clusterId: string; table: TableRef; mayRead: 
           {data
             ? t({ en: 'The table is empty.', zh: '该表没有数据。' })
             : mayRead
-              ? t({ en: 'Viewing rows is recorded in the audit log.', zh: '读取数据会记入审计。' })
+              ? t({ en: 'Viewing rows is recorded in the audit log.', zh: '读取数据会记入审计日志。' })
               : t({ en: 'You need the operator role to view rows.', zh: '操作员可查看数据。' })}
         </p>
       )}

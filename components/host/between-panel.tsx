@@ -26,7 +26,7 @@ export function BetweenPanel({ hosts, check }: Props) {
   const [report, setReport] = useState<BetweenReport>();
   const checking = useAction(check, { done: setReport });
   return (
-    <Panel title={t({ en: 'Between the hosts', zh: '主机间检查' })}>
+    <Panel title={t({ en: 'Connections between hosts', zh: '主机间检查' })}>
       <Form
         className="flex flex-wrap items-end gap-3 p-4"
         onSubmit={() => checking.run({ ids: hosts.map((h) => h.id), ports })}

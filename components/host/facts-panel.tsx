@@ -20,7 +20,7 @@ export async function FactsPanel({ facts, at }: { facts: HostFacts; at: string |
   const none = t({ en: 'none', zh: '无' });
   return (
     <Panel
-      title={t({ en: 'Facts', zh: '主机信息' })}
+      title={t({ en: 'Host details', zh: '主机信息' })}
       actions={
         at && (
           <span className="text-[13px] text-muted">

@@ -114,7 +114,7 @@ export function HostsView({ initial, credentials, mayOperate, mayRoute, actions 
         <p>
           {t({
             en: `This removes ${removing?.name} from Deck’s list of hosts. Nothing changes on the host.`,
-            zh: `将 ${removing?.name} 移出清单；主机本身不受影响。`,
+            zh: `将 ${removing?.name} 移出主机列表；主机本身不受影响。`,
           })}
         </p>
       </RemoveDialog>

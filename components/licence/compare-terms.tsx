@@ -67,7 +67,7 @@ function ChangeBadge({ change }: { change: Change }) {
 export function CompareTerms({ running, candidate }: { running?: LicenceTerms; candidate: LicenceTerms }) {
   const t = useT();
   const heads = [
-    { en: 'Term', zh: '项目' },
+    { en: 'Item', zh: '项目' },
     { en: 'Running', zh: '当前' },
     { en: 'New', zh: '新的' },
     { en: 'Change', zh: '变化' },

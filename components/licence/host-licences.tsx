@@ -68,7 +68,7 @@ function HostRows({ host, at, busy, onPutBack }: { host: HostLicence } & Omit<Pr
           ) : differs ? (
             <Badge tone="attention">{t({ en: 'differs', zh: '不一致' })}</Badge>
           ) : (
-            <Badge tone="running">{t({ en: 'in place', zh: '当前文件' })}</Badge>
+            <Badge tone="running">{t({ en: 'current file', zh: '当前文件' })}</Badge>
           )}
         </Td>
       </tr>
@@ -77,7 +77,7 @@ function HostRows({ host, at, busy, onPutBack }: { host: HostLicence } & Omit<Pr
           <FileCells file={each} at={at} />
           <Td>
             <div className="flex items-center gap-2">
-              <Badge>{t({ en: 'kept', zh: '已保留' })}</Badge>
+              <Badge>{t({ en: 'saved copy', zh: '已保留' })}</Badge>
               {onPutBack && each.terms && each.sha256 !== file?.sha256 ? (
                 <Button
                   small

@@ -76,7 +76,7 @@ export function NodeLicences({ nodes, at }: { nodes: NodeLicence[]; at: number }
     { en: 'State', zh: '状态' },
     ...terms.map((term) => termWords[term]),
   ];
-  const title = t({ en: 'Loaded by the nodes', zh: '节点已加载的授权许可' });
+  const title = t({ en: 'Licences loaded by the nodes', zh: '节点已加载的授权许可' });
   return (
     <Panel title={title}>
       <Table label={title} heads={heads.map(t)}>

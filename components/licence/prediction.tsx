@@ -18,10 +18,10 @@ export function Prediction({ nodes }: { nodes: NodePrediction[] }) {
   const heads = [
     { en: 'Nodes', zh: '节点' },
     { en: 'Takes effect', zh: '生效方式' },
-    { en: 'Why', zh: '原因' },
+    { en: 'Reason', zh: '原因' },
   ];
   return (
-    <Table label={t({ en: 'Prediction', zh: '预测' })} heads={heads.map(t)}>
+    <Table label={t({ en: 'Expected result', zh: '预计结果' })} heads={heads.map(t)}>
       {groups(nodes).map(([first, ...rest]) =>
         first ? (
           <tr key={first.alias}>

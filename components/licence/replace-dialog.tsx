@@ -23,7 +23,7 @@ interface Props {
 /** How the nodes that need a restart get it. */
 const restarts = {
   rolling: {
-    en: 'Rolling: one node at a time, the leader controller last. A cluster with replicas stays available',
+    en: 'Rolling restart: restart one node at a time, ending with the leader controller. The cluster stays available if its data has replicas',
     zh: '滚动重启：逐个节点进行，leader 最后；有副本的集群保持可用',
   },
   full: {

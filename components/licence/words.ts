@@ -17,7 +17,7 @@ export const wayWords: Record<LicenceWay, { tone: Tone; text: Text }> = {
   online: { tone: 'running', text: { en: 'online', zh: '在线更新' } },
   restart: { tone: 'attention', text: { en: 'needs a restart', zh: '需要重启' } },
   start: { tone: 'stopped', text: { en: 'on next start', zh: '下次启动时' } },
-  refused: { tone: 'failed', text: { en: 'refused', zh: '拒绝' } },
+  refused: { tone: 'failed', text: { en: 'rejected', zh: '拒绝' } },
 };
 
 /** What each row of a licence is called. */

@@ -59,7 +59,7 @@ function Facts({ clusterId, node, hostId }: Pick<Props, 'clusterId' | 'node' | '
           ''
         ) : (
           <Link className="text-accent hover:underline" href={`/clusters/${clusterId}/config/revisions`}>
-            {t({ en: `for revision ${node.restartFor}`, zh: `应用配置版本 ${node.restartFor}` })}
+            {t({ en: `for revision ${node.restartFor}`, zh: `应用配置修订 ${node.restartFor}` })}
           </Link>
         ),
     },

@@ -28,7 +28,7 @@ export function NodeState({ node }: { node: NodeStatus }) {
       ? undefined
       : t({
           en: `needs a restart to apply configuration revision ${node.restartFor}`,
-          zh: `需重启以应用配置版本 ${node.restartFor}`,
+          zh: `需重启以应用配置修订 ${node.restartFor}`,
         });
   return (
     <span className="inline-flex items-center gap-1" title={title}>

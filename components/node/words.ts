@@ -5,11 +5,11 @@ import type { Text } from '@/lib/text';
 export const healthWords: Record<NodeHealth, { text: Text; tone: Tone }> = {
   running: { text: { en: 'running', zh: '运行中' }, tone: 'running' },
   starting: { text: { en: 'starting', zh: '启动中' }, tone: 'starting' },
-  unresponsive: { text: { en: 'not answering', zh: '无响应' }, tone: 'attention' },
+  unresponsive: { text: { en: 'not responding', zh: '无响应' }, tone: 'attention' },
   stopped: { text: { en: 'stopped', zh: '已停止' }, tone: 'failed' },
   unreachable: { text: { en: 'host unreachable', zh: '主机不可达' }, tone: 'failed' },
   paused: { text: { en: 'paused', zh: '已暂停' }, tone: 'attention' },
-  unknown: { text: { en: 'not seen yet', zh: '尚未探测' }, tone: 'plain' },
+  unknown: { text: { en: 'not checked yet', zh: '尚未探测' }, tone: 'plain' },
 };
 
 export const nodeRoleWords: Record<DdbRole, Text> = {

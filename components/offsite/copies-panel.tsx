@@ -23,7 +23,7 @@ interface Props {
 }
 
 const heads = [
-  { en: 'Taken', zh: '备份时间' },
+  { en: 'Backup time', zh: '备份时间' },
   { en: 'Policy', zh: '策略' },
   { en: 'Contents', zh: '内容' },
   { en: 'Server version', zh: '服务器版本' },

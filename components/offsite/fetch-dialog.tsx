@@ -51,7 +51,7 @@ export function FetchDialog({ clusterId, copy, dataNodes, onClose, ...suggested 
               <Options of={dataNodes} />
             </SelectField>
             <TextField
-              label={t({ en: 'Directory on its host', zh: '该节点主机上的目录' })}
+              label={t({ en: 'Directory on the node’s host', zh: '该节点主机上的目录' })}
               mono
               required
               value={directory}

@@ -143,8 +143,8 @@ export function TargetForm({
       {works ? (
         <Notice kind="ok">
           {t({
-            en: 'Deck wrote, listed, read and deleted a test file.',
-            zh: 'Deck 已成功写入、列出、读取并删除测试文件。',
+            en: 'The test passed: Deck wrote, listed, read and deleted a test file.',
+            zh: '测试通过：Deck 已成功写入、列出、读取并删除测试文件。',
           })}
         </Notice>
       ) : null}

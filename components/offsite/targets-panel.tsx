@@ -119,8 +119,8 @@ function ScanNotice({ name, found, unreadable }: ScanResult & { name: string }) 
   const next =
     found > 0
       ? {
-          en: 'To restore from a copy, open a cluster and go to Backups › Off-site.',
-          zh: '如需恢复，请打开某个集群的“备份 › 异地副本”。',
+          en: 'To restore from a copy, open a cluster and go to Backups → Off-site.',
+          zh: '如需恢复，请打开某个集群的“备份 → 异地副本”。',
         }
       : {
           en: 'If you expected to find backup copies, check the target’s prefix or directory.',

@@ -11,7 +11,7 @@ import { unitWords } from './words';
 
 const leads: Record<UnitOperation, Text> = {
   install: {
-    en: 'Writes a systemd unit file for each controller and agent, and sets each service to start at boot. Running processes are not affected. systemd takes over each process at its next restart. Requires root on the host.',
+    en: 'Deck installs a systemd service for each controller and agent, and sets it to start at boot. Running processes are not affected: systemd takes over each one at its next restart. This needs root on the host.',
     zh: '为每个控制节点和代理节点写入服务文件，并设置为开机启动。正在运行的进程不受影响，下次重启后由 systemd 接管。需要主机的 root 权限。',
   },
   enable: { en: 'Starts the services at boot.', zh: '设置服务开机启动。' },
@@ -20,7 +20,7 @@ const leads: Record<UnitOperation, Text> = {
     zh: '取消服务开机启动；正在运行的进程不受影响。',
   },
   remove: {
-    en: 'Removes the systemd unit files. Running nodes keep running, but systemd no longer manages them.',
+    en: 'Deck removes the systemd unit files. Running nodes keep running, but systemd no longer manages them.',
     zh: '移除服务文件；正在运行的进程继续运行，但不再由 systemd 看护。',
   },
 };

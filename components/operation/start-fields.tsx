@@ -97,7 +97,7 @@ export function StartFields({ control, terms, verdict: { freeze, ahead }, onChan
           label={t({ en: 'Reason to override the freeze', zh: '在冻结期内强制执行的原因' })}
           help={t({
             en: 'Deck writes your reason for overriding the change freeze to the audit log and sends the reason to the alert channels.',
-            zh: '原因将写入审计记录，并发送到告警渠道。',
+            zh: '原因将写入审计日志，并发送到告警渠道。',
           })}
           maxLength={500}
           value={terms.reason}

@@ -104,7 +104,7 @@ export function QueryPane({ clusterId, tab, nodes, words, onChange }: Props) {
     <Panel
       title={
         <label className="flex items-center gap-2 whitespace-nowrap font-normal">
-          {t({ en: 'On', zh: '节点' })}
+          {t({ en: 'Node', zh: '节点' })}
           <select
             className={`${controlClass} w-48`}
             value={tab.node}

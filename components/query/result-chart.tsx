@@ -191,7 +191,7 @@ function Choices({
       </fieldset>
       {chart.uneven ? (
         <CheckboxField checked={chart.twoScales} onChange={(twoScales) => change({ twoScales })}>
-          {t({ en: 'Second scale', zh: '双 Y 轴' })}
+          {t({ en: 'Second Y axis', zh: '双 Y 轴' })}
         </CheckboxField>
       ) : null}
     </div>

@@ -15,7 +15,7 @@ export async function RunsTable({ runs, oneCluster }: { runs: RunSummary[]; oneC
     { en: 'State', zh: '状态' },
     ...(oneCluster ? [] : [{ en: 'Cluster', zh: '集群' }]),
     { en: 'Steps', zh: '步骤' },
-    { en: 'By', zh: '发起人' },
+    { en: 'Started by', zh: '发起人' },
     { en: 'Started', zh: '开始时间' },
     { en: 'Duration', zh: '用时' },
   ];

@@ -111,8 +111,8 @@ export function UsersPanel({ rows, clusters, ownId, create, update, remove }: Pr
       >
         <p>
           {t({
-            en: 'The user is signed out of all sessions. Their name remains in the audit trail and in the history of runs.',
-            zh: 'The user is signed out of all sessions. Their name remains in the audit trail and in the history of runs.',
+            en: 'The user is signed out of all sessions. Their name remains in the audit log and in the history of runs.',
+            zh: '该用户的所有会话都将退出。审计日志和任务记录中仍保留其用户名。',
           })}
         </p>
       </RemoveDialog>

@@ -74,7 +74,7 @@ export default function AddHostDialog({ view, nodeChange, onClose, onChange }: N
     >
       {free.length === 0 ? (
         <Notice
-          title={t({ en: 'No other host is available.', zh: '主机清单中没有其他主机。' })}
+          title={t({ en: 'No other host is available.', zh: '主机列表中没有其他主机。' })}
           action={
             <Link className="text-accent underline" href="/hosts">
               {t({ en: 'Hosts', zh: '主机' })}
@@ -149,7 +149,7 @@ function HostFields({ view, free, zones, choice, choose }: HostFieldsProps) {
         />
         {zones.length > 0 ? (
           <SelectField
-            label="Zone"
+            label={t({ en: 'Zone', zh: '区域' })}
             className="w-36"
             value={choice.zone}
             onChange={(e) => choose({ zone: e.target.value })}
@@ -167,8 +167,8 @@ function HostFields({ view, free, zones, choice, choose }: HostFieldsProps) {
       {view.spec.ha ? (
         <CheckboxField checked={choice.controller} onChange={(controller) => choose({ controller })}>
           {t({
-            en: 'Also add a controller (requires stopping the whole cluster; add controllers in pairs)',
-            zh: '同时添加控制节点（需停止整个集群；每次添加两个）',
+            en: 'Also add a controller. This stops the whole cluster. The number of controllers must be odd, so you need to add two in the same change',
+            zh: '同时添加控制节点。此操作会停止整个集群；控制节点数须为奇数，因此一次变更须添加两个',
           })}
         </CheckboxField>
       ) : null}

@@ -75,7 +75,7 @@ export default function AddNodesDialog({ view, nodeChange, onClose, onChange }: 
           <WordOptions words={roleWords} of={roles} />
         </SelectField>
         <TextField
-          label={t({ en: 'Number on each host', zh: '每台主机的数量' })}
+          label={t({ en: 'Nodes per host', zh: '每台主机的数量' })}
           className="w-48"
           type="number"
           min={1}
@@ -95,7 +95,7 @@ export default function AddNodesDialog({ view, nodeChange, onClose, onChange }: 
         ) : null}
         {withZone ? (
           <SelectField
-            label="Zone"
+            label={t({ en: 'Zone', zh: '区域' })}
             className="w-40"
             value={choice.zone}
             onChange={(e) => choose({ zone: e.target.value })}

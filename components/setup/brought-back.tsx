@@ -18,7 +18,7 @@ export function BroughtBack({ revision, nodeChange, left }: Props) {
   return (
     <Panel title={t({ en: `Revert the nodes to revision ${revision}`, zh: `恢复修订 ${revision} 的节点` })}>
       <dl className="grid grid-cols-[10rem_minmax(0,1fr)] gap-y-1 p-4">
-        <dt className="text-muted">{t({ en: 'Added again', zh: '重新添加' })}</dt>
+        <dt className="text-muted">{t({ en: 'Nodes to add back', zh: '重新添加' })}</dt>
         <dd className="break-words font-mono text-[13px]">{added.join(', ') || '–'}</dd>
         <dt className="text-muted">{t({ en: 'Removed', zh: '移除' })}</dt>
         <dd className="break-words font-mono text-[13px]">{nodeChange.remove.join(', ') || '–'}</dd>
@@ -43,8 +43,8 @@ export function BroughtBack({ revision, nodeChange, left }: Props) {
       {left.length > 0 ? (
         <p className="px-4 pb-4">
           {t({
-            en: `This change reverts only the list of nodes, not the settings under “Not reverted”. To restore those settings too, wait for the change to finish. Then revert to configuration revision ${revision} a second time.`,
-            zh: `以上条目保持现状。节点恢复后，可再次恢复修订 ${revision} 以恢复这些条目。`,
+            en: `This change restores only the list of nodes. The settings under “Not reverted” stay as they are. To restore them too, revert to revision ${revision} again after this change has finished.`,
+            zh: `“不恢复”下的条目保持现状。节点恢复后，可再次恢复修订 ${revision} 以恢复这些条目。`,
           })}
         </p>
       ) : null}

@@ -76,7 +76,7 @@ export default function ChangeDialog(props: Props) {
           {ha ? (
             <CheckboxField checked={rehearse === true} onChange={setRehearse}>
               {t({
-                en: 'Rehearsal only: switch to high availability and verify it, then undo the switch',
+                en: 'Rehearsal only: enable high availability, check that it works, then return to a single controller',
                 zh: '仅演练：完整执行并核对，结束后恢复由原控制节点管理',
               })}
             </CheckboxField>
@@ -116,8 +116,8 @@ export default function ChangeDialog(props: Props) {
               onChange={(now) => setRestart(now ? 'rolling' : 'later')}
             >
               {t({
-                en: 'Restart the controllers now, one by one (otherwise they are marked “restart needed”)',
-                zh: '立即逐个重启控制节点；否则仅标记为需要重启',
+                en: 'Restart the controllers now, one at a time. If you clear this box, you must restart them later',
+                zh: '立即逐个重启控制节点；若不勾选，须稍后自行重启',
               })}
             </CheckboxField>
           ) : null}

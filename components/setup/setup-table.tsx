@@ -45,7 +45,7 @@ export function SetupTable({ view, nodeChange, mayEdit, selected, onSelect, onKe
           <Th>{t({ en: 'Host', zh: '主机' })}</Th>
           <Th className="text-right">{t({ en: 'Port', zh: '端口' })}</Th>
           {groups ? <Th>{t({ en: 'Compute group', zh: '计算组' })}</Th> : null}
-          {zones ? <Th>Zone</Th> : null}
+          {zones ? <Th>{t({ en: 'Zone', zh: '区域' })}</Th> : null}
           <Th>{t({ en: 'State', zh: '状态' })}</Th>
           <Th>{t({ en: 'Change', zh: '变更' })}</Th>
         </tr>

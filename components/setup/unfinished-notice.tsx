@@ -43,7 +43,7 @@ export function UnfinishedNotice({ clusterId, half, mayEdit, onAgain }: Props) {
               : t({ en: 'Open the run', zh: '查看任务' })}
           </Link>
           {mayEdit && !half.canResume ? (
-            <Button onClick={onAgain}>{t({ en: 'Plan it again', zh: '重新规划' })}</Button>
+            <Button onClick={onAgain}>{t({ en: 'Replan', zh: '重新规划' })}</Button>
           ) : null}
           {mayEdit ? (
             <Link className={buttonClass()} href={`/clusters/${clusterId}/config/setup?undo=${half.origin}`}>

@@ -26,7 +26,7 @@ export function PolicyForm({ value, save }: Props) {
     >
       <SelectField
         className="max-w-xl"
-        label={t({ en: 'Who must use it', zh: '适用范围' })}
+        label={t({ en: 'Two-factor requirement', zh: '适用范围' })}
         help={t({
           en: 'When you require two-factor sign-in, Deck signs out the users who have not set it up. Those users must set it up at their next sign-in.',
           zh: '设为必须使用后，尚未设置的用户会被退出登录，并在下次登录时完成设置。',

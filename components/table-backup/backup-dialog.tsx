@@ -19,7 +19,7 @@ function Estimate({ databases, destination, neededBytes, freeBytes }: BackupRevi
           t({ en: 'Tables', zh: '表' }),
           t({ en: 'Partitions', zh: '分区' }),
           t({ en: 'Size', zh: '大小' }),
-          t({ en: 'To copy, at least', zh: '至少需复制' }),
+          t({ en: 'Minimum to copy', zh: '至少需复制' }),
           t({ en: 'Writes blocked', zh: '写入阻塞时间' }),
         ]}
       >
@@ -34,14 +34,20 @@ function Estimate({ databases, destination, neededBytes, freeBytes }: BackupRevi
                 <Td>{formatBytes(bytes)}</Td>
                 <Td>{formatBytes(copyBytes)}</Td>
                 <Td>
-                  {t({ en: `Each batch of partitions: about ${batch}`, zh: `每批分区：约 ${batch}` })}
+                  {t({
+                    en: `Writes to each batch of partitions are blocked for about ${batch}`,
+                    zh: `每批分区的写入阻塞约 ${batch}`,
+                  })}
                   <br />
                   {measured
                     ? t({
-                        en: `The last backup locked the whole database for ${final}`,
-                        zh: `整库一次：上次为 ${final}`,
+                        en: `The last backup blocked writes to the whole database for ${final}`,
+                        zh: `上次备份使整个数据库的写入阻塞了 ${final}`,
                       })
-                    : t({ en: `Whole database, once: about ${final}`, zh: `整库一次：约 ${final}` })}
+                    : t({
+                        en: `Writes to the whole database are blocked once, for about ${final}`,
+                        zh: `整个数据库的写入阻塞一次，约 ${final}`,
+                      })}
                 </Td>
               </tr>
             );

@@ -89,7 +89,7 @@ export function FindPoints({ clusterId, destinations: { nodes, directory: usual 
           <TextField
             mono
             required
-            label={t({ en: 'Directory of the earlier policy', zh: '原策略的备份目录' })}
+            label={t({ en: 'Backup directory to search', zh: '要查找的备份目录' })}
             value={directory}
             onChange={(event) => setDirectory(event.target.value)}
           />

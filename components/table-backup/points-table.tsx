@@ -89,7 +89,7 @@ export function PointsTable({ clusterId, points, mayOperate, pin }: Props) {
     <Table
       label={t({ en: 'Restore points', zh: '恢复点' })}
       heads={[
-        t({ en: 'Taken', zh: '备份时间' }),
+        t({ en: 'Backup time', zh: '备份时间' }),
         t({ en: 'State', zh: '状态' }),
         t({ en: 'Contents', zh: '内容' }),
         t({ en: 'Size', zh: '大小' }),

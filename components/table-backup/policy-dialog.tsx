@@ -113,7 +113,7 @@ export default function PolicyDialog({ clusterId, row, choices, save, onClose }:
             mono
             required
             className="col-span-2"
-            label={t({ en: 'Directory on its host', zh: '该节点主机上的目录' })}
+            label={t({ en: 'Directory on the node’s host', zh: '该节点主机上的目录' })}
             help={t({
               en: 'The directory needs space for two full backups of the tables, plus later incremental backups. A separate disk is best.',
               zh: '需要能容纳两份库表数据及之后的增量，建议使用独立的磁盘。',

@@ -76,7 +76,7 @@ export function ProtectionPanel({
         <EmptyState title={t(none)} />
       ) : (
         <Table
-          label={t({ en: 'Protection of databases', zh: '数据库保护状态' })}
+          label={t({ en: 'Backup status by database', zh: '数据库保护状态' })}
           heads={[
             t({ en: 'Database', zh: '数据库' }),
             t({ en: 'State', zh: '状态' }),

@@ -22,7 +22,7 @@ export const RepairContext = createContext<Repairing | undefined>(undefined);
 
 function verbOf(repair: Repair): Text {
   if (repair.kind === 'work-as') return { en: `Work as ${repair.user}`, zh: `改用 ${repair.user} 操作` };
-  if (repair.kind === 'route') return { en: 'Find another route', zh: '改用其他连接方式' };
+  if (repair.kind === 'route') return { en: 'Try another connection method', zh: '改用其他连接方式' };
   return { en: 'Use the cluster’s addresses', zh: '使用集群中的地址' };
 }
 

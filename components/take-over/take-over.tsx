@@ -70,7 +70,7 @@ export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOve
               <Search aria-hidden className="size-4" />
               {found
                 ? t({ en: 'Scan again', zh: '重新扫描' })
-                : t({ en: 'Look for clusters', zh: '查找集群' })}
+                : t({ en: 'Scan for clusters', zh: '查找集群' })}
             </Button>
             {add}
           </div>

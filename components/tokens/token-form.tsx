@@ -46,8 +46,8 @@ export function TokenForm({
         value={input.name}
         onChange={(e) => setInput({ ...input, name: e.target.value })}
         help={t({
-          en: 'The audit trail shows the token’s name next to your user name.',
-          zh: '审计记录会在您的用户名旁显示此名称。',
+          en: 'The audit log shows the token’s name next to your user name.',
+          zh: '审计日志会在您的用户名旁显示此名称。',
         })}
       />
       <SelectField
@@ -70,12 +70,12 @@ export function TokenForm({
           {t({ en: 'All clusters that you can access', zh: '您有权访问的所有集群' })}
         </option>
         {clusters.length > 0 ? (
-          <option value="selected">{t({ en: 'Selected clusters only', zh: '仅限所选集群' })}</option>
+          <option value="selected">{t({ en: 'Selected clusters only', zh: '仅限指定集群' })}</option>
         ) : null}
       </SelectField>
       {clusterIds ? (
         <fieldset className="flex max-h-48 flex-col gap-1 overflow-y-auto">
-          <legend className="sr-only">{t({ en: 'Selected clusters', zh: '所选集群' })}</legend>
+          <legend className="sr-only">{t({ en: 'Selected clusters', zh: '指定集群' })}</legend>
           {clusters.map(({ id, name }) => {
             const others = clusterIds.filter((each) => each !== id);
             return (

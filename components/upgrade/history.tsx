@@ -18,7 +18,7 @@ export function UpgradeHistory({ past }: { past: UpgradeView[] }) {
     t({ en: 'Method', zh: '升级方式' }),
     t({ en: 'State', zh: '状态' }),
     t({ en: 'Started', zh: '开始' }),
-    t({ en: 'By', zh: '操作者' }),
+    t({ en: 'Started by', zh: '操作者' }),
     t({ en: 'Ended', zh: '结束' }),
     t({ en: 'Runs', zh: '任务' }),
   ];

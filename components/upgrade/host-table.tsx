@@ -34,7 +34,7 @@ export function HostTable({ clusterId, hosts, from, to }: Props) {
     t({ en: 'Nodes now', zh: '当前节点' }),
   ];
   return (
-    <Table label={t({ en: 'State of every host', zh: '各主机状态' })} heads={heads}>
+    <Table label={t({ en: 'Host status', zh: '各主机状态' })} heads={heads}>
       {hosts.map((host) => (
         <tr key={host.host}>
           <Td className="font-mono text-[13px]">{host.host}</Td>

@@ -51,11 +51,11 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     lead: { en: 'The rollback is in progress.', zh: '正在执行回退。' },
   },
   ended: {
-    text: { en: 'closed without rollback', zh: '已强制结束' },
+    text: { en: 'abandoned or closed', zh: '已放弃或强制结束' },
     tone: 'stopped',
     lead: {
-      en: 'A user ended the upgrade before it was complete. Changes already made on the hosts were not undone.',
-      zh: '升级已强制结束，各主机保持当时状态。',
+      en: 'A user abandoned or closed the upgrade before it was complete. Changes already made on the hosts were not undone.',
+      zh: '升级已被放弃或强制结束，各主机保持当时状态。',
     },
   },
   'rolled-back': {

@@ -19,7 +19,7 @@ export function AdviceList({ advice, spec, onChange }: Props) {
   if (open.length === 0) return null;
   return (
     <Panel
-      title={t({ en: 'Advice from hosts and licence', zh: '根据主机与授权许可的建议' })}
+      title={t({ en: 'Recommended for your hosts and licence', zh: '根据主机与授权许可的建议' })}
       actions={
         <Button small kind="primary" onClick={() => onChange(following(spec, open))}>
           {t({ en: 'Apply all', zh: '全部采用' })}

@@ -105,13 +105,13 @@ export function DownloadForm({ cluster, packages, hosts, save, ...forPackages }:
           if (!draft.isEdited) submit({ ...draft.value, packageId: id });
         }}
       />
-      <Panel title={t({ en: 'Where', zh: '安装位置' })}>
+      <Panel title={t({ en: 'Location', zh: '安装位置' })}>
         <Form className="flex flex-col gap-4 p-4" onSubmit={() => submit(draft.value)}>
           <TextField
             className="max-w-xl"
             mono
             disabled={cluster.deployed}
-            label={t({ en: 'Install directory on every host', zh: '每台主机的安装目录' })}
+            label={t({ en: 'Installation directory on every host', zh: '每台主机的安装目录' })}
             value={installDir}
             onChange={(e) => change({ installDir: e.target.value })}
             error={

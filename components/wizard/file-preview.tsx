@@ -16,7 +16,7 @@ export function FilePreview({ files, expansions }: { files: RenderedFile[]; expa
   const file = files.find((f) => idOf(f) === chosen) ?? files[0];
   const hosts = [...new Set(files.map((f) => f.host))];
   return (
-    <Panel title={t({ en: 'Preview of the files', zh: '文件预览' })}>
+    <Panel title={t({ en: 'File preview', zh: '文件预览' })}>
       <div className="grid grid-cols-[13rem_minmax(0,1fr)]">
         <ul className="border-line border-r p-2 text-[13px]">
           {hosts.map((host) => (

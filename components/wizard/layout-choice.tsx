@@ -21,7 +21,7 @@ export function LayoutChoice({ spec, claims, advice, onChange }: Props) {
   const t = useT();
   return (
     <fieldset className="flex flex-col gap-2">
-      <legend className="mb-1 font-medium">{t({ en: 'Usual layouts', zh: '常用布局' })}</legend>
+      <legend className="mb-1 font-medium">{t({ en: 'Common layouts', zh: '常用布局' })}</legend>
       {layoutsFor(spec, claims).map((layout, at) => (
         <label key={layout.title.en} className="flex items-start gap-2">
           <input

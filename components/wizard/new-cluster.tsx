@@ -41,7 +41,7 @@ export function NewCluster({ create, ...forHosts }: Props) {
         >
           <TextField
             className="max-w-sm"
-            label={t({ en: 'Name of the cluster', zh: '集群名称' })}
+            label={t({ en: 'Cluster name', zh: '集群名称' })}
             required
             maxLength={60}
             value={name}

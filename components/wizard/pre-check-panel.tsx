@@ -33,7 +33,7 @@ export function PreCheckPanel({ clusterId, check, fix }: Props) {
     <Panel
       title={
         <span className="flex items-center gap-2">
-          {t({ en: 'Preflight check of the hosts', zh: '主机预检' })}
+          {t({ en: 'Host preflight checks', zh: '主机预检' })}
           {report ? (
             <Badge tone={errors > 0 ? 'failed' : 'running'}>
               {errors > 0

@@ -37,7 +37,7 @@ const words: Record<Until | 'image', { doNow: Text; about: Text; next: WizardSlu
     next: 'licence',
   },
   licence: {
-    doNow: { en: 'Place the licence now', zh: '立即放置授权许可文件' },
+    doNow: { en: 'Install the licence now', zh: '立即安装授权许可' },
     about: {
       en: 'Writes dolphindb.lic on every host. If you skip this, Deck does it when you deploy.',
       zh: '在每台主机写入 dolphindb.lic。此步可跳过，部署时会自动完成。',

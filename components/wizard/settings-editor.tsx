@@ -97,15 +97,15 @@ export function SettingsEditor({ spec, isReadOnly, onChange }: Props) {
 
 const leads = {
   'controller.cfg': {
-    en: 'Applies to all controllers. Deck sets mode, localSite and dfsHAMode from the topology.',
+    en: 'These settings apply to all controllers. Deck fills in the parameters mode, localSite and dfsHAMode for you.',
     zh: '所有控制节点通用；mode、localSite 与 dfsHAMode 由拓扑生成。',
   },
   'agent.cfg': {
-    en: 'Applies to all agents. Deck sets mode, localSite, controllerSite and sites from the topology.',
+    en: 'These settings apply to all agents. Deck fills in the parameters mode, localSite, controllerSite and sites for you.',
     zh: '所有代理节点通用；mode、localSite、controllerSite 与 sites 由拓扑生成。',
   },
   'cluster.cfg': {
-    en: 'Applies to data and compute nodes. A qualifier (node name pattern) limits a setting to matching nodes: “%” matches any characters and “?” matches one character. In a value, <ALIAS> stands for the node’s name.',
+    en: 'These settings apply to data and compute nodes. To limit a setting to some nodes, give it a qualifier: a node name pattern in which “%” matches any characters and “?” matches one. In a value, <ALIAS> stands for the node’s name.',
     zh: '适用于数据节点和计算节点。限定词可指定单个节点，或用 %（任意字符）和 ?（单个字符）匹配多个节点；值中的 <ALIAS> 会替换为节点别名。',
   },
 };

@@ -164,7 +164,7 @@ export function ScheduledTable({ jobs, now }: { jobs: ScheduledJob[]; now: numbe
       title={{ en: 'Scheduled jobs', zh: '定时作业' }}
       heads={[
         { en: 'Job', zh: '作业' },
-        { en: 'When', zh: '执行时间' },
+        { en: 'Schedule', zh: '执行时间' },
         { en: 'Until', zh: '截止日期' },
         user,
         node,

@@ -11,7 +11,7 @@ const NAME = 'market-data';
 export async function takenOver(page: Page, made: HandMade): Promise<string> {
   await setUpByHand(made);
   await page.goto('/clusters/take-over');
-  await page.getByRole('button', { name: 'Look for clusters' }).click();
+  await page.getByRole('button', { name: 'Scan for clusters' }).click();
   await page.getByLabel('Name in Deck').fill(NAME);
   await page.getByLabel('Password').fill('123456');
   await page.getByRole('button', { name: 'Sign in and review' }).click();

@@ -27,7 +27,7 @@ export async function deploy(page: Page, url: string): Promise<string> {
   await expect(keys.getByText(/SHA256:/)).toHaveCount(3);
   await keys.getByRole('button', { name: /accept and check/ }).click();
   await expect(page.getByText(/^ready/)).toHaveCount(3);
-  await page.getByLabel('Name of the cluster').fill('market-data');
+  await page.getByLabel('Cluster name').fill('market-data');
   for (const address of nodeHosts) await page.getByRole('checkbox', { name: address }).check();
   await page.getByRole('button', { name: 'Create draft and continue' }).click();
   await page.waitForURL('**/download');

@@ -38,7 +38,7 @@ export async function startRun(
 ): Promise<string> {
   const words = {
     download: /^(Distribute and unpack now|立即分发并解压)$/,
-    licence: /^(Place the licence now|立即放置授权许可文件)$/,
+    licence: /^(Install the licence now|立即安装授权许可)$/,
     configuration: /^(Write the files now|立即写入配置文件)$/,
     start: /^(Deploy and start|部署并启动)$/,
   };

@@ -101,7 +101,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'memory-high': {
     name: { en: 'Memory use', zh: '内存占用' },
     explanation: {
-      en: 'A node’s memory use has reached the percentage set in this rule. The percentage refers to maxMemSize, or to the host’s memory if maxMemSize is not set.',
+      en: 'A node’s memory use has reached the percentage set in this rule. It is measured against maxMemSize, or against the host’s memory if maxMemSize is not set.',
       zh: '节点内存占 maxMemSize 的比例；未设置 maxMemSize 时按主机内存计算。',
     },
     remedy: {
@@ -132,7 +132,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
       zh: '授权许可已过有效期，节点将无法再启动。',
     },
     remedy: {
-      en: 'Get a new licence from DolphinDB and install it on the cluster’s Licence page. Then start any stopped nodes.',
+      en: 'Get a new licence from DolphinDB and install it on the cluster’s Licence tab. Then start any stopped nodes.',
       zh: '请向 DolphinDB 官方获取新的授权许可文件，在集群的“授权许可”页更换，然后启动已退出的节点。',
     },
     standard: standard('critical', 60, 60),
@@ -144,7 +144,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
       zh: '授权许可的剩余天数不超过该值。',
     },
     remedy: {
-      en: 'Order a new licence now and install it on the cluster’s Licence page. Replacing a licence usually needs no downtime.',
+      en: 'Order a new licence now and install it on the cluster’s Licence tab. Replacing a licence usually needs no downtime.',
       zh: '请尽快申请新的授权许可，在集群的“授权许可”页更换，通常无需停止节点。',
     },
     limit: { unit: days, min: 1, max: 365, step: 1 },
@@ -204,7 +204,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'backup-missing': {
     name: { en: 'Scheduled backup missing', zh: '定时备份缺失' },
     explanation: {
-      en: 'A scheduled backup failed, cannot start or is overdue. It is overdue when no scheduled backup has succeeded for the number of backup intervals set in this rule. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
+      en: 'A scheduled backup failed, could not start or is overdue. This rule sets how many backup intervals may pass without a successful backup. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
       zh: '最近一次定时备份失败、到期的备份无法开始，或在该数量的备份周期内没有成功的定时备份。下一次备份成功或关闭定时备份后解除。',
     },
     remedy: {
@@ -249,7 +249,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     standard: standard('warning', 0, 0, 24),
   },
   'log-line': {
-    name: { en: 'Line in a log', zh: '日志内容' },
+    name: { en: 'Log pattern matched', zh: '日志内容' },
     explanation: {
       en: 'A line in a node’s log matches one of the log patterns below. The alert clears when you acknowledge it, or when no line has matched for the number of hours set in this rule. Deck reads new log lines every minute.',
       zh: '节点日志中出现下方列出的内容。确认后解除，或在该时长内不再出现则解除。Deck 每分钟读取新增日志。',

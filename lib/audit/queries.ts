@@ -65,7 +65,7 @@ function where(filter: AuditFilter) {
   };
 }
 
-/** Returns one page of the audit trail, newest first; `next` is the `before` of the following page. */
+/** Returns one page of the audit log, newest first; `next` is the `before` of the following page. */
 export async function auditPage(
   filter: AuditFilter,
   access: Access = fullAccess,

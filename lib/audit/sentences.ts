@@ -21,7 +21,7 @@ const sentences = {
   'api-token.revoke': { en: 'Revoke API token {name}', zh: '吊销 API 令牌 {name}' },
   'audit-forwarding.test': { en: 'Test the syslog server {name}', zh: '测试 syslog 服务器 {name}' },
   'audit-forwarding.update': { en: 'Change audit forwarding to {name}', zh: '修改审计转发（{name}）' },
-  'audit.export': { en: 'Export the audit trail', zh: '导出审计记录' },
+  'audit.export': { en: 'Export the audit log', zh: '导出审计日志' },
   'backup-policy.create': { en: 'Add backup policy {policy}', zh: '添加备份策略 {policy}' },
   'backup-policy.delete': { en: 'Delete backup policy {policy}', zh: '删除备份策略 {policy}' },
   'backup-policy.update': { en: 'Change backup policy {policy}', zh: '修改备份策略 {policy}' },
@@ -49,7 +49,7 @@ const sentences = {
   'change.started': { en: '“{title}” started as requested', zh: '“{title}”已按申请开始执行' },
   'change.unlock': { en: 'Unlock direct changes to {name}', zh: '解锁对 {name} 的直接变更' },
   'change.void': {
-    en: 'The request for “{title}” is no longer valid because the operation’s plan changed',
+    en: 'The request for “{title}” became invalid because the steps of the operation changed',
     zh: '“{title}”的申请因执行计划变化而失效',
   },
   'change.withdrawn': { en: 'Withdraw “{title}”', zh: '撤回“{title}”' },
@@ -58,7 +58,7 @@ const sentences = {
   'cluster.pin-certificate': { en: 'Trust the certificate of {node}', zh: '信任 {node} 的证书' },
   'cluster.change-password': { en: 'Change the password of {account}', zh: '修改 {account} 的密码' },
   'cluster.confirm-account': {
-    en: 'Confirm the addresses to which Deck may send the password of {account}',
+    en: 'Approve the addresses that may receive the password of {account}',
     zh: '确认 {account} 的密码可发送到的地址',
   },
   'cluster.create-draft': { en: 'Create draft {name}', zh: '创建草稿 {name}' },

@@ -3,7 +3,7 @@ import type { Text } from '@/lib/text';
 
 /** What to do where consent is missing that no page has asked for. */
 export const reviewAgain = {
-  en: 'If the dialog does not ask you to confirm, the operation’s steps changed after you opened it. Close the dialog and open it again to review the new steps.',
+  en: 'If the dialog has no field for the name, the operation has changed since you opened it. Close the dialog and open it again.',
   zh: '若此处没有输入框，说明将执行的内容已有变化，请重新查看。',
 };
 

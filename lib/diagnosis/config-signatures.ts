@@ -111,7 +111,7 @@ export const configSignatures: Signature[] = [
     'startup',
     /^Invalid config.*<ALIAS>|macro <ALIAS>/,
     {
-      en: 'A line in cluster.cfg uses the node name placeholder <ALIAS>, but applies to only one node. The placeholder works only in lines that apply to several nodes.',
+      en: 'A line in cluster.cfg uses the node name placeholder <ALIAS>, but applies to only one node. DolphinDB accepts the placeholder only in lines that apply to several nodes.',
       zh: 'cluster.cfg 中某行指定了节点别名，却又使用了 <ALIAS>。',
     },
     {

@@ -103,7 +103,7 @@ export const storageSignatures: Signature[] = [
       zh: '无法加载已保存的定时作业或函数视图：文件已损坏，或使用了不存在的共享表。',
     },
     {
-      en: 'If a shared table is missing, create it in startup.dos. If the file of scheduled jobs is damaged, move jobEditlog.meta and jobCheckPoint.* out of the sysmgmt directory and schedule all jobs again. If a stored function (function view) is damaged, contact DolphinDB support.',
+      en: 'If a shared table is missing, create it in startup.dos. If the file of scheduled jobs is damaged, move jobEditlog.meta and jobCheckPoint.* out of the sysmgmt directory and schedule all jobs again. If a function view is damaged, contact DolphinDB support.',
       zh: '请先在 startup.dos 中创建其使用的共享表。若定时作业文件损坏，请移走 sysmgmt 下的 jobEditlog.meta 和 jobCheckPoint.*，启动后重新提交所有定时作业。若是函数视图，请联系 DolphinDB 技术支持。',
     },
   ),

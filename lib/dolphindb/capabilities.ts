@@ -33,19 +33,25 @@ const FILE_BACKUP: Since = ['1.30.20', '2.00.8'];
 const SETTINGS_BACKUP: Since = ['2.00.12.2', '3.00.0.2'];
 
 const fromConfig: Text = {
-  en: 'If this DolphinDB function is unavailable, Deck reads configuration values with getConfig.',
+  en: 'Without this function, Deck reads the setting with getConfig instead.',
   zh: '改用 getConfig 读取该值。',
 };
-const byRestart: Text = { en: 'The setting takes effect only after a restart.', zh: '该参数在重启后生效。' };
+const byRestart: Text = {
+  en: 'Without this function, a changed setting takes effect only after a restart.',
+  zh: '该参数在重启后生效。',
+};
 const ownSetter: Text = {
-  en: 'If this DolphinDB function is unavailable, Deck changes each setting with a separate function, such as setMaxMemSize.',
+  en: 'Without this function, Deck changes each setting with its own function, such as setMaxMemSize.',
   zh: '改用各参数专用的设置函数。',
 };
 const overSsh: Text = {
-  en: 'If this DolphinDB function is unavailable, Deck reads the log over SSH.',
+  en: 'Without this function, Deck reads the log over SSH.',
   zh: '改为通过 SSH 读取日志。',
 };
-const noCatalogs: Text = { en: 'There are no catalog permissions.', zh: '没有 catalog 级权限。' };
+const noCatalogs: Text = {
+  en: 'Without this function, Deck cannot show catalog permissions.',
+  zh: '没有 catalog 级权限。',
+};
 
 const any = (names: string): Record<string, ValueKind> =>
   Object.fromEntries(names.split(' ').map((name) => [name, 'any']));
@@ -64,7 +70,7 @@ const table = {
   getHomeDir: {
     args: [0],
     fallback: {
-      en: 'If this DolphinDB function is unavailable, Deck verifies the node’s identity over SSH.',
+      en: 'Without this function, Deck verifies the node’s identity over SSH.',
       zh: '改为通过 SSH 确认节点身份。',
     },
   },
@@ -78,7 +84,7 @@ const table = {
   isDataNodeInitialized: {
     ...dataNode(0),
     fallback: {
-      en: 'If this DolphinDB function is unavailable, Deck reads the node’s state from the leader controller’s node list.',
+      en: 'Without this function, Deck gets the node’s state from the leader controller.',
       zh: '以 leader 的节点列表为准。',
     },
   },
@@ -94,7 +100,7 @@ const table = {
     ...controller(1),
     since: V3_00_1,
     fallback: {
-      en: 'If this DolphinDB function is unavailable, Deck removes a node by deleting it from the saved node list. The removed node is still listed as stopped until the controllers restart.',
+      en: 'Without this function, Deck removes a node by deleting it from the cluster’s node list. The node still appears as stopped until the controllers restart.',
       zh: '仅保存节点列表；控制节点重启前，该节点仍显示为已停止。',
     },
   },
@@ -112,7 +118,7 @@ const table = {
   reloadClusterConfig: {
     ...controller(0),
     fallback: {
-      en: 'If this DolphinDB function is unavailable, nodes read saved settings only when they start.',
+      en: 'Without this function, nodes read saved settings only when they start.',
       zh: '节点在启动时读取已保存的配置。',
     },
   },
@@ -187,7 +193,7 @@ const table = {
     ...dataNode(0),
     since: FILE_BACKUP,
     fallback: {
-      en: 'If this DolphinDB function is unavailable, Deck shows restore progress per table, not per partition.',
+      en: 'Without this function, Deck shows the progress of a restore per table, not per partition.',
       zh: '恢复进度改为按表显示。',
     },
     columns: any('type completedPartitions completed'),
@@ -229,14 +235,14 @@ const table = {
   },
   getCompletedQueries: {
     ...dataNode(1),
-    fallback: { en: 'Slow queries are not listed.', zh: '不显示慢查询。' },
+    fallback: { en: 'Without this function, Deck cannot list slow queries.', zh: '不显示慢查询。' },
     columns: { level: 'number', startTime: 'time', endTime: 'time' },
     optional: any('userID sessionID jobID jobDesc errorMsg remoteIP'),
   },
   getStreamingStat: {
     ...dataNode(0),
     fallback: {
-      en: 'If this DolphinDB function is unavailable, Deck cannot check for stream subscriptions before an upgrade.',
+      en: 'Without this function, Deck cannot check for stream subscriptions before an upgrade.',
       zh: '升级前无法统计流订阅。',
     },
     columns: { subWorkers: 'any' },

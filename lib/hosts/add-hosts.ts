@@ -20,8 +20,8 @@ export async function addHosts(raw: AddHostsInput, actor: Actor): Promise<string
     if (there.length > 0) {
       const names = there.join(', ');
       throw new AppError('HOST-EXISTS', {
-        en: `Already in the inventory: ${names}.`,
-        zh: `已在清单中：${names}。`,
+        en: `Already on the Hosts page: ${names}.`,
+        zh: `已在主机列表中：${names}。`,
       });
     }
     const { credentialId, way } = input;

@@ -27,7 +27,7 @@ export function requireAdministrator({ role }: Pick<Actor, 'role'>): void {
   });
 }
 
-/** Returns the change to a host's route for the audit trail, if any. Throws HOST-WAY for a loop or a non-administrator. */
+/** Returns the change to a host's route for the audit log, if any. Throws HOST-WAY for a loop or a non-administrator. */
 export async function changedRoute(
   tx: Tx,
   requested: Way,

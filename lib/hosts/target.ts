@@ -43,7 +43,7 @@ export async function targetFor(hostId: string): Promise<SshTarget> {
   if (!host)
     throw new AppError('NOT-FOUND', {
       en: 'This host is no longer in Deck’s list of hosts.',
-      zh: '该主机已不在清单中。',
+      zh: '该主机已不在主机列表中。',
     });
   if (!host.hostKey) {
     throw new AppError('HOST-KEY-MISSING', {

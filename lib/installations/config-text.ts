@@ -30,10 +30,10 @@ function encodeChecked(original: Buffer | undefined, text: string, where: string
   const bytes = encodeLike(original, text);
   if (decodeConfig(bytes).text === text) return bytes;
   throw new AppError('CONFIG-ENCODING', {
-    en: `Deck did not write ${where}. Your change would make the file’s character encoding impossible to detect, so Deck would misread the file.`,
+    en: `Deck did not save ${where}, because it would no longer be able to detect the file’s character encoding after your change.`,
     zh: `未写入 ${where}：修改后将无法识别该文件的编码。`,
     remedy: {
-      en: 'Convert the file to UTF-8 on the host, or make sure that it contains a long Chinese comment. Deck uses the Chinese text to detect the file’s encoding.',
+      en: 'Convert the file to UTF-8 on the host. To keep the file’s current encoding instead, leave a long Chinese comment in it, from which Deck can detect the encoding.',
       zh: '请在文件中保留一行较长的中文注释，或先在主机上将其转换为 UTF-8。',
     },
   });

@@ -121,7 +121,10 @@ function memory(
       file: 'cluster.cfg',
       name,
       value: String(half),
-      reason: { en: `at most half of maxMemSize=${value}`, zh: `不超过 maxMemSize=${value} 的一半` },
+      reason: {
+        en: `The suggested value is at most half of maxMemSize (${value} GB)`,
+        zh: `不超过 maxMemSize=${value} 的一半`,
+      },
     });
   }
   return suggestions;
@@ -139,7 +142,7 @@ function controllerMemory(spec: ClusterSpec, facts: readonly HostFacts[]): Sugge
   const [value, gb] = [rounded(tightest.share), rounded(tightest.gb)];
   const { host, count } = tightest;
   const reason = {
-    en: `${count === 1 ? 'the controller' : `the ${count} controllers together`} on ${host} should use at most half of the host’s ${gb} GB of memory`,
+    en: `The suggested value keeps ${count === 1 ? 'the controller' : `the ${count} controllers`} on ${host} within half of the host’s ${gb} GB of memory`,
     zh: `${host} 的内存 ${gb} GB，${count} 个控制节点合计不超过一半`,
   };
   return value > 0 ? [{ file: 'controller.cfg', name: 'maxMemSize', value: String(value), reason }] : [];
@@ -168,8 +171,8 @@ function threads(
   const value = String(Math.max(1, Math.min(least, limit)));
   const reason =
     limit < least
-      ? { en: `the licence allows ${limit} cores per node`, zh: `授权许可允许每节点 ${limit} 核` }
-      : { en: `the hosts have ${least} cores`, zh: `主机有 ${least} 核` };
+      ? { en: `The licence allows ${limit} cores per node`, zh: `授权许可允许每节点 ${limit} 核` }
+      : { en: `The hosts have ${least} cores`, zh: `主机有 ${least} 核` };
   return (['controller.cfg', 'agent.cfg', 'cluster.cfg'] as const).map((file) => ({
     file,
     name: 'workerNum',

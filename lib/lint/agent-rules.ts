@@ -107,7 +107,7 @@ function* sitesFindings(agent: OwnCfg, controllers: readonly Site[], ha: boolean
     .join('，');
   yield finding.error('V-AGT-04', {
     ...locationIn(location),
-    en: `The sites parameter must list all of this cluster’s controllers, and no other controllers, as host:port:alias:controller. The list ${en}`,
+    en: `The sites parameter must list exactly this cluster’s controllers, each as host:port:alias:controller. The current list ${en}`,
     zh: `sites 须恰好列出所有控制节点（主机:端口:别名:controller）：${zh}`,
     ...more,
   });

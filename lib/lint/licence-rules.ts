@@ -49,7 +49,7 @@ function* memory(model: Model, node: Process, { maxMemoryPerNodeGb: most }: Lice
   if (!given || gb === undefined || gb <= most) return;
   yield finding.error('V-RES-01', {
     ...locationIn(given),
-    en: `maxMemSize=${gb} is above the licence limit of ${most} GB per node`,
+    en: `maxMemSize is ${gb} GB, but the licence allows only ${most} GB per node`,
     zh: `maxMemSize=${gb} 超过授权许可允许的每节点 ${most} GB`,
   });
 }
@@ -67,7 +67,7 @@ function* threads(model: Model, node: Process, licence: LicenceFacts | undefined
       : { en: `the licence's ${allowed} cores`, zh: `授权许可的 ${allowed} 核` };
   yield finding.warning('V-RES-05', {
     ...locationIn(given),
-    en: `workerNum=${workers} is above ${by.en}`,
+    en: `workerNum is ${workers}, which is more than ${by.en}`,
     zh: `workerNum=${workers} 超过${by.zh}`,
   });
 }

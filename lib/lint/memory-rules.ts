@@ -57,7 +57,7 @@ function* shares(model: Model, node: Process): Iterable<Finding> {
   if (location && sum > limit / 2) {
     yield finding.error('V-RES-07', {
       ...locationIn(location),
-      en: `reservedMemSize and emergencyMemSize together (${round(sum)}) are above half of maxMemSize=${limit}`,
+      en: `reservedMemSize and emergencyMemSize add up to ${round(sum)} GB, which is more than half of maxMemSize (${limit} GB)`,
       zh: `reservedMemSize 与 emergencyMemSize 之和（${round(sum)}）超过 maxMemSize=${limit} 的一半`,
     });
   }
@@ -77,7 +77,7 @@ function* needsCache(model: Model, node: Process): Iterable<Finding> {
   };
   yield finding.warning('V-RES-04', {
     ...locationIn(location),
-    en: 'dataSync=1 needs a cache engine. Set OLAPCacheEngineSize and TSDBCacheEngineSize to at least 1 (GB). Otherwise, data nodes of version 3.00.5 will not start',
+    en: 'The setting dataSync=1 needs a write cache. Set OLAPCacheEngineSize and TSDBCacheEngineSize to at least 1 (GB), or data nodes of version 3.00.5 will not start',
     zh: 'dataSync=1 时须开启缓存引擎：请将 OLAPCacheEngineSize 和 TSDBCacheEngineSize 设为不小于 1，否则 3.00.5 的数据节点无法启动',
   });
 }
@@ -91,7 +91,7 @@ function* needsSync(model: Model, node: Process): Iterable<Finding> {
     if (!given || !(numberOf(given) ?? 0)) continue;
     yield finding.error('V-RES-04', {
       ...locationIn(given),
-      en: `${name} is above 0, which turns on the cache engine. The cache engine requires dataSync=1 in controller.cfg`,
+      en: `${name} is above 0, which turns on the write cache (cache engine). This cache requires dataSync=1 in controller.cfg`,
       zh: `${name} 大于 0 时，controller.cfg 中必须设置 dataSync=1`,
     });
   }
@@ -106,8 +106,8 @@ export function* hostResourceRules(model: Model): Iterable<Finding> {
     if (facts.memoryGb !== undefined) yield* memoryOf(model, address, nodes, facts.memoryGb);
     if (facts.openFiles !== undefined && facts.openFiles < 102_400) {
       yield finding.warning('V-RES-12', {
-        en: `${address} allows ${facts.openFiles} open files; DolphinDB needs 102400`,
-        zh: `${address} 的最大打开文件数为 ${facts.openFiles}，应不低于 102400`,
+        en: `The open files limit on ${address} is ${facts.openFiles}. At least 102400 is recommended`,
+        zh: `${address} 的最大打开文件数为 ${facts.openFiles}，建议不低于 102400`,
         host: address,
       });
     }

@@ -59,7 +59,7 @@ function* settingFindings(
   if (exact && value.includes(MACRO)) {
     yield finding.error('V-PTH-01', {
       ...locationIn(location),
-      en: `The node will not start. DolphinDB does not allow the node-name placeholder <ALIAS> in a setting for a single node, such as this one for ${show(qualifier)}`,
+      en: `This setting applies only to ${show(qualifier)}, so it cannot use the node name placeholder <ALIAS>. The node will not start`,
       zh: `在明确指定别名 ${show(qualifier)} 时不能使用 <ALIAS>，节点将无法启动`,
       remedy: {
         en: `Change to ${show(value.replaceAll(MACRO, qualifier))}`,
@@ -173,7 +173,7 @@ function* installDirs({ input }: Model): Iterable<Finding> {
   for (const dir of input.installDirs ?? []) {
     if (!/[^\x21-\x7e]/.test(dir)) continue;
     yield finding.error('V-PTH-07', {
-      en: `The install directory ${show(dir)} has spaces or non-ASCII characters. Data nodes will not start`,
+      en: `The installation directory ${show(dir)} has spaces or non-ASCII characters. Data nodes will not start`,
       zh: `安装目录 ${show(dir)} 含有空格或非 ASCII 字符，数据节点将无法启动`,
     });
   }

@@ -82,7 +82,7 @@ function* ofController(model: Model, own: OwnCfg): Iterable<Finding> {
   if (level === 0 && factor > 1 && hosts > 1) {
     yield finding.warning('V-REP-05', {
       ...locationIn(levelLocation),
-      en: `dfsReplicaReliabilityLevel is 0, so all replicas of a chunk can end up on the same host, although there are ${hosts} hosts`,
+      en: `All replicas of a chunk can end up on the same host, even though the cluster has ${hosts} hosts, because dfsReplicaReliabilityLevel is 0`,
       zh: `dfsReplicaReliabilityLevel 为 0：虽有 ${hosts} 台主机，副本仍可能位于同一主机`,
       remedy: { en: 'Set dfsReplicaReliabilityLevel=1', zh: '设置 dfsReplicaReliabilityLevel=1' },
     });
@@ -102,7 +102,7 @@ function* ofZones(model: Model, own: OwnCfg): Iterable<Finding> {
     yield finding.error('V-REP-01', {
       ...locationIn(locationOf(own, key)),
       en: `${show(key)} is ${factor}, more than the number of data nodes in zone ${show(zone)} (${data}). Writes to that zone will fail`,
-      zh: `${show(key)} 为 ${factor}，但 zone ${show(zone)} 只有 ${data} 个数据节点，无法写入数据`,
+      zh: `${show(key)} 为 ${factor}，但区域 ${show(zone)} 只有 ${data} 个数据节点，无法写入数据`,
     });
   }
 }

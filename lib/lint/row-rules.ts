@@ -186,7 +186,7 @@ function zones(nodes: readonly Process[]): Finding[] {
       finding.error('V-TOP-20', {
         ...locationIn(node),
         en: `${show(node.alias)} has no zone. If any data or compute node has a zone, every data and compute node needs a zone`,
-        zh: `其他节点已设置 zone，而 ${show(node.alias)} 没有：所有数据节点和计算节点都须设置 zone`,
+        zh: `其他节点已设置区域（zone），而 ${show(node.alias)} 没有：所有数据节点和计算节点都须设置区域`,
         ...aboutNode(node),
       }),
     );

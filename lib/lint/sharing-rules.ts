@@ -122,7 +122,7 @@ function* spill(model: Model, node: Process): Iterable<Finding> {
     if (hit !== undefined) {
       yield finding.error('V-PTH-14', {
         ...locationIn(given),
-        en: `The directory ${show(hit)} is used for ${name}, but is inside tempResultsSpillDir ${show(given.value)}. The node empties tempResultsSpillDir at every start, which would delete those files`,
+        en: `The directory ${show(hit)} (${name}) is inside tempResultsSpillDir (${show(given.value)}). The node empties tempResultsSpillDir at every start, so the files would be deleted`,
         zh: `tempResultsSpillDir ${show(given.value)} 包含 ${name} ${show(hit)}：该目录每次启动都会被清空`,
         alias: node.alias,
       });

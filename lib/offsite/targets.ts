@@ -50,7 +50,7 @@ export async function targetOf(input: TargetInput): Promise<Target> {
     if (await db().host.findUnique({ where: { id: location.hostId }, select: { id: true } })) return target;
     throw new AppError('NOT-FOUND', {
       en: 'Choose a host that is listed on the Hosts page.',
-      zh: '请从主机清单中选择一台主机。',
+      zh: '请从主机列表中选择一台主机。',
     });
   }
   const secret = { endpoint: location.endpoint, key: input.secretKey || secretKeyFor(before, location) };

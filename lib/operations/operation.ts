@@ -99,7 +99,7 @@ function watchedOnly({ installations }: ResolvedCluster, stages: PlanStage[]): F
       zh: `此操作需要登录 ${host}，而 Deck 无法登录该主机，仅能监视。`,
       host,
       remedy: {
-        en: 'On the Hosts page, give the host a working SSH credential. Deck must then scan the cluster again over SSH. To do this, remove the cluster from Deck and add it again with “Take over a running cluster”. The nodes keep running throughout.',
+        en: 'On the Hosts page, give the host a working SSH credential. Then remove the cluster from Deck and add it again with “Take over a running cluster”. The nodes keep running throughout.',
         zh: '请先在“主机”页为该主机配置可用的凭据，再将集群从 Deck 移除并重新接管，期间节点不会停止。',
       },
     }),

@@ -34,7 +34,7 @@ export const problemTexts: Record<ProblemKind, { name: Text; explanation: Text }
     name: { en: 'Row counts differ', zh: '副本行数不一致' },
     explanation: {
       en: 'The replicas have the same version but different numbers of rows. A query’s result depends on which replica it reads. You must choose the replica to keep.',
-      zh: '各副本版本相同但行数不同，查询结果取决于读取的副本。需要由你选择保留哪个副本。',
+      zh: '各副本版本相同但行数不同，查询结果取决于读取的副本。需要由您选择保留哪个副本。',
     },
   },
   stale: {
@@ -62,7 +62,7 @@ export const problemTexts: Record<ProblemKind, { name: Text; explanation: Text }
 
 export const repairTexts: Record<RepairKind, { name: Text; effect: Text }> = {
   report: {
-    name: { en: 'Request a new report', zh: '重新汇报' },
+    name: { en: 'Resend the chunk lists', zh: '重新汇报' },
     effect: {
       en: 'The data nodes send their lists of chunks to the leader controller again. This deletes nothing.',
       zh: '数据节点将重新向 leader 汇报 chunk 信息，不会删除任何数据。',
@@ -90,7 +90,7 @@ export const repairTexts: Record<RepairKind, { name: Text; effect: Text }> = {
     },
   },
   'lower-version': {
-    name: { en: 'Give up the last writes', zh: '放弃最后的写入' },
+    name: { en: 'Discard the latest writes', zh: '放弃最后的写入' },
     effect: {
       en: 'The leader controller lowers the chunk’s recorded version to match the newest replica. Writes made after that version are lost.',
       zh: 'leader 将回退到最新副本的版本，该版本之后的写入将丢失。',

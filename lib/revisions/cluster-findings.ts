@@ -9,7 +9,7 @@ import { lastRead } from './last-read';
 import { newestApplied } from './store';
 
 /**
- * Returns the findings that the Config pages show, without asking any host. It checks the files' text, because the spec
+ * Returns the findings that the Config tabs show, without asking any host. It checks the files' text, because the spec
  * has lost their line endings, duplicate keys and unparsable lines.
  */
 export async function clusterFindings(clusterId: string): Promise<Finding[]> {

@@ -155,7 +155,7 @@ function closedError({ leaving }: GateArgs, seen: Text): AppError {
     ...what,
     seen: seen.en,
     remedy: {
-      en: 'Start any stopped nodes by starting the cluster; running nodes are not affected. Wait until data recovery and any long transactions have finished, then resume this run.',
+      en: 'Start the cluster to bring back any stopped nodes. This does not affect running nodes. Wait until data recovery and any long transactions have finished, then resume this run.',
       zh: '请启动集群（已在运行的节点不受影响）并等待恢复和长事务结束，然后继续执行此任务。',
     },
   });
@@ -168,7 +168,7 @@ function loneError({ leaving }: GateArgs, seen: Text): AppError {
     zh: `部分数据仅存于 ${data}：停止期间无法读写这些数据，继续等待也不会改变。`,
     seen: seen.en,
     remedy: {
-      en: 'Add a second replica of the affected data, then resume the run. Or, for an upgrade, roll back. For a rolling restart, you can also accept the downtime and restart the remaining nodes from the Overview page.',
+      en: 'Add a second replica of the affected data, then resume the run. If this run is an upgrade, you can roll back instead. If it is a rolling restart, you can accept the downtime and restart the remaining nodes from the Overview tab.',
       zh: '请为这些数据增加副本后继续执行。若为重启，也可在集群概览页对剩余节点重新发起滚动重启，并输入指定内容确认接受；若为升级，可以回退。',
     },
   });

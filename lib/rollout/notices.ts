@@ -21,11 +21,11 @@ function restartNotice({ restart, restartUnknown }: OperateFacts): Finding[] {
   const { seconds, level } = restart;
   return [
     ...notice(level === 'OFFLINE', 'OPERATE-INTERVAL', {
-      en: `Automatic restart is on (datanodeRestartInterval is set, level OFFLINE). The leader controller restarts any stopped node after ${seconds} s, even if you stopped the node on purpose. Set datanodeRestartInterval to 0 during maintenance.`,
-      zh: `datanodeRestartInterval 已生效（级别 OFFLINE）：节点停止 ${seconds} 秒后 leader 会自动重新启动它。维护期间请将其设为 0。`,
+      en: `This cluster restarts any stopped node after ${seconds} s, even one that you stopped on purpose. To prevent this during maintenance, set datanodeRestartInterval to 0.`,
+      zh: `节点停止 ${seconds} 秒后，集群会自动重新启动它，即使是您主动停止的节点。维护期间请将 datanodeRestartInterval 设为 0。`,
     }),
     ...notice(level !== 'OFFLINE', 'OPERATE-INTERVAL', {
-      en: `Automatic restart after a crash is on (datanodeRestartInterval is ${seconds} s, level CRASH). If you stop a node through the leader controller, the node stays stopped. If a node exits in any other way, the leader controller restarts that node.`,
+      en: `This cluster restarts a crashed node after ${seconds} s (datanodeRestartInterval). A node that is stopped through the leader controller stays stopped, but any other exit counts as a crash.`,
       zh: `datanodeRestartInterval 已生效（${seconds} 秒，级别 CRASH）：通过 leader 停止的节点不会被自动启动，以其他方式退出的节点会被重新启动。`,
     }),
   ];

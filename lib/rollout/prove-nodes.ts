@@ -18,7 +18,7 @@ async function prove(ctx: HostContext, node: NodeArgs, until: number): Promise<v
     throw startError(node, last.state === 'gone' ? 'gone' : 'silent', await collectEvidence(ctx, node));
   const { pid } = proven.process;
   ctx.log({
-    en: `${node.alias}: process ${pid}, port ${node.port} answers${proven.marked ? ', startup message in the log' : ''}`,
+    en: `${node.alias} is running as process ${pid} and responds on port ${node.port}${proven.marked ? '. Its log shows that start-up is complete' : ''}`,
     zh: `${node.alias}：进程 ${pid}，端口 ${node.port} 已应答${proven.marked ? '，日志中有启动标记' : ''}`,
   });
 }

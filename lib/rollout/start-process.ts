@@ -61,7 +61,7 @@ async function waitUntilProven(
   if (outcome?.state === 'proven') {
     const { pid } = outcome.process;
     return ctx.log({
-      en: `${node.alias}: process ${pid}, port ${node.port} answers, ${outcome.marked ? 'startup message in the log' : 'no startup message in the log, but the port has answered for a while'}`,
+      en: `${node.alias} is running as process ${pid} and responds on port ${node.port}. ${outcome.marked ? 'Its log shows that start-up is complete' : 'Its log has no start-up message, but the port has been responding steadily'}`,
       zh: `${node.alias}：进程 ${pid}，端口 ${node.port} 已应答，${outcome.marked ? '日志中有启动标记' : '日志中无启动标记，但已持续应答'}`,
     });
   }

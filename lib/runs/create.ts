@@ -71,7 +71,7 @@ function insert(
   });
 }
 
-/** Notes in the audit trail that a run was refused. */
+/** Notes in the audit log that a run was refused. */
 export async function auditRefused(
   { clusterId, kind, plan, actor }: Pick<CreateRunInput, 'clusterId' | 'kind' | 'plan' | 'actor'>,
   clusterName: string,

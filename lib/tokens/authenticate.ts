@@ -40,7 +40,7 @@ async function actorFor(token: Stored): Promise<TokenActor | undefined> {
   const limit = { role: token.role as RoleName, clusterIds: token.clusterIds as string[] | null };
   return {
     userId: ownerId,
-    // Runs, revisions and the audit trail all store this name, so each of them names the token.
+    // Runs, revisions and the audit log all store this name, so each of them names the token.
     userName: `${tokenOwner.username ?? tokenOwner.name} (API token ${name})`,
     token: { id, name },
     access: narrowAccess(access, limit),
@@ -70,7 +70,7 @@ export async function authenticate(secret: string): Promise<TokenActor> {
         zh: 'API 令牌缺失或无效。',
       }),
       remedy: {
-        en: 'Create a token under Settings, API tokens. Send it in the header "Authorization: Bearer TOKEN".',
+        en: 'Create a token under Settings → API tokens. Send it in the header "Authorization: Bearer TOKEN".',
         zh: '请在“设置”的“API 令牌”页创建令牌，并通过请求头“Authorization: Bearer 令牌”发送。',
       },
     });

@@ -11,7 +11,7 @@ import { stateOf } from './authenticate';
 import { CreateTokenInput, type TokenRow } from './schemas';
 
 const DAY_MS = 86_400_000;
-/** The name becomes part of the user name in the audit trail, so it must not be able to imitate one. */
+/** The name becomes part of the user name in the audit log, so it must not be able to imitate one. */
 const NAME = /^[\p{L}\p{N}][\p{L}\p{N} ._-]*$/u;
 
 async function ownerOf({ userId, token }: Actor): Promise<{ ownerId: string; access: Access }> {

@@ -136,7 +136,7 @@ function hostError(gone: string[], add: NewNode[]): AppError {
   const nodes = add.filter(({ host }) => gone.includes(host)).map(({ alias }) => alias);
   return new AppError('SETUP-BACK-HOST', {
     en: `The configuration revision that you chose puts nodes ${nodes.join(', ')} on hosts that are no longer on the Hosts page: ${gone.join(', ')}.`,
-    zh: `该修订中 ${nodes.join('、')} 所在的主机 ${gone.join('、')} 已不在主机清单中。`,
+    zh: `该修订中 ${nodes.join('、')} 所在的主机 ${gone.join('、')} 已不在主机列表中。`,
     remedy: {
       en: 'Add and check the host on the Hosts page, then revert the configuration.',
       zh: '请先在“主机”中添加并检查该主机，再恢复该修订。',

@@ -226,7 +226,7 @@ function* licenceFindings(
   const seen = `${after.nodes.length} > ${maxNodes}`;
   const severity = workers > maxNodes ? 'error' : 'warning';
   yield finding[severity]('V-RES-06', {
-    en: `The licence allows ${maxNodes} nodes. The cluster would have ${workers} data and compute nodes, or ${after.nodes.length} nodes if controllers and agents also count`,
+    en: `The licence allows ${maxNodes} nodes. After this change, the cluster would have ${workers} data and compute nodes (${after.nodes.length} including controllers and agents)`,
     zh: `授权许可允许 ${maxNodes} 个节点；变更后集群有数据节点和计算节点 ${workers} 个，进程共 ${after.nodes.length} 个`,
     seen,
   });

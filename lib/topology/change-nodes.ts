@@ -127,7 +127,7 @@ function otherControllers({ add, remove, ha }: NodeChange): Text {
         zh: `${names} 组成 Raft 组，取代 ${left}。新控制节点初始没有元数据，将从数据节点恢复。`,
       }
     : {
-        en: `The cluster goes back to one controller, ${names}, which ran it before high availability was enabled. That controller still has its files and metadata. Deck removes ${left}.`,
+        en: `The cluster returns to its original controller, ${names}, which still has its files and metadata. Deck removes the other controllers: ${left}.`,
         zh: `恢复由 ${names} 单独管理集群，其配置文件和元数据保持原样；${left} 退出。`,
       };
 }

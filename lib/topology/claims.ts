@@ -157,16 +157,20 @@ export function freeDirectory(
 
 function belongs(what: string, { kind, name }: Owner): Text {
   if (kind !== 'program' && !name)
-    return { en: `${what} belongs to another cluster`, zh: `${what} 属于其他集群` };
+    return { en: `Another cluster already uses ${what}`, zh: `${what} 属于其他集群` };
   if (kind === 'cluster')
-    return { en: `${what} belongs to the cluster ${name}`, zh: `${what} 属于集群 ${name}` };
-  if (kind === 'draft') return { en: `${what} belongs to the draft ${name}`, zh: `${what} 属于草稿 ${name}` };
+    return { en: `The cluster ${name} already uses ${what}`, zh: `${what} 属于集群 ${name}` };
+  if (kind === 'draft')
+    return { en: `The draft cluster ${name} has already reserved ${what}`, zh: `${what} 属于草稿 ${name}` };
   return name
     ? {
-        en: `${what} was in use by ${name} when the host was checked`,
+        en: `The last host check found that ${name} is using ${what}`,
         zh: `检查主机时 ${what} 已被 ${name} 占用`,
       }
-    : { en: `${what} was in use when the host was checked`, zh: `检查主机时 ${what} 已被占用` };
+    : {
+        en: `The last host check found that another program is using ${what}`,
+        zh: `检查主机时 ${what} 已被占用`,
+      };
 }
 
 const wanted = (what: string, name: string): Text => ({
@@ -178,7 +182,7 @@ function remedyFor(owner: Owner, choose: Text): Text {
   const { kind, name } = owner;
   if (kind === 'draft' && name)
     return {
-      en: `${choose.en}, or delete the draft cluster ${name} to end the conflict.`,
+      en: `${choose.en}, or delete the draft cluster ${name}.`,
       zh: `${choose.zh}，或删除先占用它的草稿 ${name}。`,
     };
   if (kind === 'program')
@@ -214,7 +218,7 @@ export function dataFinding({ host, dir }: { host: string; dir: string }, owner:
   return { ...about, ...verdict(`${host}:${dir}`, owner, choose) };
 }
 
-/** Returns one finding per conflicting install directory, with its hosts; `free` is a suggested directory. */
+/** Returns one finding per conflicting installation directory, with its hosts; `free` is a suggested directory. */
 export function directoryFindings(
   locations: readonly { host: string; dir: string }[],
   claims: Claims,
@@ -229,7 +233,7 @@ export function directoryFindings(
   }
   const such = free ? { en: `, such as ${free}`, zh: `，例如 ${free}` } : { en: '', zh: '' };
   const choose = {
-    en: `Choose another install directory in the wizard’s first step${such.en}`,
+    en: `Choose another installation directory in the wizard’s first step${such.en}`,
     zh: `请在第一步更换安装目录${such.zh}`,
   };
   return [...met.values()].map(({ dir, owner, hosts }) => {

@@ -13,7 +13,7 @@ interface Usual extends LayoutOptions {
 /** The layouts from DolphinDB's guides. */
 const usual: Usual[] = [
   {
-    title: { en: 'Quick look', zh: '快速体验' },
+    title: { en: 'Quick trial', zh: '快速体验' },
     about: {
       en: 'One controller, one data node. The community licence is enough.',
       zh: '一个控制节点、一个数据节点，社区版授权许可即可使用。',

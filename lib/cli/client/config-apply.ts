@@ -35,7 +35,7 @@ function refuseStale({ files, extra }: Comparison): void {
   const stale = files.filter(({ same, moved, local }) => !same && (moved || local === undefined));
   if (stale.length + extra.length === 0) return;
   const error = new AppError('CLIENT-STALE', {
-    en: 'Deck applied nothing, because these config files are out of sync. A file is out of sync if it changed in the cluster after your last "deck config pull". A file that exists only locally or only in the cluster is also out of sync.',
+    en: 'Deck applied nothing, because the files below are out of sync. They changed in the cluster after your last "deck config pull", or they exist only locally or only in the cluster.',
     zh: '未应用任何修改：下列文件在上次拉取后已在集群中变更，或仅存在于一侧。',
     seen: [...stale, ...extra].map(({ file }) => file).join('\n'),
     remedy: {

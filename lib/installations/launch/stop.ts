@@ -57,7 +57,7 @@ async function stopInUnit(ctx: HostContext, node: NodeArgs, process: ServerProce
   }
   await override(ctx, unit, stopOverride(unit));
   ctx.log({
-    en: `Deck temporarily overrides the systemd unit ${unit.unit}, so that systemd does not kill or restart processes while ${node.alias} shuts down. The override sets KillMode=process and turns off ExecStop and Restart`,
+    en: `Deck temporarily changes the systemd unit ${unit.unit}, so that systemd does not kill or restart any process while ${node.alias} shuts down (KillMode=process, no ExecStop, no Restart)`,
     zh: `${unit.unit}：在 ${node.alias} 退出前临时使用 KillMode=process，并停用 ExecStop 和 Restart`,
   });
   if (stopsUnit && loop) await stopUnit(ctx, unit, true);

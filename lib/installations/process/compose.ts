@@ -35,8 +35,8 @@ export async function stopService(ctx: HostContext, node: NodeArgs, running: Ser
     await ctx.conn.exec(`: > ${quote(heldAgent(node.dir))}`, options);
     await terminate(ctx, [running]);
     return ctx.log({
-      en: `kill -s TERM ${running.pid}; the agent’s container keeps running for the other nodes in it`,
-      zh: `kill -s TERM ${running.pid}；其容器保留，供仍在其中运行的节点使用`,
+      en: `sent SIGTERM to process ${running.pid}. Its container keeps running, because other nodes run in it`,
+      zh: `已向进程 ${running.pid} 发送 SIGTERM。其容器中还有其他节点，因此保持运行`,
     });
   }
   const command = shell`cd ${project} && setsid nohup docker compose stop ${service}`;

@@ -27,7 +27,7 @@ export type RetryLoginInput = z.infer<typeof RetryLoginInput>;
 export const NewPasswordInput = RetryLoginInput.extend({ password: z.string().min(1).max(200) });
 export type NewPasswordInput = z.infer<typeof NewPasswordInput>;
 
-/** Makes one login attempt; the audit trail gets a row if it fails. */
+/** Makes one login attempt; the audit log gets a row if it fails. */
 async function attempt(login: Login, record: AuditRecord, actor: Actor, signIn: () => Promise<unknown>) {
   await forgetRejection(login);
   try {

@@ -29,7 +29,7 @@ export async function requireVersion({
     zh: `并非所有节点都运行 ${wanted} 版本。`,
     seen: odd.map(({ alias, number }) => `${alias}: ${number}`).join('\n'),
     remedy: {
-      en: 'If you were deploying the cluster, stop the node that runs the old version, then deploy again. If you were upgrading it, choose “Replan remaining steps” on the Upgrade page.',
+      en: 'If you were deploying the cluster, stop the node that runs the old version, then deploy again. If you were upgrading it, choose “Replan remaining steps” on the Upgrade tab.',
       zh: '请停止仍在运行旧程序的节点后重新部署；升级时请选择重新规划剩余步骤。',
     },
   });

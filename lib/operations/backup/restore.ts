@@ -65,7 +65,7 @@ function otherVersion({ facts: { backup, version } }: It): Finding[] {
       en: `The backup is from version ${backup.version}, but the cluster runs ${version}.`,
       zh: `备份来自版本 ${backup.version}，集群当前版本为 ${version}。`,
       remedy: {
-        en: 'Choose a backup from the same version. To undo an upgrade, roll back on the Upgrade page.',
+        en: 'Choose a backup from the same version. To undo an upgrade, roll back on the Upgrade tab.',
         zh: '请选择相同版本的备份。如需撤销升级，请使用“升级”页面的回退。',
       },
     }),
@@ -104,7 +104,7 @@ function validate(it: It): Finding[] {
     remedy: typeName(cluster.name),
   });
   const drift = finding.info('RESTORE-DRIFT', {
-    en: 'The restore undoes configuration changes made after the backup. Deck will list them on the Config page under Drift, where you can apply them again.',
+    en: 'The restore undoes configuration changes made after the backup. Deck will list them on the Config tab under Drift, where you can apply them again.',
     zh: '此后修改过的参数会出现在“配置 → 配置漂移”中，可在那里重新应用。',
   });
   const damaged = finding.error('BACKUP-DAMAGED', {

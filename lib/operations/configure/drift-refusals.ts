@@ -19,7 +19,7 @@ function rowsElsewhere({ hosts }: ClusterSpec, documents: Documents): { host: st
 }
 
 const removeOrAdd = {
-  en: 'Some nodes are on a host that you have not added to this cluster in Deck. If Deck was interrupted while adding or removing these nodes, resume or revert that change in Nodes Setup. If another tool added the nodes, remove them with that tool. To keep that tool’s nodes, stop them and add their host in Nodes Setup with the same node aliases and ports.',
+  en: 'Some nodes are on a host that Deck does not manage for this cluster. If a node change in Deck was interrupted, resume or revert it in Nodes Setup. If another tool added the nodes, either remove them with that tool, or stop them and add them again in Nodes Setup with the same aliases and ports.',
   zh: '部分节点所在的主机在 Deck 中不属于该集群。若是 Deck 中的节点变更中断所致，请在“节点管理”中继续或撤回该变更；否则请在添加这些节点的地方将其从列表中移除；或停止这些节点，再在“节点管理”中添加该主机，并使用相同的别名和端口。',
 };
 
@@ -32,7 +32,7 @@ export function noDrift(
   const unread = asked.filter(({ source, problem }) => source === 'stored' && problem);
   if (unread.length > 0) return unreadable(unread);
   return new AppError('CONFIG-NO-DRIFT', {
-    en: 'There is no drift any more. The cluster matches the stored configuration.',
+    en: 'The cluster’s configuration now matches Deck’s copy, so there is nothing to resolve.',
     zh: '当前保存的内容与实际一致。',
   });
 }

@@ -58,7 +58,7 @@ export const replaceFile = hostAction<ReplaceFileArgs>({
     for (const command of backupCommands(path, backup)) await ctx.conn.exec(command, options);
     const bytes = await writeConfigText(ctx, path, text);
     ctx.log({
-      en: `${path}: ${bytes} bytes; the old file is kept in .deck-backup/${backup}`,
+      en: `wrote ${path} (${bytes} bytes) and saved the old file as .deck-backup/${backup}`,
       zh: `${path}：${bytes} 字节；旧文件保存在 .deck-backup/${backup}`,
     });
   },

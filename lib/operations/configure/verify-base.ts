@@ -30,7 +30,7 @@ async function verifyGroup(
       if (standingOf(document.key, now, document) === 'other')
         throw await editConflict(clusterId, document.key, nameOf(leader), now, document.text);
       ctx.log({
-        en: `${document.key}: unchanged on ${nameOf(leader)} since you reviewed your edits`,
+        en: `${document.key} has not changed on ${nameOf(leader)} since you reviewed your edits`,
         zh: `${document.key}：${nameOf(leader)} 确认与审阅时一致`,
       });
     }

@@ -169,7 +169,7 @@ async function applyOne(ctx: HostContext, at: InstalledAt, saved: Saved, path: s
   ctx.log(
     merged === undefined
       ? {
-          en: `${file}: your version is kept unchanged, because your edits conflict with the new version of the file. The new version is in ${fresh}`,
+          en: `Deck kept your version of ${file}, because your edits conflict with the new version. The new version is saved as ${fresh}`,
           zh: `${file}：与新版本（${fresh}）冲突，已保留原文件`,
         }
       : { en: `${file}: your edits are kept`, zh: `${file}：已保留修改` },

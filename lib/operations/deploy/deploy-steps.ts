@@ -115,7 +115,7 @@ export function unpackStep(context: DeployContext, group: HostGroup, at: Resolve
 /** Places the licence in one installation. */
 export function licenceStep({ input: { licence } }: DeployContext, at: ResolvedInstallation): PlanStep {
   const args: Args.LicenceArgs = { ...installedAt(at), licenceId: licence.id, sha256: licence.sha256 };
-  const title = { en: `Place the licence on ${at.address}`, zh: `在 ${at.address} 上放置授权许可` };
+  const title = { en: `Install the licence on ${at.address}`, zh: `在 ${at.address} 上安装授权许可` };
   return stepOn(at, 'place-licence', title, args, MINUTE);
 }
 

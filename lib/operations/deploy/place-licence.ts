@@ -29,7 +29,7 @@ export const placeLicence = hostAction<LicenceArgs>({
     await clearForWriting(ctx, dirname(path));
     await ctx.conn.writeFile(path, content, { timeoutMs: CHECK_MS, mode: 0o644, signal: ctx.signal });
     ctx.log({
-      en: `${path}: ${content.length} bytes, SHA-256 ${args.sha256}`,
+      en: `wrote ${path} (${content.length} bytes, SHA-256 ${args.sha256})`,
       zh: `${path}：${content.length} 字节，SHA-256 ${args.sha256}`,
     });
   },

@@ -92,7 +92,7 @@ function fileStages(context: DeployContext, groups: HostGroup[]): PlanStage[] {
   ]);
   return [
     ...stageOf('unpack', { en: 'Unpack', zh: '解压' }, unpack),
-    ...stageOf('licence', { en: 'Place the licence', zh: '放置授权许可' }, licence),
+    ...stageOf('licence', { en: 'Install the licence', zh: '安装授权许可' }, licence),
     stage('configure', { en: 'Write the configuration', zh: '写入配置' }, configure),
   ];
 }

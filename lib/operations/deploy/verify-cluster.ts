@@ -38,7 +38,7 @@ export async function requireOnline(
     zh: `${all.length} 个节点中有 ${all.length - missing.length} 个在线。`,
     seen: seen.join('\n'),
     remedy: {
-      en: 'Check the logs of the offline nodes. If you were deploying the cluster, deploy again. If you were upgrading it, choose “Replan remaining steps” on the Upgrade page to start the offline nodes.',
+      en: 'Check the logs of the offline nodes. If you were deploying the cluster, deploy again. If you were upgrading it, choose “Replan remaining steps” on the Upgrade tab to start the offline nodes.',
       zh: '请查看离线节点的日志，然后重新部署；升级时请选择重新规划剩余步骤，以启动这些节点。',
     },
   });

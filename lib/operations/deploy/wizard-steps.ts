@@ -16,7 +16,7 @@ export const wizardSteps: WizardStep[] = [
     title: { en: 'Download', zh: '下载' },
     stages: ['check', 'send', 'distribute', 'compare', 'unpack'],
   },
-  { slug: 'licence', title: { en: 'Licence', zh: '软件授权许可' }, stages: ['licence'] },
+  { slug: 'licence', title: { en: 'Licence', zh: '授权许可' }, stages: ['licence'] },
   { slug: 'configuration', title: { en: 'Configuration', zh: '集群配置' }, stages: ['configure'] },
   {
     slug: 'start',

@@ -89,7 +89,7 @@ export const inspectLicence = hostAction<InspectLicenceArgs>({
       const found = await readBy(args, path, ctx);
       compare(args, found);
       ctx.log({
-        en: `${args.node.alias} reads the licence as: ${found.client}, ${found.authorization}, valid until ${found.expiration}`,
+        en: `${args.node.alias} read the new licence: customer ${found.client}, type ${found.authorization}, valid until ${found.expiration}`,
         zh: `${args.node.alias} 读取到：${found.client}，${found.authorization}，有效期至 ${found.expiration}`,
       });
     } finally {

@@ -54,7 +54,7 @@ export const replaceLicence: Action<ReplaceLicenceArgs> = {
     const found = await hashOf(remote, path);
     if (found !== args.sha256) throw notThere(path, found);
     ctx.log({
-      en: `${path}: SHA-256 ${args.sha256}; the old file is kept as ${args.kept}`,
+      en: `wrote ${path} (SHA-256 ${args.sha256}) and saved the old file as ${args.kept}`,
       zh: `${path}：SHA-256 ${args.sha256}；旧文件保存为 ${args.kept}`,
     });
   },

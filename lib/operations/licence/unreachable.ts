@@ -32,7 +32,7 @@ export function unreachableFindings(
   });
   if (needed) {
     const remedy = {
-      en: 'Make the host reachable over SSH first. You cannot skip this host, because its nodes must load the new licence file during this licence update.',
+      en: 'Make the host reachable over SSH first. You cannot skip this host, because its nodes need the new licence file now.',
       zh: '请先恢复到该主机的 SSH 连接：其上的节点现在就需要新文件。',
     };
     return [{ ...item, remedy }];

@@ -57,7 +57,7 @@ export const noteContents: Action<NoteContentsArgs> = {
     await conn.writeFile(noteOf(folder), JSON.stringify(contents), { ...options, mode: 0o600 });
     const { databases, tables, users } = contents;
     ctx.log({
-      en: `${counted(databases.length, 'database')}, ${counted(tables.length, 'table')}, ${counted(users.length, 'user')} besides admin`,
+      en: `counted ${counted(databases.length, 'database')}, ${counted(tables.length, 'table')} and ${counted(users.length, 'user')} besides admin`,
       zh: `${databases.length} 个数据库、${tables.length} 张表、${users.length} 个用户（不含 admin）`,
     });
   },
@@ -70,7 +70,7 @@ function lacks(missing: string[]): AppError {
     seen: missing.slice(0, 30).join('\n'),
     remedy: {
       en: 'Deck has deleted nothing. Resume the run to check again for the missing data. If no one deleted the data on purpose, undo your change on the Nodes Setup page. If this run was taking over a cluster in containers, see “Revert to the old containers” in the manual.',
-      zh: 'Deck 未删除任何数据。请继续执行以重新核对。若缺失的内容并非由用户删除，请在“节点管理”中撤回变更或执行相反的变更。接管的容器见手册中关于接管的页面。',
+      zh: 'Deck 未删除任何数据。请继续执行以重新核对。若缺失的内容并非由用户删除，请在“节点管理”中撤回变更或执行相反的变更。如果此任务是接管容器中的集群，请参阅手册中的“恢复到原容器”。',
     },
   });
 }
@@ -88,7 +88,7 @@ export const compareContents: Action<CompareContentsArgs> = {
     const before = await readNote(ctx, args, args.of);
     if (!before)
       return ctx.log({
-        en: 'no need to check for missing data: the earlier run did not change any nodes',
+        en: 'no nodes were changed, so there is no need to check for missing data',
         zh: '没有记录，说明未做过更改',
       });
     let missing: string[] = [];
@@ -109,7 +109,7 @@ export const compareContents: Action<CompareContentsArgs> = {
     const options = { timeoutMs: CHECK_MS, signal: ctx.signal, mode: 0o600 };
     await conn.writeFile(proofOf(copiesOf(args.at, args.of ?? ctx.runId)), JSON.stringify(now), options);
     ctx.log({
-      en: `${counted(now.databases.length, 'database')}, ${counted(now.tables.length, 'table')}, no rows or users missing`,
+      en: `checked ${counted(now.databases.length, 'database')} and ${counted(now.tables.length, 'table')}: no rows or users are missing`,
       zh: `${now.databases.length} 个数据库、${now.tables.length} 张表，数据和用户均完整`,
     });
   },

@@ -65,7 +65,7 @@ function left(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
   if (gone.length > 0)
     said.push({
       en: `No nodes will remain on ${gone.map(({ address }) => address).join(', ')}. A host without nodes is removed from the cluster but is still listed on the Hosts page.`,
-      zh: `${gone.map(({ address }) => address).join('、')} 上已无本集群的节点，将退出集群，但仍保留在主机清单中。`,
+      zh: `${gone.map(({ address }) => address).join('、')} 上已无本集群的节点，将退出集群，但仍保留在主机列表中。`,
     });
   return said;
 }

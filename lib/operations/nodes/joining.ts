@@ -48,7 +48,7 @@ async function findingsOn(
 const unknown = (address: string) =>
   finding.error('SETUP-INVENTORY', {
     en: `${address} is not on the Hosts page, or already belongs to this cluster`,
-    zh: `${address} 不在主机清单中，或已属于本集群`,
+    zh: `${address} 不在主机列表中，或已属于本集群`,
     host: address,
   });
 

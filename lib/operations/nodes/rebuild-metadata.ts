@@ -74,7 +74,7 @@ export const restoreAccounts: Action<RestoreAccountsArgs> = {
     }
     await onLeader(ctx, clusterId, controllers, async (_, { alias = '' }) =>
       ctx.log({
-        en: `users, permissions and function views restored on ${alias}; ${account.user} can sign in as before`,
+        en: `restored users, permissions and function views on ${alias}, and confirmed that ${account.user} can sign in`,
         zh: `${alias} 已具备用户、权限和函数视图；${account.user} 可照常登录`,
       }),
     );

@@ -19,11 +19,11 @@ function undocumented({ cluster: { spec }, nodeChange }: SetupFacts): Finding[] 
   const message =
     nodeChange.ha === undefined
       ? {
-          en: 'This change to the controllers relies on undocumented behaviour of DolphinDB: after a restart, the controllers must accept a new list of Raft members and addresses. The procedure has been tested only on a simulator, not on real DolphinDB servers',
+          en: 'This change to the controllers has been tested only on a simulator, not on real DolphinDB servers. It relies on undocumented behaviour: the controllers must accept new Raft members and addresses after a restart',
           zh: '此次控制节点变更依赖官方文档未说明的行为：Raft 组须在重启后接受新的成员和地址。Deck 仅在模拟器上测试过该流程',
         }
       : {
-          en: 'Switching between a single controller and high availability relies on undocumented behaviour. DolphinDB’s manual only outlines the procedure. Deck restarts the cluster to write the controller’s metadata to disk. Deck’s procedure has been tested only on a simulator',
+          en: 'Switching between a single controller and high availability has been tested only on a simulator. DolphinDB’s manual only outlines the procedure, so Deck relies on undocumented behaviour: a restart must write the controller’s metadata to disk',
           zh: '单控制节点与高可用之间的切换依赖官方文档未说明的行为：官方仅给出概要，其中的 master checkpoint 步骤由重启集群代替。Deck 仅在模拟器上测试过该流程',
         };
   return [finding.warning('SETUP-UNDOCUMENTED', { ...message, remedy })];

@@ -80,8 +80,8 @@ export const downloadCopy: Action<Args> = {
       });
     });
     ctx.log({
-      en: `The downloaded off-site copy is now restore point ${id}. To restore from it, open Backups › Restore points.`,
-      zh: `该副本已成为恢复点 ${id}。请打开“备份 › 恢复点”从中恢复。`,
+      en: `The downloaded off-site copy is now restore point ${id}. To restore from it, open Backups → Restore points.`,
+      zh: `该副本已成为恢复点 ${id}。请打开“备份 → 恢复点”从中恢复。`,
     });
   },
 };

@@ -137,7 +137,7 @@ export const moveBatch: Action<MoveBatchArgs> = {
     for (const [to, own] of groupBy(moves, (move) => move.to)) {
       const [count, size] = [own.flatMap(({ ids }) => ids).length, formatBytes(bytesOf(own))];
       ctx.log({
-        en: `Verified ${counted(count, 'chunk')} (${size}) that the rebalance assigned to node ${to}.`,
+        en: `Verified that ${counted(count, 'chunk')} (${size}) moved to node ${to}.`,
         zh: `已核验计划迁往 ${to} 的 ${count} 个 chunk，共 ${size}。`,
       });
     }

@@ -86,7 +86,7 @@ function outcomeFindings(facts: Planned): Finding[] {
     zh: `没有安全的迁移方案能使各数据节点的数据量之比不超过 ${BALANCED}`,
     why: {
       en: 'When rebalancing, Deck never splits a partition or fills up a disk. Deck also keeps the replicas of each chunk on different hosts and in different zones.',
-      zh: 'Deck 不会拆分分区、写满磁盘，也不会把同一 chunk 的两个副本迁到同一主机或同一 zone。',
+      zh: 'Deck 不会拆分分区、写满磁盘，也不会把同一 chunk 的两个副本迁到同一主机或同一区域。',
     },
     ...(full.length > 0 && { seen: full.map(({ alias }) => `${alias}: not enough disk space`).join('\n') }),
   };

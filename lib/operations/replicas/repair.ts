@@ -97,7 +97,7 @@ function lossFindings(it: Repair, targets: Target[]): Finding[] {
   ];
   const saved = finding.info('REPAIR-SAVED', {
     en: 'Before the repair, Deck saves a copy of every affected replica on the host that stores the replica. Deck never deletes these copies, so delete them when you no longer need them',
-    zh: 'Deck 会先在各主机上保存这些 chunk 的所有副本。保存的文件需由你自行删除',
+    zh: 'Deck 会先在各主机上保存这些 chunk 的所有副本。保存的文件需由您自行删除',
     seen: dirs.join('\n'),
   });
   return [
@@ -135,7 +135,7 @@ function validate(it: Repair): Finding[] {
   if (targets.length === 0)
     return [
       finding.error('REPAIR-UNSUITABLE', {
-        en: 'This repair does not apply to the selected chunks. They may have changed since the last check, or they may have no good replica. There may also be no data node that can store another replica',
+        en: 'Deck cannot apply this repair to the selected chunks. Either they have changed since the last check, they have no good replica, or no data node can store another replica',
         zh: '此修复不适用于这些 chunk：其问题已发生变化，或没有可保留的副本、可用的目标节点',
         remedy: {
           en: 'Choose “Check now” on the Replicas page, and check the free disk space of the data nodes.',

@@ -106,7 +106,7 @@ function wrongAddress(host: HostAt, nodes: Addressed[]): TakeOverFinding[] {
       })
     : finding.error('TAKE-ADDRESS', {
         en: 'The host names or addresses in the cluster’s configuration differ from those on Deck’s Hosts page.',
-        zh: '集群配置中的主机名或地址与 Deck 主机清单中的不一致。',
+        zh: '集群配置中的主机名或地址与 Deck 主机列表中的不一致。',
         ...about,
         remedy: {
           en: 'In each host’s “Address for nodes” field, enter the name or address that the cluster’s configuration uses. You can enter a name even if Deck’s machine cannot resolve it. This does not change the cluster or the hosts’ SSH addresses.',

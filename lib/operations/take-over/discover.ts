@@ -109,7 +109,7 @@ export async function discoverClusters(hostIds: readonly string[]): Promise<Seen
   if (chosen.length < new Set(hostIds).size) {
     throw new AppError('NOT-FOUND', {
       en: 'A selected host is no longer listed on the Hosts page.',
-      zh: '所选主机已不在清单中。',
+      zh: '所选主机已不在主机列表中。',
     });
   }
   const checks = await Promise.all(rows.filter(({ id }) => hostIds.includes(id)).map(scanHost));

@@ -136,7 +136,7 @@ export const endContainers = hostAction<EndContainersArgs>({
     if (!gone) throw goesOn(ctx.conn.address, left);
     await ctx.conn.exec(shell`docker stop ${containers}`, options);
     const ids = containers.map((id) => id.slice(0, 12)).join(', ');
-    ctx.log({ en: `stopped and kept: ${ids}`, zh: `已停止并原样保留：${ids}` });
+    ctx.log({ en: `stopped these containers without deleting them: ${ids}`, zh: `已停止并原样保留：${ids}` });
   },
 });
 
@@ -186,7 +186,10 @@ export const copyContainers = hostAction<CopyContainersArgs>({
       ctx.log(
         exitCode === 0
           ? { en: `${copy.to}: copied from ${from}`, zh: `${copy.to}：已从 ${from} 复制` }
-          : { en: `${copy.to}: nothing in ${from}`, zh: `${copy.to}：${from} 中没有内容` },
+          : {
+              en: `${from} is empty, so there is nothing to copy to ${copy.to}`,
+              zh: `${copy.to}：${from} 中没有内容`,
+            },
       );
     }
     if (args.licence) await ctx.conn.exec(copyLicence(args.dir, args.licence), options);

@@ -38,7 +38,7 @@ function readMarker(text: string | undefined): Marker['cluster'][] {
 function replaces(names: string[]): Finding {
   const name = [...new Set(names)].join(', ');
   return finding.warning('TAKE-DECK', {
-    en: `This cluster was previously managed by an installation of Deck, which named the cluster ${name}. I confirm that the previous installation no longer manages the cluster. I want this installation to take over.`,
+    en: `A Deck server has managed this cluster before, under the name ${name}. I confirm that it no longer does, and I want this Deck server to take over.`,
     zh: `该集群曾由某个 Deck 以名称 ${name} 管理。我确认该 Deck 已不再管理此集群，现由本 Deck 接替。`,
     accept: 'answer',
   });

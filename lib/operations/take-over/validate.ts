@@ -79,8 +79,8 @@ function missingHosts(
       return { ...finding.error('TAKE-HOST', { ...message, ...about }), select: [address] };
     }
     return finding.error('TAKE-HOST', {
-      en: 'The cluster has nodes on hosts that are not in the inventory (the Hosts page).',
-      zh: '集群有节点位于主机清单之外的主机上。',
+      en: 'The cluster has nodes on hosts that are not on the Hosts page.',
+      zh: '集群有节点位于主机列表之外的主机上。',
       ...about,
       remedy: {
         en: 'Add the missing hosts with “Add hosts” above, using any address that Deck can reach. Then scan again.',

@@ -94,10 +94,13 @@ export const end: Operation<OfUpgrade, Facts, EndHost[]> = {
   policy: { effect: 'none', resumeAfter: [], allowedDuring: ['open-upgrade', 'unfinished-upgrade'] },
   contained: true,
   input: OfUpgrade,
-  title: ({ cluster: { name }, facts: { view } }) => ({
-    en: `Close the upgrade of ${name} to ${view.to} without rollback`,
-    zh: `强制结束 ${name} 到 ${view.to} 的升级`,
-  }),
+  title: ({ cluster: { name }, facts: { view } }) =>
+    view.untouched
+      ? { en: `Abandon the upgrade of ${name} to ${view.to}`, zh: `放弃 ${name} 到 ${view.to} 的升级` }
+      : {
+          en: `Close the upgrade of ${name} to ${view.to} without rollback`,
+          zh: `强制结束 ${name} 到 ${view.to} 的升级`,
+        },
   async gatherFacts({ installations }, input) {
     const known = await getUpgrade(input, 'end');
     const seen = known.view.untouched ? [] : await gatherInstallations(installations);
@@ -120,7 +123,7 @@ export const end: Operation<OfUpgrade, Facts, EndHost[]> = {
     const { upgrade, view, hosts } = facts;
     if (!view.untouched && actor.role !== 'administrator')
       throw new AppError('AUTH-FORBIDDEN', {
-        en: 'This upgrade has already changed files or nodes on the hosts, so only an administrator can end it without a rollback.',
+        en: 'This upgrade has already changed files or nodes on the hosts, so only an administrator can close it without rollback.',
         zh: '主机已有改动：仅管理员可强制结束该升级。',
       });
     await changeUpgrade(tx, upgrade, { endedBy: actor.userName });

@@ -78,10 +78,10 @@ export const upgradeGuard: RunGuard = {
 
 function over(): AppError {
   return new AppError('UPGRADE-OVER', {
-    en: 'This run belongs to an upgrade that has already ended. The upgrade was made permanent, rolled back or abandoned.',
+    en: 'This run belongs to an upgrade that has already been finalized, rolled back, abandoned or closed.',
     zh: '该任务所属的升级已结束（已确认完成、已回退或已强制结束）。',
     remedy: {
-      en: 'You can no longer resume this run. To change the DolphinDB version, start a new upgrade on the Upgrade page.',
+      en: 'You can no longer resume this run. To change the DolphinDB version, start a new upgrade on the Upgrade tab.',
       zh: '该任务无法再继续。如需再次更改版本，请在“升级”页发起新的升级。',
     },
   });
@@ -92,7 +92,7 @@ function startRollbackAgain(): AppError {
     en: 'This rollback was interrupted while some nodes were still running, so clients may have written more data. Deck must check again whether rolling back would lose data.',
     zh: '该回退在集群完全停止之前结束：自上次检查新数据以来可能又有写入。',
     remedy: {
-      en: 'Click Roll back on the Upgrade page to start the rollback again. Deck will first check whether the rollback would lose newly written data.',
+      en: 'Click “Roll back…” on the Upgrade tab to start the rollback again. Deck will first check whether the rollback would lose newly written data.',
       zh: '请在该集群的“升级”页面重新执行回退，届时会再次检查。',
     },
   });
@@ -103,7 +103,7 @@ function unfinished(to: string): AppError {
     en: `The upgrade to ${to} is unfinished. The hosts may have different binaries, so Deck will not start any nodes.`,
     zh: `到 ${to} 的升级尚未完成也未回退：各主机上的程序可能不一致，不能启动节点。`,
     remedy: {
-      en: 'Resume the upgrade or roll it back on the Upgrade page. You can still stop nodes while the upgrade is unfinished.',
+      en: 'Resume the upgrade or roll it back on the Upgrade tab. You can still stop nodes while the upgrade is unfinished.',
       zh: '请在该集群的“升级”页面继续升级或回退。仍可执行停止操作。',
     },
   });

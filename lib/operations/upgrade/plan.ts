@@ -86,7 +86,7 @@ export function prepareStages(context: UpgradeContext, script?: ScriptMode): Pla
   return [
     check,
     ...distributeStages(context, groups),
-    ...stageOf('unpack-new', { en: 'Unpack beside the old binaries', zh: '在旧程序旁解压' }, unpack),
+    ...stageOf('unpack-new', { en: 'Unpack the new binaries', zh: '解压新程序' }, unpack),
     ...edits,
   ];
 }

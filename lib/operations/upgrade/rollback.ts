@@ -46,7 +46,7 @@ const said = {
     zh: '自升级开始前以来有新数据写入。回退会丢失备份之后写入的数据。',
   },
   asked: {
-    en: 'The leader controller reported no writes between the start of the upgrade and the shutdown of the nodes. No node has been started since then.',
+    en: 'No data has been written since the upgrade started. The leader controller confirmed this before the nodes were stopped, and no node has been started since.',
     zh: '停止节点之前，leader 确认没有新数据写入；此后未启动过任何节点。',
   },
   unknown: {

@@ -108,7 +108,7 @@ export function probeStages(context: ClusterContext, upgradeId: string): PlanSta
   const probe = probeOf(context, upgradeId);
   if (!probe) return [];
   const args: ProbeDataArgs = { clusterId: context.owner.clusterId, ...probe, upgradeId };
-  const title = { en: 'Write and read', zh: '读写验证' };
+  const title = { en: 'Test writing and reading', zh: '读写验证' };
   return [clusterStage('probe-data', title, args, 3 * MINUTE)];
 }
 
@@ -120,7 +120,7 @@ function noteStage(context: UpgradeContext, when: NoteDataArgs['when']): PlanSta
     optional: when === 'before',
     ...(when === 'before' && { probe: probeOf(context, context.upgradeId) }),
   };
-  const title = { en: 'Record the data state', zh: '记录数据状态' };
+  const title = { en: 'Record the state of the databases', zh: '记录数据状态' };
   const step = clusterStep('note-data', title, args, 3 * MINUTE);
   return stage(`note-${when}`, title, [{ ...step, key: `note-data-${when}` }], 1);
 }

@@ -42,7 +42,7 @@ export default async function HostPage({ params }: { params: Promise<{ hostId: s
           host.via && t({ en: `through ${host.via}`, zh: `经跳板机 ${host.via}` }),
           host.nodePorts === 'ssh-address' &&
             t({
-              en: 'Deck uses this host’s SSH address to reach its DolphinDB nodes too',
+              en: 'Deck connects to this host’s DolphinDB nodes at its SSH address',
               zh: '节点端口连接 SSH 地址',
             }),
           host.nodePorts === 'ssh' && t({ en: 'node ports through SSH', zh: '节点端口经 SSH 转发' }),

@@ -22,7 +22,7 @@ async function UpgradeLink({ clusterId }: { clusterId: string }) {
   return (
     <Notice
       title={t({
-        en: 'The Upgrade page shows the state of the upgrade and any next step.',
+        en: 'The Upgrade tab shows the state of the upgrade and any next step.',
         zh: '升级的状态和后续操作见“升级”页面。',
       })}
       action={

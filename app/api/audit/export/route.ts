@@ -5,7 +5,7 @@ import { defineRoute } from '@/lib/auth/route';
 import { getLocale } from '@/lib/i18n/locale';
 import { download } from '../../download';
 
-/** The filtered audit trail as a file. */
+/** The filtered audit log as a file. */
 export const GET = defineRoute(
   'viewer',
   AuditFilter,

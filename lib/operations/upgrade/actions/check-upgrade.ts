@@ -64,7 +64,7 @@ async function inspect(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text
   const { fileName } = marker.package;
   const [free, needed] = [formatBytes(facts.freeBytes), formatBytes(needBytes)];
   return {
-    en: `${dir}: ${fileName}; ${free} free, ${needed} needed`,
+    en: `${dir} has ${free} of free disk space, and the upgrade needs ${needed}. The installed package is ${fileName}`,
     zh: `${dir}：${fileName}；剩余 ${free}，需要 ${needed}`,
   };
 }

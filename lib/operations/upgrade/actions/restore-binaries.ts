@@ -63,7 +63,7 @@ export const restoreBinaries = hostAction<OldProgramsArgs>({
     await run(ctx, `${bring}rm -rf ${quote(root)}`, 'restore the installation record');
     const name = programsName(args);
     ctx.log({
-      en: `${name}: version ${version}, SHA-256 ${now} as before the upgrade`,
+      en: `${name} is back on version ${version}, with the same SHA-256 as before the upgrade (${now})`,
       zh: `${name}：版本 ${version}，SHA-256 ${now}，与升级前一致`,
     });
   },

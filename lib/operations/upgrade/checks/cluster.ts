@@ -102,7 +102,7 @@ function restarts({ restartInterval }: UpgradeFacts): Finding[] {
   if (!restartInterval) return [];
   return [
     finding.info('V-OPS-03', {
-      en: `Deck stops the controllers too, so they will not restart stopped nodes during the upgrade. Normally, the leader controller restarts a stopped node after ${restartInterval} s`,
+      en: `This cluster automatically restarts a stopped node after ${restartInterval} s. That will not happen during the upgrade, because Deck also stops the controllers`,
       zh: `leader 会在 ${restartInterval} 秒后重新拉起节点；升级期间 Deck 会一并停止控制节点`,
     }),
   ];

@@ -21,7 +21,7 @@ function order({ from, to }: UpgradeFacts): Finding[] {
       en: `${versionName(to)} is older than ${versionName(from)}`,
       zh: `${versionName(to)} 低于当前版本 ${versionName(from)}`,
       why: {
-        en: 'An older DolphinDB version cannot read metadata written by a newer version. To return to the version you had before an upgrade, roll back on the Upgrade page.',
+        en: 'An older DolphinDB version cannot read metadata written by a newer version. To return to the version you had before an upgrade, roll back on the Upgrade tab.',
         zh: '旧版本程序无法读取新版本的元数据。回到旧版本请使用升级的回退功能。',
       },
     }),
@@ -75,7 +75,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
   const severity = found <= 2 ? 'warning' : 'info';
   return [
     finding[severity]('V-UPG-02', {
-      en: `Compatibility level ${found}: ${back.en}`,
+      en: `DolphinDB rates this upgrade as compatibility level ${found}, which means that ${back.en}`,
       zh: `兼容性等级 ${found}：${back.zh}`,
       seen,
     }),

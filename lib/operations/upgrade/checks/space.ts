@@ -30,7 +30,7 @@ export function neededBytes(
 }
 
 const otherLocation = {
-  en: 'Make the backup directory writable, with enough free space. Or choose another directory under Backups → “Schedule and location”.',
+  en: 'Make the backup directory writable, with enough free space. Or choose another directory under Backups → Metadata → “Schedule and location”.',
   zh: '请在备份的“定时与位置”中另选目录，或处理该目录。',
 };
 
@@ -50,7 +50,7 @@ function backupBase(at: InstallationFacts): Finding[] {
   if (base.freeBytes === undefined || base.freeBytes >= need) return [];
   return [
     finding.error('V-UPG-06', {
-      en: `The backup needs ${formatBytes(need)} in ${base.dir}, which has ${formatBytes(base.freeBytes)} free`,
+      en: `The backup needs ${formatBytes(need)} of disk space in ${base.dir}, but only ${formatBytes(base.freeBytes)} is free`,
       zh: `备份需要 ${formatBytes(need)}，${base.dir} 仅剩 ${formatBytes(base.freeBytes)}`,
       ...options,
     }),
@@ -69,13 +69,13 @@ function space({ to }: UpgradeFacts, at: InstallationFacts): Finding[] {
     ];
   const need = neededBytes(to, at);
   if (freeBytes >= need) return [];
-  const what = isApart(at)
-    ? { en: 'The new package needs', zh: '新安装包需要' }
-    : { en: 'The backup and the new package need', zh: '备份与新安装包需要' };
+  const purpose = isApart(at)
+    ? { en: 'the new package', zh: '新安装包' }
+    : { en: 'the backup and the new package', zh: '备份与新安装包' };
   return [
     finding.error('V-UPG-06', {
-      en: `${what.en} ${formatBytes(need)} in ${dir}, which has ${formatBytes(freeBytes)} free`,
-      zh: `${what.zh} ${formatBytes(need)}，${dir} 仅剩 ${formatBytes(freeBytes)}`,
+      en: `The upgrade needs ${formatBytes(need)} of disk space in ${dir} for ${purpose.en}, but only ${formatBytes(freeBytes)} is free`,
+      zh: `${purpose.zh}需要 ${formatBytes(need)}，${dir} 仅剩 ${formatBytes(freeBytes)}`,
       host,
       remedy: { en: 'Free some disk space.', zh: '请清理磁盘空间。' },
     }),
@@ -90,7 +90,7 @@ function rollbackSpace({ to }: UpgradeFacts, at: InstallationFacts): Finding[] {
     return [];
   return [
     finding.warning('V-UPG-06', {
-      en: `A rollback would need another ${formatBytes(backupBytes)} in ${dir}, which has ${formatBytes(freeBytes)} free`,
+      en: `A rollback would need another ${formatBytes(backupBytes)} of disk space in ${dir}. That directory has ${formatBytes(freeBytes)} free before the upgrade`,
       zh: `若回退，${dir} 还需要 ${formatBytes(backupBytes)}，目前剩余 ${formatBytes(freeBytes)}`,
       host,
       remedy: { en: 'Free some disk space before you roll back.', zh: '回退前请先清理磁盘空间。' },

@@ -13,7 +13,7 @@ export interface StepData {
   findings: Finding[];
 }
 
-/** Returns whether the finding is about the install directory, which is chosen in the first step. */
+/** Returns whether the finding is about the installation directory, which is chosen in the first step. */
 export const isOfDirectory = ({ rule, severity }: Finding) => rule === 'V-PTH-16' && severity === 'error';
 
 /** Returns the first three steps that need nothing more. */
