@@ -54,7 +54,7 @@ function AccountLine({ account, mayChange, onRights, onReset, onEnd }: Deeds & {
       </Td>
       <Td>{groups.join(', ') || '—'}</Td>
       <Td className="w-1/3">
-        <Rights rights={rights} isAdmin={isAdmin} />
+        <Rights rights={rights} />
       </Td>
       <Td className="text-right">
         {own ? (

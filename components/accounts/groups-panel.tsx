@@ -113,8 +113,8 @@ export function GroupsPanel({ clusterId, accounts, groups, mayChange, actions, o
       >
         <p>
           {t({
-            en: 'The accounts in this group are not deleted, but they lose the permissions that the group gave them.',
-            zh: '成员账户会保留，但不再拥有来自该用户组的权限。',
+            en: 'The accounts in this group are not deleted. The group’s allowed and denied permissions stop applying to them, so they may lose or gain access.',
+            zh: '成员账户会保留。该组的授权和禁止均不再生效，成员的权限可能减少，也可能增加。',
           })}
         </p>
       </RemoveDialog>

@@ -35,14 +35,10 @@ function RightLine({ allowed, right, object }: { allowed: boolean; right: string
 }
 
 /** What an account or a group may do, folded. */
-export function Rights({ rights, isAdmin }: { rights: AccountRight[]; isAdmin?: boolean }) {
+export function Rights({ rights }: { rights: AccountRight[] }) {
   const t = useT();
   if (rights.length === 0)
-    return (
-      <span className="text-muted">
-        {isAdmin ? t({ en: 'everything', zh: '全部权限' }) : t({ en: 'none set directly', zh: '未单独授权' })}
-      </span>
-    );
+    return <span className="text-muted">{t({ en: 'none set directly', zh: '未单独授权' })}</span>;
   return (
     <details>
       <summary>
@@ -161,7 +157,7 @@ function AddRight({ clusterId, name, change, changed }: Omit<Props, 'rights'>) {
       <p className="text-[13px] text-muted">
         {t({
           en: 'If you deny a permission, the denial applies even when one of the account’s groups allows that permission.',
-          zh: '被禁止的权限始终无效，即使所属用户组允许。',
+          zh: '即使所属用户组允许，被禁止的权限仍然无效。',
         })}
       </p>
     </Form>

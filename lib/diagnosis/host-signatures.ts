@@ -27,8 +27,8 @@ export const hostSignatures: Signature[] = [
     /error while loading shared libraries: ([^\s:]+)|^(?!.*dynamic library).*version [`']((?:GLIBC|CXXABI)[^']*)' not found/,
     { en: 'A system library is missing on the host: $1.', zh: '主机缺少系统库：$1。' },
     {
-      en: 'Run `ldd server/dolphindb` on the host and install the libraries marked "not found". On an older operating system, use the ABI build of DolphinDB.',
-      zh: '在主机上执行 ldd server/dolphindb，安装显示 not found 的库；较旧的系统请使用对应的 ABI 安装包。',
+      en: 'Run `ldd server/dolphindb` on the host and install the libraries marked "not found". If a GLIBC or CXXABI version is missing, the operating system is too old for this package.',
+      zh: '请在主机上执行 ldd server/dolphindb，安装显示 not found 的库。若缺少所需的 GLIBC 或 CXXABI 版本，说明操作系统对该安装包而言过旧。',
     },
   ),
   sign(

@@ -8,7 +8,7 @@ export const storageSignatures: Signature[] = [
     /\[Raft\] incomplete \w+ file/,
     { en: 'The Raft files of this controller are damaged.', zh: '该控制节点的 Raft 文件已损坏。' },
     {
-      en: 'First make sure that another controller is the Raft leader. Then move the raft and dfsMeta directories of the damaged controller elsewhere, and start that controller. It will copy both directories from the leader.',
+      en: 'First make sure that another controller is the Raft leader. Then move the raft and dfsMeta directories of the damaged controller elsewhere, and start that controller. It gets the metadata again from the leader.',
       zh: '仅当其他控制节点已成为 leader 时：移走其 raft 与 dfsMeta 目录后重新启动，该节点会从 leader 同步。',
     },
   ),
@@ -18,8 +18,8 @@ export const storageSignatures: Signature[] = [
     /VectorUnmarshall::start Invalid data form|^The redo log for transaction \[\d+\] comes across error: Failed to unmarshall/,
     { en: 'The redo log of this data node is damaged.', zh: '该数据节点的 redo log 已损坏。' },
     {
-      en: 'Move the file head.log from the redo log directories (redoLogDir and TSDBRedoLogDir) to a safe place, then start the node again. Writes that were in progress may be lost.',
-      zh: '请移走并保留 redoLogDir 和 TSDBRedoLogDir 中的 head.log，然后重新启动；正在写入的数据可能丢失。',
+      en: 'Back up the redo log directories (redoLogDir and TSDBRedoLogDir). Move the file head.log out of both, then start the node. The node then skips the redo log, so committed writes may be lost. Check recently written data and load what is missing again.',
+      zh: '请先备份 redoLogDir 和 TSDBRedoLogDir，移走其中的 head.log 后启动节点。节点将跳过 redo log 回放，已提交的写入可能丢失。启动后请核对最近写入的数据并补齐。',
     },
   ),
   sign(
@@ -126,8 +126,8 @@ export const storageSignatures: Signature[] = [
       zh: '集群的密钥文件不匹配或已损坏。',
     },
     {
-      en: 'On every controller, delete the keys directory (<home directory>/<controller name>/keys), then restart the controllers. Afterwards, submit your scheduled jobs again.',
-      zh: '删除所有控制节点的 <home>/<别名>/keys 目录并重启，然后重新提交定时作业。',
+      en: 'On every controller, delete the keys directory (<home directory>/<controller name>/keys). Then restart the whole cluster and submit all scheduled jobs again.',
+      zh: '请删除所有控制节点的 <home>/<别名>/keys 目录并重启整个集群，然后重新提交所有定时作业。',
     },
   ),
 ];

@@ -39,8 +39,8 @@ function* shares(model: Model, node: Process): Iterable<Finding> {
     const percent = share * 100;
     yield finding[severity](rule, {
       ...locationIn(given),
-      en: `${name}=${gb} is ${strict ? 'not below' : 'above'} ${percent}% of maxMemSize=${limit}`,
-      zh: `${name}=${gb} 超过 maxMemSize=${limit} 的 ${percent}%`,
+      en: `${name} is ${gb} GB, but should be ${strict ? 'less than' : 'at most'} ${percent}% of maxMemSize (${limit} GB)`,
+      zh: `${name} 为 ${gb} GB，${strict ? '应低于' : '不应超过'} maxMemSize（${limit} GB）的 ${percent}%`,
     });
   }
   const cacheSeverity = version !== undefined && !below(version, '3.00.5') ? 'error' : 'warning';

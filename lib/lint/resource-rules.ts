@@ -114,8 +114,8 @@ const CHECKS: Check[] = [
       (numberOf(value) ?? 0) <= 0 ||
       (numberOf(value) ?? 0) >= 100,
     en: (value) =>
-      `In DolphinDB versions before 2.00.9.4, datanodeRestartInterval must be at least 100, not ${value}`,
-    zh: (value) => `2.00.9.4 之前的版本 datanodeRestartInterval 不能小于 100，当前为 ${value}`,
+      `datanodeRestartInterval is ${value}. In DolphinDB versions before 2.00.9.4, set it to 100 plus the delay in seconds`,
+    zh: (value) => `datanodeRestartInterval 当前为 ${value}。在 2.00.9.4 之前的版本中，须设为 100 加等待秒数`,
   },
 ];
 

@@ -60,8 +60,8 @@ function* shared(model: Model, name: string): Iterable<Finding> {
             zh: `${name}：${node.host} 上的 ${who.zh} 共用 ${show(path)}，同一主机上的节点必须使用不同目录`,
             ...aboutNode(node),
             remedy: {
-              en: 'Add <ALIAS> to the path. DolphinDB replaces that placeholder with each node’s name',
-              zh: '在路径中加入 <ALIAS>，DolphinDB 会将其替换为各节点的别名',
+              en: 'Give each node its own path. In a setting for several nodes, add <ALIAS>, which DolphinDB replaces with each node’s name. If a node already has data, stop it and move its files first',
+              zh: '请为各节点指定不同路径。适用于多个节点的配置行可使用 <ALIAS>，DolphinDB 会将其替换为节点别名。若节点已有数据，请先停止节点并迁移文件',
             },
           });
         }
@@ -85,7 +85,7 @@ function* fixedPaths(
     if (!second || first.given.value !== second.given.value) continue;
     yield finding.info('V-PTH-03', {
       ...locationIn(first.given),
-      en: `Several nodes use the same path for ${name}. This is safe only if they are on different hosts. To give each node its own directory, add <ALIAS> to the path; DolphinDB replaces it with the node’s name`,
+      en: `Several nodes use the same path for ${name}. This is safe only while they are on different hosts`,
       zh: `${name} 未使用 <ALIAS>（节点别名占位符），多个节点的路径相同：仅当这些节点位于不同主机时才安全`,
     });
   }
@@ -99,8 +99,8 @@ function* ofNode(model: Model, node: Process): Iterable<Finding> {
       continue;
     yield finding.warning('V-PTH-09', {
       ...locationIn(given),
-      en: `${name} is inside a data volume (${show(given.value)}). Put metadata and redo logs on a separate SSD`,
-      zh: `${name} 位于数据卷内（${show(given.value)}），元数据和 redo log 应放在独立的 SSD 上`,
+      en: `${name} is inside a data volume (${show(given.value)}). A separate SSD is recommended for metadata and redo logs. If the node already has data, stop it and move the files before you change the path`,
+      zh: `${name} 位于数据卷内（${show(given.value)}），建议将元数据和 redo log 放在独立的 SSD 上。若节点已有数据，请先停止节点并迁移文件，再修改路径`,
       alias: node.alias,
     });
   }

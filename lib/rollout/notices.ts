@@ -46,8 +46,8 @@ function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
   const long = operation === 'stop';
   return [
     ...notice(data.length > 0, 'OPERATE-AWAY', {
-      en: `Clients connected to ${namesOf(data)} will be disconnected. New partitions can be created only while the number of online data nodes is at least the replication factor (dfsReplicationFactor).`,
-      zh: `连接到 ${namesOf(data)} 的客户端会断开；在线数据节点数不少于 dfsReplicationFactor 时才能写入新分区。`,
+      en: `Clients connected to ${namesOf(data)} will be disconnected. Writes can fail while fewer data nodes are online than the replication factor (dfsReplicationFactor).`,
+      zh: `连接到 ${namesOf(data)} 的客户端会断开。在线数据节点数少于副本数（dfsReplicationFactor）时，写入可能失败。`,
     }),
     ...notice(compute.length > 0, 'OPERATE-AWAY', {
       en: `Queries running on ${namesOf(compute)} will fail.`,

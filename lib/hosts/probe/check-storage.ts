@@ -65,7 +65,7 @@ function* checkContent({ path, other, entries }: Directory): Iterable<Finding> {
       zh: 'Deck 不会覆盖不是由它放置的内容。',
     },
     remedy: {
-      en: 'Choose another directory, or empty this one.',
+      en: 'Choose another directory, or move this directory’s contents elsewhere.',
       zh: '请选择其他目录，或移走其中的内容。',
     },
   });

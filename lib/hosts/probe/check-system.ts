@@ -107,8 +107,8 @@ function* checkOpenFiles({ openFiles, user, root }: HostFacts): Iterable<Finding
       zh: '分区和连接都会占用文件句柄，节点从代理节点继承该限制。',
     },
     remedy: {
-      en: 'Raise nofile for this user in /etc/security/limits.d, then restart the nodes.',
-      zh: '请在 /etc/security/limits.d 中提高该用户的 nofile，并重新启动节点。',
+      en: 'Raise nofile for this user in /etc/security/limits.d. Then restart the host’s controller and agent, followed by its other nodes.',
+      zh: '请在 /etc/security/limits.d 中提高该用户的 nofile，然后先重启该主机的控制节点和代理节点，再重启其余节点。',
     },
     ...(root === 'yes' && user.uid !== 0 ? { fix: 'raise-nofile' } : {}),
   });

@@ -104,8 +104,8 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
     ...(old
       ? [
           finding.error('SETUP-HA-VERSION', {
-            en: `DolphinDB ${version} does not support switching to high availability. Upgrade the cluster to 2.00.12.8, 2.00.13.5, 3.00.1.4 or later first`,
-            zh: `${version} 版本不支持此变更，需 2.00.12.8、2.00.13.5、3.00.1.4 或更高版本，请先升级集群`,
+            en: `DolphinDB ${version} does not support switching to high availability. First upgrade to version 2.00.13.5 or later (for 2.x), or 3.00.1.4 or later (for 3.x). Patches of 2.00.12 from 2.00.12.8 also work`,
+            zh: `${version} 版本不支持此变更。请先升级到 2.00.13.5 及以上（2.x）或 3.00.1.4 及以上（3.x）；2.00.12.8 起的 2.00.12 补丁版本也可以`,
             seen: version,
           }),
         ]
@@ -113,8 +113,8 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
     ...(version === undefined
       ? [
           finding.warning('SETUP-HA-VERSION', {
-            en: 'I confirm that the servers run version 2.00.12.8, 2.00.13.5, 3.00.1.4 or later.',
-            zh: '服务器版本为 2.00.12.8、2.00.13.5、3.00.1.4 或更高版本。',
+            en: 'I confirm that the servers run version 2.00.13.5 or later (for 2.x), 3.00.1.4 or later (for 3.x), or a patch of 2.00.12 from 2.00.12.8.',
+            zh: '我确认服务器版本为 2.00.13.5 及以上（2.x）、3.00.1.4 及以上（3.x），或 2.00.12.8 起的 2.00.12 补丁版本。',
             accept: 'answer',
           }),
         ]
@@ -137,7 +137,7 @@ function goingBack({ written }: NonNullable<HaFacts['back']>): Finding[] {
     return [
       finding.warning('SETUP-HA-WRITTEN', {
         en: 'I confirm that no data has been written since high availability was enabled. Any data written since then will be lost or unreadable once the cluster returns to a single controller.',
-        zh: '启用高可用后没有写入过数据（原控制节点无法识别这些数据）。',
+        zh: '我确认启用高可用后没有写入过数据。恢复为单控制节点后，此期间写入的数据将丢失或无法读取。',
         accept: 'answer',
       }),
     ];

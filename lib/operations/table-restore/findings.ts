@@ -139,8 +139,8 @@ function settingsFinding({ input, facts }: RestoreCase): Finding | undefined {
       zh: '无法恢复用户和权限。恢复点中须包含这些内容，且集群版本须为 DolphinDB 2.00.12.2、3.00.0.2 或更高。',
     });
   return finding.info('RESTORE-SETTINGS', {
-    en: 'Deck adds users who are in the backup but not in the cluster, with their backed-up permissions and passwords. This includes users who were deleted after the backup. Existing users stay unchanged.',
-    zh: 'Deck 将添加缺少的用户及其权限，密码为备份时的密码，其中包括备份后已删除的用户。已有用户保持不变。',
+    en: 'Deck adds users who are in the backup but not in the cluster, with their backed-up permissions and passwords. This includes users who were deleted after the backup. Missing function views are added too. Existing users stay unchanged.',
+    zh: 'Deck 将添加缺少的用户及其权限，密码为备份时的密码，其中包括备份后已删除的用户。缺少的函数视图也会一并添加。已有用户保持不变。',
   });
 }
 

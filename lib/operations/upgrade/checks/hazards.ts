@@ -49,8 +49,8 @@ const HAZARDS: Hazard[] = [
     when: (from, to) => within(from, '2.00.16', '2.00.18') && within(to, '3.00.3', '3.00.4.3'),
     severity: 'warning',
     message: {
-      en: 'A known DolphinDB bug affects upgrades from 2.00.16 or 2.00.17 to a version before 3.00.4.3',
-      zh: '从 2.00.16、2.00.17 升级到 3.00.4.3 之前的版本存在已知故障',
+      en: 'A known DolphinDB bug affects upgrades from 2.00.16 or 2.00.17 to any version from 3.00.3 to 3.00.4.2',
+      zh: '从 2.00.16 或 2.00.17 升级到 3.00.3 至 3.00.4.2 存在已知故障',
     },
     remedy: { en: 'Choose 3.00.4.3 or later.', zh: '请选择 3.00.4.3 或更高版本。' },
   },

@@ -97,12 +97,12 @@ function plugins({ to, installations }: UpgradeFacts): Finding[] {
       en: `These plugins are not in the new package and will not be upgraded: ${left.join(', ')}`,
       zh: `新安装包不包含插件 ${left.join('、')}：将保持原样`,
       why: {
-        en: 'A plugin built for a different version may fail to load, and functions that use the plugin may then fail.',
-        zh: '版本不一致的插件可能无法加载，依赖它的函数将报错。',
+        en: 'DolphinDB can reject a plugin that was built for another release. A node may fail to start if a scheduled job or function view uses such a plugin.',
+        zh: 'DolphinDB 可能拒绝加载版本不匹配的插件。若定时作业或函数视图用到此类插件，节点可能无法启动。',
       },
       remedy: {
-        en: 'Get builds of these plugins for the new version, and install them after the upgrade.',
-        zh: '请准备新版本对应的插件，升级后替换。',
+        en: 'Get builds of these plugins for the new version before you upgrade, and install them afterwards. If a node does not start without them, install them and then continue the upgrade.',
+        zh: '请在升级前准备好新版本对应的插件，升级后替换。若节点因缺少插件而无法启动，请先替换插件，再继续升级。',
       },
     }),
     ask(

@@ -71,13 +71,20 @@ function level({ from, to }: UpgradeFacts): Finding[] {
         }
       : found <= 4
         ? { en: 'you can roll back using the backup', zh: '可通过备份回退' }
-        : { en: 'you can always roll back', zh: '可无条件回退' };
+        : {
+            en: 'the old version can still read everything that the new version writes',
+            zh: '旧版本可以读取新版本写入的全部内容',
+          };
   const severity = found <= 2 ? 'warning' : 'info';
   return [
     finding[severity]('V-UPG-02', {
       en: `DolphinDB rates this upgrade as compatibility level ${found}, which means that ${back.en}`,
       zh: `兼容性等级 ${found}：${back.zh}`,
       seen,
+      why: {
+        en: 'A rollback that restores the metadata from the backup loses the data written since the upgrade.',
+        zh: '回退时若从备份恢复元数据，升级后写入的数据将丢失。',
+      },
     }),
   ];
 }

@@ -69,7 +69,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
       zh: '滚动升级期间两个版本的节点会同时工作，仅兼容性等级 4 和 5 允许这样做',
       seen,
       why: {
-        en: 'If the release notes give a compatibility level below 4, upgraded nodes may write data that the other nodes cannot read. The cluster may then lose its metadata.',
+        en: 'If the release notes give a compatibility level below 4, upgraded nodes may write data that the other nodes cannot read. This can damage the cluster’s metadata.',
         zh: '等级较低时，新版本节点写入的内容旧版本可能无法读取，可能导致集群元数据损坏。',
       },
     }),
@@ -99,8 +99,8 @@ function factor({ hosts, replicationFactor }: RollingFacts): Finding[] {
   if (replicationFactor === undefined || all === 0 || all - most >= replicationFactor) return [];
   return [
     finding.warning('V-REP-06', {
-      en: `New partitions need ${counted(replicationFactor, 'replica')}, but stopping a host leaves only ${counted(all - most, 'data node')}. Writes that create a partition will fail while that host is down`,
-      zh: `新分区需要 ${replicationFactor} 个副本，而一台主机停止期间仅剩 ${all - most} 个数据节点：需要新建分区的写入会失败`,
+      en: `Writes can fail while a host is being upgraded. They need ${counted(replicationFactor, 'replica')}, but only ${counted(all - most, 'data node')} will be running`,
+      zh: `升级某台主机期间写入可能失败：写入需要 ${replicationFactor} 个副本，而届时仅剩 ${all - most} 个数据节点`,
     }),
   ];
 }
