@@ -386,7 +386,7 @@ test('from the first visit to 1.21 million rows on three hosts, and again withou
     await expect(directory).toHaveValue(`${dir}-2`);
     await directory.fill(dir);
     await page.getByRole('button', { name: 'Save' }).click();
-    await expect(page.getByText(`${dir} belongs to the cluster market-data`)).toBeVisible();
+    await expect(page.getByText(`The cluster market-data already uses ${dir}`)).toBeVisible();
     await expect(page.getByRole('button', { name: 'Distribute and unpack now' })).toBeDisabled();
     await page.goto(`/clusters/new/${id}/configuration`);
     const port = page.getByLabel('Port · controller1');
@@ -395,7 +395,7 @@ test('from the first visit to 1.21 million rows on three hosts, and again withou
       page.getByText(/^market-data uses ports 8800, 8801, 8802, 8803 on these hosts/),
     ).toBeVisible();
     await port.fill('8800');
-    await expect(page.getByText(`${hosts[0]}:8800 belongs to the cluster market-data`)).toBeVisible();
+    await expect(page.getByText(`The cluster market-data already uses ${hosts[0]}:8800`)).toBeVisible();
     await page.getByRole('button', { name: 'Fix it' }).click();
     await expect(port).toHaveValue('8810');
   });

@@ -178,7 +178,7 @@ test('a death is shown with its evidence, a new leader with a notice, and a lost
       await page.evaluate(() => Object.assign(window, { unbroken: true }));
       await killNode(hostOf(first), 'controller');
       const notice = page.getByText(
-        new RegExp(`The leader controller is now controller\\d \\(was ${first}\\), elected \\d\\d:`),
+        new RegExp(`controller\\d has replaced ${first} as the leader controller \\(elected at \\d\\d:`),
       );
       await expect(notice).toBeVisible();
       const now = await leaderShown(page);

@@ -48,7 +48,7 @@ export const diskFull = {
   code: 'DECK-DISK-FULL',
   text: {
     en: 'Deck’s own disk is full. Until you free up space, you cannot make changes and running operations are paused.',
-    zh: 'Deck 自身的磁盘空间已满：无法进行任何更改，任务处于等待状态。',
+    zh: 'Deck 自身的磁盘空间已满。释放空间之前无法进行任何更改，正在执行的任务也会暂停。',
   },
   remedy: {
     en: 'Free up space on the disk that holds Deck’s data directory. Deck then continues automatically.',

@@ -63,7 +63,7 @@ function invalidInput(error: ZodError): AppError {
     error.issues.map((i) => [i.path.join('.'), { en: i.message, zh: i.message }]),
   );
   return new AppError('INVALID', {
-    en: 'Some entries are not valid.',
+    en: 'Some of the values you entered are not valid.',
     zh: '部分输入无效。',
     fields,
     seen: error.issues.map((i) => `${i.path.join('.')}: ${i.message}`).join('\n'),

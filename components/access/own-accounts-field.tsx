@@ -18,7 +18,7 @@ export function OwnAccountsField({ on, disabled, onChange }: Props) {
   };
   const shared = {
     en: 'Every Deck user with the Operator role runs scripts with the cluster’s DolphinDB administrator account.',
-    zh: '所有操作员都以集群管理员的身份执行脚本。',
+    zh: '所有具有操作员角色的 Deck 用户，都使用该集群的 DolphinDB 管理员账户执行脚本。',
   };
   return (
     <SelectField

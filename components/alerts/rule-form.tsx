@@ -51,7 +51,7 @@ export function RuleForm({ rule, save, done }: { rule: Rule; save: SaveRule; don
         onChange={(forS) => set({ forS })}
         help={t({
           en: 'The problem must last this long without a break before Deck raises the alert.',
-          zh: '必须不间断地持续该时长。',
+          zh: '问题连续存在达到该时长后，Deck 才会产生告警。',
         })}
       />
       <Wait
@@ -60,7 +60,7 @@ export function RuleForm({ rule, save, done }: { rule: Rule; save: SaveRule; don
         onChange={(clearS) => set({ clearS })}
         help={t({
           en: 'The problem must stay resolved for this long before Deck clears the alert.',
-          zh: '必须不间断地恢复该时长。',
+          zh: '恢复正常并保持该时长后，Deck 才会解除告警。',
         })}
       />
     </ActionForm>

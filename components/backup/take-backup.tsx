@@ -15,8 +15,8 @@ const modes: { mode: Mode; text: Text; help: Text }[] = [
     mode: 'running',
     text: { en: 'While the cluster runs', zh: '集群运行时备份' },
     help: {
-      en: 'The cluster stays available, but each node’s files are copied at a slightly different time. If a file changes while it is being copied, Deck copies it again, unless data was only appended. The backup fails if the file keeps changing.',
-      zh: '复制期间仅在末尾追加的文件照常保留；有其他变化则重新复制，始终变化则中止。每个节点自身一致，但各节点不是同一时刻。',
+      en: 'The cluster stays available, but each node’s files are copied at a slightly different time. Appending to a file does not disturb the copy. After any other change, Deck copies the file again. The backup fails if the file keeps changing.',
+      zh: '备份期间集群保持可用，但各节点文件的复制时刻略有不同。文件在复制期间发生变化时，Deck 会重新复制（仅在末尾追加数据的除外）；若文件持续变化，备份将失败。',
     },
   },
   {
@@ -24,7 +24,7 @@ const modes: { mode: Mode; text: Text; help: Text }[] = [
     text: { en: 'Stop the cluster, back up, start it again', zh: '停止集群，备份后重新启动' },
     help: {
       en: 'The backup captures all nodes at the same point in time. The cluster is unavailable during the backup.',
-      zh: '各部分相互一致。备份期间集群不可用。',
+      zh: '所有节点的备份对应同一时刻。备份期间集群不可用。',
     },
   },
   {
@@ -32,7 +32,7 @@ const modes: { mode: Mode; text: Text; help: Text }[] = [
     text: { en: 'The cluster is already stopped', zh: '集群已停止' },
     help: {
       en: 'The backup captures all nodes at the same point in time. The backup fails if a node is running. The cluster stays stopped afterwards.',
-      zh: '各部分相互一致。有节点运行时拒绝执行；不会启动任何节点。',
+      zh: '所有节点的备份对应同一时刻。若有节点正在运行，备份将失败。备份后集群仍保持停止。',
     },
   },
 ];

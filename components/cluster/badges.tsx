@@ -11,7 +11,7 @@ const quorumWords: Record<QuorumState, { tone: Tone; text: Text }> = {
   weakened: { tone: 'attention', text: { en: 'degraded', zh: '有节点离线' } },
   edge: {
     tone: 'attention',
-    text: { en: 'at risk: no controller to spare', zh: '有风险：再失去一个即不可用' },
+    text: { en: 'at risk: no controller to spare', zh: '有风险：再停一个控制节点即不可用' },
   },
   lost: { tone: 'failed', text: { en: 'lost', zh: '已丧失' } },
 };

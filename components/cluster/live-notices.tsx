@@ -77,7 +77,7 @@ export function LiveNotices({ clusterId }: { clusterId: string }) {
       {change ? (
         <Notice action={<CloseButton onClose={dismiss} label={{ en: 'Dismiss', zh: '关闭' }} />}>
           {t({
-            en: `The leader controller is now ${change.now} (was ${change.before}), elected ${when}.`,
+            en: `${change.now} has replaced ${change.before} as the leader controller (elected at ${when}).`,
             zh: `leader 已切换为 ${change.now}（原为 ${change.before}），当选时间 ${when}。`,
           })}
         </Notice>

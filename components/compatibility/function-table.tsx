@@ -15,18 +15,18 @@ function confirmation({ listed, columns, unread }: FunctionResult): Text {
     ? { en: 'Name and argument count', zh: '函数名、参数个数' }
     : {
         en: 'Deck checked the name but not the argument count, because DolphinDB’s defs() does not list this function',
-        zh: '仅函数名（defs() 未列出）',
+        zh: 'DolphinDB 的 defs() 未列出该函数，因此只核对了函数名，未核对参数个数',
       };
   if (columns) return { en: `${found.en}, result columns`, zh: `${found.zh}、返回列` };
   if (unread === 'NO-SAMPLE')
     return {
       en: `${found.en}. Deck could not check which columns this function returns, because the function has no data to return yet.`,
-      zh: `${found.zh}。集群中暂无可供其返回的内容。`,
+      zh: `${found.zh}。该函数暂无数据可返回，因此未能核对返回列。`,
     };
   if (unread)
     return {
       en: `${found.en}. Deck could not check which columns this function returns, because DolphinDB rejected the call (${unread}).`,
-      zh: `${found.zh}。服务器拒绝了读取调用（${unread}）。`,
+      zh: `${found.zh}。DolphinDB 拒绝了调用（${unread}），因此未能核对返回列。`,
     };
   return found;
 }

@@ -52,7 +52,7 @@ export function ConflictPanel({ conflict }: { conflict: Conflict }) {
       {merged !== undefined ? (
         <details className="rounded border border-line" open>
           <summary className="px-3 py-1">
-            {t({ en: 'Merged result, compared with their version', zh: '合并结果：与对方版本的差异' })}
+            {t({ en: 'How the merged result differs from their version', zh: '合并结果：与对方版本的差异' })}
           </summary>
           <DiffView lines={diffLines(theirs, merged)} label={t({ en: 'Merged', zh: '合并结果' })} />
         </details>

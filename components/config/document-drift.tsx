@@ -40,7 +40,7 @@ export function DocumentDrift({ documentKey: key, items, onReport }: Props) {
               busy={checking.busy}
               title={t({
                 en: "Replace Deck's copy with the cluster's config file. The cluster does not change.",
-                zh: '以集群现有内容作为保存的配置，不写入任何文件。',
+                zh: '用集群当前的配置文件替换 Deck 保存的配置，集群不受影响。',
               })}
               onClick={() => checking.run({ clusterId, keys: [key] })}
             >
@@ -74,7 +74,7 @@ function RestoreButton({ documentKey: key }: { documentKey: string }) {
         title={t({ en: `Restore ${key}`, zh: `还原 ${key}` })}
         hint={t({
           en: "Overwrite the cluster's config file with Deck's copy.",
-          zh: '将保存的配置写回集群。',
+          zh: '用 Deck 保存的配置覆盖集群的配置文件。',
         })}
       >
         {t({ en: 'Restore', zh: '还原' })}

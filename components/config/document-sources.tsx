@@ -30,7 +30,7 @@ export function DocumentSources({ documents }: { documents: CurrentDocument[] })
       {mayEdit ? null : (
         <Notice>
           {t({
-            en: 'Your role can view the configuration. Changing it needs the operator role.',
+            en: 'You can view the configuration, but you need the operator role to change it.',
             zh: '您的角色可以查看配置；修改需要操作员角色。',
           })}
           {hidden

@@ -36,7 +36,7 @@ export function OnlineButton({ of, ...rest }: Omit<Props, 'onClose'> & { of: str
     <>
       <IconButton
         icon={Zap}
-        label={t({ en: `Set ${of} now without restart`, zh: `不重启立即设置 ${of}` })}
+        label={t({ en: `Set ${of} now, without a restart`, zh: `不重启立即设置 ${of}` })}
         title={t({ en: 'Set now without restart', zh: '不重启立即设置' })}
         onClick={() => setOpen(true)}
       />

@@ -90,7 +90,7 @@ function ReviewDialog({ row, offered, rows, accept, onClose }: ReviewProps) {
           <p>
             {t({
               en: 'Check that enableHTTPS is set, then restart the node. You can also let Deck connect without HTTPS, but Deck then sends the cluster’s password unencrypted.',
-              zh: '请检查 enableHTTPS 配置并重启该节点。若选择允许，集群密码将以明文在网络中传输。',
+              zh: '请确认已设置 enableHTTPS，然后重启该节点。也可以选择“允许明文登录”，但 Deck 将不经 HTTPS、以明文发送集群密码。',
             })}
           </p>
         ) : (

@@ -19,8 +19,8 @@ export function Figure({ shown, meanwhile = '—' }: { shown: Shown; meanwhile?:
 }
 
 const withoutSizes: Text = {
-  en: 'The sizes shown exclude replicas on the following nodes, which did not report their data',
-  zh: '占用空间不含以下节点上的副本',
+  en: 'These nodes did not report their data, so the sizes shown exclude their replicas',
+  zh: '以下节点未返回数据信息，所示占用空间不含这些节点上的副本',
 };
 
 /** Nodes that did not report their data. */

@@ -49,7 +49,7 @@ export function BetweenPanel({ hosts, check }: Props) {
         <p className="w-full text-[13px] text-muted">
           {t({
             en: 'This check tests whether the hosts can reach each other on the ports you enter. Deck briefly opens each unused port, and the other hosts try to connect to it. The ports close again automatically.',
-            zh: '检查期间会在空闲端口上临时监听，由其他主机尝试连接；监听会自动结束。',
+            zh: '检查各主机之间能否通过所填端口互相访问。Deck 会临时监听其中的空闲端口，由其他主机尝试连接，之后自动关闭监听。',
           })}
         </p>
       </Form>

@@ -62,7 +62,7 @@ export function Findings({ data, onAgain }: Props) {
         <Notice
           kind="warning"
           title={t({
-            en: 'Nodes have not loaded their host’s licence file',
+            en: 'Some nodes have not loaded the licence file on their host',
             zh: '节点尚未加载所在主机的授权许可文件',
           })}
         >
@@ -70,7 +70,7 @@ export function Findings({ data, onAgain }: Props) {
           <p>
             {t({
               en: 'The licence file on the host differs from the licence that these nodes are using. Click “Replace”, then choose which of the two licences the cluster should use.',
-              zh: '请用该文件执行“更换”让节点加载，或用节点正在使用的授权许可更换该文件。',
+              zh: '主机上的授权许可文件与这些节点正在使用的授权许可不一致。请点击“更换”，选择集群应使用其中哪一个。',
             })}
           </p>
         </Notice>

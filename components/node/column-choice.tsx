@@ -41,7 +41,7 @@ export default function ColumnChoice({ offered, lacking, hidden, onChange }: Col
       </fieldset>
       {lacking.length > 0 ? (
         <p className="mt-2 border-line border-t pt-2 text-[13px] text-muted">
-          {t({ en: 'This server version does not report: ', zh: '当前服务器版本不提供：' })}
+          {t({ en: 'This DolphinDB version does not report: ', zh: '当前服务器版本不提供：' })}
           {lacking.map(({ head }) => t(head)).join(', ')}
         </p>
       ) : null}

@@ -36,7 +36,7 @@ function notesOf({ file, active, differs, process, other }: ServiceState): Text[
     ...(installed && process?.outside
       ? [
           {
-            en: `process ${process.pid} was started without systemd, so systemd will manage it only after its next restart`,
+            en: `process ${process.pid} was started outside systemd, so systemd will not manage it until the process restarts`,
             zh: `进程 ${process.pid} 并非由 systemd 启动，下次重启后由其接管`,
           },
         ]

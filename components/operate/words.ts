@@ -22,8 +22,8 @@ export const operationLeads: Record<Operation, Text> = {
     zh: '同时进行：先安全关闭，再重新启动。',
   },
   'rolling-restart': {
-    en: 'Deck restarts one node at a time. Before each restart, Deck waits for three conditions: a majority of the controllers would still be running without the node, no data chunk is being recovered, and the node’s data has another up-to-date replica.',
-    zh: '逐个进行。每个节点重启之前，Deck 会等待控制节点保持多数、没有 chunk 正在恢复且其数据另有最新的在线副本。',
+    en: 'Deck restarts one node at a time. Before it stops a node, Deck waits until no data chunk is being recovered and the node’s data has an up-to-date replica on another running node. It also waits until a majority of the controllers would still be running without that node.',
+    zh: '逐个重启节点。重启每个节点之前，Deck 会等待三个条件满足：该节点停止后仍有过半数控制节点在运行；没有 chunk 正在恢复；该节点的数据另有最新的在线副本。',
   },
 };
 

@@ -16,7 +16,7 @@ const files = {
     title: { en: 'Upload a zip', zh: '上传安装包' },
     about: {
       en: 'Choose a DolphinDB zip file or drop it here. Deck validates the file. When you deploy or upgrade, Deck copies it to the hosts, so they need no internet access.',
-      zh: 'Deck 会先检查文件内容，再分发到各主机。适用于无外网环境。也可将文件拖放到此处。',
+      zh: '请选择 DolphinDB 的 zip 安装包，或将其拖放到此处，Deck 会校验文件。部署或升级时由 Deck 分发到各主机，主机无需访问外网。',
     },
   },
   image: {

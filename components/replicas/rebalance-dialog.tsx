@@ -85,7 +85,7 @@ export default function RebalanceDialog({ clusterId, onClose }: { clusterId: str
         <SelectField
           label={t({ en: 'Replicas per batch', zh: '每批副本数' })}
           help={t({
-            en: 'Deck moves replicas in batches, and you can pause after any batch. Deck uses at most 50 batches, so it increases the batch size if necessary.',
+            en: 'Deck moves replicas in batches, and you can pause after any batch. If the move would take more than 50 batches, Deck increases the batch size.',
             zh: '每批结束后都可以暂停任务。批数超过 50 时，Deck 会自动增大每批的数量。',
           })}
           value={batchSize}

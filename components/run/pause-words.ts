@@ -10,10 +10,13 @@ const byHost = {
   },
   cancel: { en: 'Cancel before the next host', zh: '在下一台主机前取消' },
   cancelling: { en: 'Cancelling before the next host', zh: '将在下一台主机前取消' },
-  finishes: { en: 'Deck first finishes its work on the current host.', zh: '会先完成当前主机。' },
+  finishes: {
+    en: 'Deck first finishes its work on the current host.',
+    zh: 'Deck 会先完成当前主机上的操作。',
+  },
   safer: {
     en: 'Cancelling now leaves the work on the current host unfinished. It is safer to let Deck finish that work first:',
-    zh: '正在处理的主机会停留在当前状态。更稳妥的做法是先让它完成：',
+    zh: '立即取消会使当前主机上的操作中途停止。更稳妥的做法是先让 Deck 完成该主机上的操作：',
   },
 } satisfies Record<string, Text>;
 

@@ -31,7 +31,7 @@ export function ConfigurationPanel({ value, mayEdit, save }: Props) {
           label={t({ en: 'Compare every (min)', zh: '配置比对间隔（分钟）' })}
           help={t({
             en: 'How often Deck checks for configuration changes made outside Deck (drift). Deck compares its saved configuration with the configuration stored by the controllers and with the files on the hosts.',
-            zh: '将已保存的配置与 Raft 组及各主机上的文件进行比对的间隔。',
+            zh: '每隔多久检查一次配置是否在 Deck 之外被修改。Deck 会将自己保存的配置与控制节点保存的配置及各主机上的文件进行比对。',
           })}
           value={minutes}
           onChange={(event) => setMinutes(event.target.value)}

@@ -123,7 +123,7 @@ function SudoFields({ draft, set }: PartProps) {
           autoComplete="off"
           help={t({
             en: 'Fill this in if DolphinDB runs as a different Linux user from the SSH login user. Deck then runs commands as the user you enter here.',
-            zh: '仅在与登录用户不同时填写，Deck 将以该用户身份操作。',
+            zh: '仅当运行 DolphinDB 的 Linux 用户与 SSH 登录用户不同时填写，Deck 将以此处填写的用户身份执行命令。',
           })}
         />
       ) : null}

@@ -44,7 +44,7 @@ export function BroughtBack({ revision, nodeChange, left }: Props) {
         <p className="px-4 pb-4">
           {t({
             en: `This change restores only the list of nodes. The settings under “Not reverted” stay as they are. To restore them too, revert to revision ${revision} again after this change has finished.`,
-            zh: `“不恢复”下的条目保持现状。节点恢复后，可再次恢复修订 ${revision} 以恢复这些条目。`,
+            zh: `本次变更只恢复节点列表，“不恢复”下的配置项保持不变。如需一并恢复，请在本次变更完成后再次恢复修订 ${revision}。`,
           })}
         </p>
       ) : null}

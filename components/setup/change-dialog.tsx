@@ -77,7 +77,7 @@ export default function ChangeDialog(props: Props) {
             <CheckboxField checked={rehearse === true} onChange={setRehearse}>
               {t({
                 en: 'Rehearsal only: enable high availability, check that it works, then return to a single controller',
-                zh: '仅演练：完整执行并核对，结束后恢复由原控制节点管理',
+                zh: '仅演练：启用高可用并验证，然后回退到单控制节点',
               })}
             </CheckboxField>
           ) : null}
@@ -130,7 +130,7 @@ export default function ChangeDialog(props: Props) {
               })}
               help={t({
                 en: 'Deck needs this password to sign in to the new nodes. For safety, Deck does not send the saved password to a new address until an administrator approves that address. Type the password, or ask an administrator to apply this change.',
-                zh: '该密码将发送到管理员尚未确认的地址。由管理员执行变更则无需输入。',
+                zh: 'Deck 需要此密码登录新节点。为安全起见，新地址经管理员确认之前，Deck 不会向其发送已保存的密码。请输入密码，或请管理员执行此变更。',
               })}
               type="password"
               required

@@ -28,7 +28,7 @@ function ofControllers({ spec, claims }: SetupView): Migration {
       title: { en: 'Enable high availability', zh: '启用高可用' },
       about: {
         en: `Several controllers share the cluster’s metadata, so the cluster keeps working if one controller fails. One of the controllers stays on ${except[0]}.`,
-        zh: `多个控制节点共同维护元数据，单个控制节点故障时集群仍可用。${except[0]} 上保留一个。`,
+        zh: `多个控制节点共同维护元数据，单个控制节点故障时集群仍可用。其中一个控制节点仍位于 ${except[0]}。`,
       },
       counts: [2, 4],
       except,
@@ -81,7 +81,7 @@ export function migrationsOf(view: SetupView): Migration[] {
       title: { en: 'Replace a lost server', zh: '替换已失效的服务器' },
       about: {
         en: 'Deck recreates the lost server’s nodes on a new host and gives them new names. Their replicas are restored from the other data nodes. Settings that refer to the old node names are not copied.',
-        zh: '在新主机上以新别名重建其节点，并从其他数据节点补齐副本。针对原别名的单独配置不会沿用。',
+        zh: 'Deck 在新主机上以新别名重建故障服务器的节点，并从其他数据节点补齐副本。针对原别名的单独配置不会沿用。',
       },
       nodeChange: ([to], from) => rebuilt(spec, from, to),
     },
@@ -93,7 +93,7 @@ export const moveOf = ({ spec }: SetupView, pending: NodeChange, aliases: string
   title: { en: 'Move nodes to other hosts', zh: '将节点迁移到其他主机' },
   about: {
     en: 'Deck distributes the nodes and their data over the chosen hosts. Each node keeps its alias. A node also keeps its port if that port is free on the new host.',
-    zh: '节点连同数据依次迁移到所选主机，名称不变，端口未被占用时也不变。',
+    zh: 'Deck 将节点连同数据分散迁移到所选主机。节点别名不变；若原端口在新主机上未被占用，端口也不变。',
   },
   except: [],
   nodeChange: (hosts) => withMoves(spec, pending, { aliases, hosts }),

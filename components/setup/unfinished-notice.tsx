@@ -25,7 +25,7 @@ export function UnfinishedNotice({ clusterId, half, mayEdit, onAgain }: Props) {
       }
     : {
         en: 'If the cluster is down, you can start it before you resume or revert the change.',
-        zh: '若集群已停止，可先启动。',
+        zh: '若集群已停止，可先启动集群，再继续执行或撤回该变更。',
       };
   if (half.nodeChange.ha) return <HalfControllers clusterId={clusterId} half={half} mayEdit={mayEdit} />;
   const added = namesOf(half.nodeChange.add);

@@ -96,7 +96,7 @@ export function MappingPanel(props: Props) {
       <div className="flex flex-col gap-3 p-4">
         <p className="text-muted">
           {t({
-            en: 'Only members of these groups can sign in. A user who is in several groups gets the highest role that any of those groups has.',
+            en: 'Only members of these groups can sign in. A user who is in several groups gets the highest of those groups’ roles.',
             zh: '只有以下用户组的成员可以登录。属于多个组的用户获得其中最高的角色。',
           })}
         </p>

@@ -74,7 +74,7 @@ export function FindPoints({ clusterId, destinations: { nodes, directory: usual 
           <p className="text-muted">
             {t({
               en: 'Search for restore points that are missing from the list, for example after you reinstall Deck. The restore points that you find are kept until you delete them.',
-              zh: '适用于重新安装 Deck 或重新接管集群之后。找到的恢复点会一直保留，直到手动删除。',
+              zh: '查找列表中缺少的恢复点，例如在重新安装 Deck 或重新接管集群之后。找到的恢复点会一直保留，直到手动删除。',
             })}
           </p>
           <SelectField

@@ -184,7 +184,7 @@ export function PoliciesPanel({ clusterId, policies, choices, mayOperate, save, 
       >
         {t({
           en: 'Deck will stop running this policy’s scheduled backups and test restores. Its existing restore points remain available until you delete them.',
-          zh: '其定时备份和演练将停止。已有的恢复点会保留，直到手动删除。',
+          zh: '该策略的定时备份和演练将停止。已有的恢复点会保留，直到手动删除。',
         })}
       </RemoveDialog>
     </Panel>

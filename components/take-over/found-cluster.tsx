@@ -27,8 +27,8 @@ const leaving = {
   zh: '不会重启任何节点，Deck 仅在各主机的安装目录中写入自身的记录文件 .deck.json。',
 };
 const remaking = {
-  en: 'First, Deck prepares the new containers while the cluster keeps running. Then the cluster is down while Deck copies its files.',
-  zh: '复制文件期间集群不可用；在此之前的准备工作不影响运行。',
+  en: 'Deck first prepares the new containers while the cluster keeps running. It then stops the cluster to copy the cluster’s files.',
+  zh: 'Deck 先准备新容器，此时集群照常运行；随后复制集群的文件，复制期间集群不可用。',
 };
 const isRemade = ({ findings }: TakeOverReview) => findings.some(({ rule }) => rule === 'TAKE-REMADE');
 

@@ -22,7 +22,7 @@ const ways: Way[] = [
     id: 'rolling',
     about: {
       en: 'Deck upgrades one host at a time, ending with the host of the leader controller. The cluster stays available to clients that reconnect. You need at least three controllers, and each host’s data must have replicas on other hosts. The old and new versions must be able to run together (DolphinDB compatibility level 4 or 5). This method takes longer than upgrading all hosts at once. You can pause between hosts.',
-      zh: '同上，但逐台主机升级，leader 所在主机最后，其余主机继续工作，支持重连的客户端可继续访问集群。要求至少三个控制节点、数据在其他主机上有副本，且版本兼容性等级为 4 或 5。可在主机之间暂停；总时间较长。',
+      zh: '逐台主机升级，leader 所在主机最后升级，支持重连的客户端可继续访问集群。要求至少三个控制节点、每台主机的数据在其他主机上有副本，且新旧版本可同时运行（兼容性等级为 4 或 5）。总耗时比所有主机同时升级更长，可在主机之间暂停。',
     },
   },
   {
@@ -36,7 +36,7 @@ const ways: Way[] = [
     id: 'script-online',
     about: {
       en: 'DolphinDB’s upgrade.sh script downloads the package on every host while the cluster is stopped. Each host needs wget and internet access. Before it stops any node, Deck checks that the package can be downloaded.',
-      zh: '同上，但由各主机在停机期间自行从官网下载。每台主机需要 wget 并能访问外网；Deck 会在停机前确认该版本可下载。',
+      zh: '集群停机期间，由官方 upgrade.sh 脚本在每台主机上下载安装包。每台主机需要 wget 并能访问外网；Deck 会在停机前确认安装包可下载。',
     },
   },
 ];

@@ -11,7 +11,7 @@ const metadataKept = {
 };
 const metadataPutBack = {
   en: 'Deck restores the binaries, metadata and configuration from this upgrade’s backup. The current files are moved aside on the hosts, not deleted. You lose any changes made to users, permissions, function views and scheduled jobs since the backup. Deck does not check for such changes.',
-  zh: '程序、元数据和配置将从本次升级的备份恢复。现有文件会移到主机上的其他目录，不会删除。元数据还包含用户、权限、函数视图和定时作业：此后对它们的修改也会被撤销，Deck 不检查此类修改。',
+  zh: '程序、元数据和配置将从本次升级的备份恢复。现有文件会移到主机上的其他目录，不会删除。备份之后对用户、权限、函数视图和定时作业所做的修改都将丢失，Deck 不会检查是否存在此类修改。',
 };
 
 interface Props {
@@ -46,8 +46,8 @@ export function RollbackDialog({ which, upgrade, onClose }: Props) {
               />
               <span>
                 {t({
-                  en: 'Keep the current metadata, so that data written during the upgrade is not lost. The old version is guaranteed to read this metadata only if DolphinDB’s release notes list compatibility level 5. If the nodes fail to start, clear this box and roll back again.',
-                  zh: '保留当前元数据：升级期间写入的数据不会丢失。要求旧版本能够读取这些元数据，仅兼容性等级 5 有此保证；若无法读取，节点将不能启动，此时可使用备份中的元数据重新回退。',
+                  en: 'Keep the current metadata, so that data written during the upgrade is not lost. The old version may be unable to read this metadata unless DolphinDB’s release notes list compatibility level 5. If the nodes fail to start, clear this box and roll back again.',
+                  zh: '保留当前元数据，使升级期间写入的数据不会丢失。只有 DolphinDB 发布说明中的兼容性等级为 5 时，才能保证旧版本可以读取这些元数据。若节点无法启动，请取消勾选此项后再次回退。',
                 })}
               </span>
             </label>

@@ -50,7 +50,7 @@ export function StartUpgrade({ view, mayOperate }: Props) {
           <EmptyState title={t({ en: 'No newer package', zh: '没有更新的安装包' })}>
             {t({
               en: `This cluster runs ${view.current}. To upgrade, add a newer package of the same build (standard, ABI or JIT). You can upload the package or have the hosts download it.`,
-              zh: `该集群版本为 ${view.current}。请上传同一变体的更新安装包，或添加由主机下载的版本。`,
+              zh: `该集群版本为 ${view.current}。如需升级，请添加版本更高且类型相同（标准版、ABI 或 JIT）的安装包，可以上传，也可以由主机下载。`,
             })}
           </EmptyState>
         ) : (

@@ -29,7 +29,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     tone: 'failed',
     lead: {
       en: 'The upgrade stopped before it was complete and will not continue automatically. You can resume the upgrade, roll it back, or close it without changing anything more on the hosts.',
-      zh: '任务在升级完成前中止，不会自动继续。请继续执行、回退或强制结束。',
+      zh: '任务在升级完成前中止，不会自动继续。您可以继续执行、回退，或强制结束（不再改动主机上的任何内容）。',
     },
   },
   'verify-needed': {
@@ -55,7 +55,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     tone: 'stopped',
     lead: {
       en: 'A user abandoned or closed the upgrade before it was complete. Changes already made on the hosts were not undone.',
-      zh: '升级已被放弃或强制结束，各主机保持当时状态。',
+      zh: '升级在完成前已被放弃或强制结束，已在主机上做出的改动未撤销。',
     },
   },
   'rolled-back': {
@@ -68,7 +68,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     tone: 'failed',
     lead: {
       en: 'The rollback stopped before it was complete. The backup is unchanged, so you can continue the rollback. If you chose “Keep the current metadata” and the nodes do not start, the old version may be unable to read that metadata. In that case, roll back again without that option. If the rollback still fails, an administrator can close the upgrade without rollback. Closing changes nothing on the hosts.',
-      zh: '回退未完成即中止。备份未受影响，请继续回退。如果保留了当前元数据且节点无法启动，旧版本可能无法读取该元数据，请取消勾选后再次回退。若仍无法继续，管理员可强制结束该升级。',
+      zh: '回退未完成即中止。备份未受影响，可以继续回退。如果勾选了“保留当前元数据”且节点无法启动，可能是旧版本无法读取该元数据，请取消勾选后再次回退。若回退仍然失败，管理员可强制结束该升级；强制结束不会改动主机上的任何内容。',
     },
   },
 };

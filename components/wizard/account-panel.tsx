@@ -103,7 +103,7 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
       kind="warning"
       title={t({
         en: `Deck will not send the stored password of ${consoleUser} to ${addresses.join(', ')} until these addresses are confirmed.`,
-        zh: `${consoleUser} 的已存密码尚不会发送到 ${addresses.join('、')}。`,
+        zh: `在以下地址得到确认之前，Deck 不会向其发送已保存的 ${consoleUser} 密码：${addresses.join('、')}。`,
       })}
       action={
         confirm ? (
@@ -120,7 +120,7 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
           })
         : t({
             en: 'Deck will not send the stored password to new node addresses. Retype the password, or ask an administrator to confirm the addresses.',
-            zh: '这些是新地址。请重新输入密码，或由管理员在此确认。',
+            zh: 'Deck 不会将已保存的密码发送到新的节点地址。请重新输入密码，或请管理员确认这些地址。',
           })}
       <ErrorNotice error={confirming.error} />
     </Notice>

@@ -74,7 +74,10 @@ function Expansions({ rows }: { rows: Expansion[] }) {
   return (
     <div className="border-line border-t p-4">
       <h3 className="mb-1 font-medium">
-        {t({ en: 'Settings for specific nodes, and the nodes that they apply to', zh: '限定行及其展开结果' })}
+        {t({
+          en: 'Which nodes each node-specific setting applies to',
+          zh: '针对特定节点的配置及其适用的节点',
+        })}
       </h3>
       <ul className="flex flex-col gap-2 text-[13px]">
         {rows.map((row) => (

@@ -32,7 +32,7 @@ export function NewCluster({ create, ...forHosts }: Props) {
       {hosts.length === 0 ? (
         addFirst({
           en: 'A high-availability cluster needs at least three hosts.',
-          zh: '高可用集群建议使用三台或更多服务器。',
+          zh: '高可用集群至少需要三台主机。',
         })
       ) : (
         <Form

@@ -128,7 +128,7 @@ export function RunStep(props: Props) {
             blocked ||
             (missing.length > 0 &&
               t({
-                en: 'First fill in what is missing on this and earlier wizard pages.',
+                en: 'First fill in the missing details in this step and the earlier steps.',
                 zh: '请先完成本步及之前的步骤。',
               }))
           }

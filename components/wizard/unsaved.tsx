@@ -74,7 +74,7 @@ export function OvertakenNotice({ keep, discard }: { keep: () => void; discard: 
     >
       {t({
         en: 'The draft was changed by another user or on another wizard page. Saving your edits overwrites that change.',
-        zh: '可能由其他用户或其他步骤引起。如保留，保存时将覆盖当前已存储的内容。',
+        zh: '草稿已被其他用户修改，或在向导的其他页面中被修改。保存您的修改将覆盖这些改动。',
       })}
     </Notice>
   );

@@ -14,8 +14,8 @@ export function objectOf({ how, right, object }: Pick<RightChange, 'how' | 'righ
       en: `You can deny ${right} only for all databases at once.`,
       zh: `${right} 只能对全部数据库禁止。`,
       remedy: {
-        en: 'To deny the permission, enter * (all databases). To remove a permission that was granted for a database name prefix, revoke the permission instead.',
-        zh: '请填写 *，或改为撤销该前缀。',
+        en: 'To deny the permission on all databases, enter *. To remove a permission that was granted on a database prefix, revoke it instead.',
+        zh: '如需禁止该权限，请填写 *（全部数据库）。如需去掉按数据库名前缀授予的权限，请改用撤销。',
       },
     });
   if (scope === 'prefix' && how === 'grant' && !object.endsWith('*'))

@@ -2,8 +2,8 @@ export const offsiteKinds = {
   'offsite-behind': {
     name: { en: 'Off-site copy overdue', zh: '异地副本滞后' },
     explanation: {
-      en: 'A backup has not been copied to off-site storage within the number of hours set in this rule, and neither has any newer backup.',
-      zh: '某个恢复点已超过设定的小时数，而策略的异地存储目标中既没有它，也没有更新的恢复点。',
+      en: 'A restore point is older than the number of hours set in this rule, but it has not been copied off site. No newer restore point has been copied either.',
+      zh: '某个恢复点超过规则设定的小时数仍未复制到异地存储目标，之后的恢复点也均未复制。',
     },
     remedy: {
       en: 'Open the cluster’s Backups → Off-site page to see why copying failed.',

@@ -102,7 +102,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     name: { en: 'Memory use', zh: '内存占用' },
     explanation: {
       en: 'A node’s memory use has reached the percentage set in this rule. It is measured against maxMemSize, or against the host’s memory if maxMemSize is not set.',
-      zh: '节点内存占 maxMemSize 的比例；未设置 maxMemSize 时按主机内存计算。',
+      zh: '节点内存使用率达到本规则设定的百分比。使用率按 maxMemSize 计算；未设置 maxMemSize 时按主机内存计算。',
     },
     remedy: {
       en: 'Check for large queries and unused shared tables. Clear the cache or raise maxMemSize.',
@@ -115,7 +115,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     name: { en: 'Free disk space', zh: '磁盘剩余空间' },
     explanation: {
       en: 'A node’s free disk space has dropped to the percentage set in this rule.',
-      zh: '节点所在磁盘的剩余空间比例低于该值。',
+      zh: '节点所在磁盘的剩余空间比例已降至本规则设定的百分比或以下。',
     },
     remedy: {
       en: 'Remove old partitions and logs, or add a volume. Writes fail when the disk is full.',
@@ -180,7 +180,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     name: { en: 'Configuration drift', zh: '配置漂移' },
     explanation: {
       en: 'The configuration was changed outside Deck. Deck’s stored copy no longer matches the cluster’s config files, either on the hosts or in the controllers’ Raft storage.',
-      zh: '配置在 Deck 之外被修改，Deck 记录、Raft 组与主机文件不一致。',
+      zh: '配置在 Deck 之外被修改：Deck 保存的配置与主机上的配置文件或控制节点 Raft 组中的配置不再一致。',
     },
     remedy: {
       en: 'Open the cluster’s configuration. For each difference, accept the change made outside Deck, restore Deck’s stored value, or ignore the difference.',
@@ -192,7 +192,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     name: { en: 'Restart pending', zh: '待重启' },
     explanation: {
       en: 'A configuration change needs a node restart, and the node has not been restarted within the time set in this rule.',
-      zh: '节点使用旧配置运行的时间超过该值。',
+      zh: '配置修改需重启节点才能生效，但节点超过本规则设定的时长仍未重启。',
     },
     remedy: {
       en: 'Restart the node at a convenient time, for example with a rolling restart.',
@@ -205,7 +205,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     name: { en: 'Scheduled backup missing', zh: '定时备份缺失' },
     explanation: {
       en: 'A scheduled backup failed, could not start or is overdue. This rule sets how many backup intervals may pass without a successful backup. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
-      zh: '最近一次定时备份失败、到期的备份无法开始，或在该数量的备份周期内没有成功的定时备份。下一次备份成功或关闭定时备份后解除。',
+      zh: '最近一次定时备份失败、到期的备份无法开始，或连续多个备份周期没有成功的定时备份（周期数由本规则设定）。定时备份成功或关闭定时备份后，告警解除。',
     },
     remedy: {
       en: 'On the Runs page, open the last scheduled backup to see what went wrong. Fix the cause, then resume that backup or wait for the next one.',
@@ -238,7 +238,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'job-failed': {
     name: { en: 'Job failed', zh: '作业失败' },
     explanation: {
-      en: 'A background or scheduled job has failed. The alert clears when the job has not failed again for the number of hours set in this rule. Deck checks jobs every five minutes.',
+      en: 'A background or scheduled job has failed. The alert clears after the number of hours set in this rule, unless the job fails again. Deck checks jobs every five minutes.',
       zh: '后台作业或定时作业执行失败。在该时长内没有再次失败则解除。Deck 每五分钟查询一次各节点。',
     },
     remedy: {

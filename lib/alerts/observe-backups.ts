@@ -34,7 +34,7 @@ function refused({ code, text }: NonNullable<Schedule['refused']>): Observed {
 function overdue({ lastGoodAt, setAt, everyHours }: Schedule): Observed {
   const since = minuteOf(lastGoodAt ?? setAt);
   const message = {
-    en: `No scheduled backup has succeeded since ${since}. The schedule is every ${everyHours} h.`,
+    en: `No scheduled backup has succeeded since ${since}. Backups are scheduled every ${everyHours} h.`,
     zh: `自 ${since} 起没有成功的定时备份，设定间隔为 ${everyHours} 小时。`,
   };
   return { state: 'bad', message, seen: since };

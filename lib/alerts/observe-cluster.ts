@@ -110,7 +110,7 @@ export function observeClocks({ facts }: Scene, { threshold }: Rule): Observed[]
       subject: address,
       state,
       message: {
-        en: `The clock of ${address} differs from the other hosts by ${seconds(apart)}.`,
+        en: `The clock on ${address} differs from the other hosts’ clocks by ${seconds(apart)}.`,
         zh: `${address} 的时钟与其他主机相差 ${seconds(apart)}。`,
       },
       seen,

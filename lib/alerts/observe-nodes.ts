@@ -144,7 +144,7 @@ export function observeRestarts(scene: Scene, { threshold }: Rule): Observed[] {
       state: mark && scene.now - mark.since >= longMs ? 'bad' : 'good',
       message: {
         en: `${alias} needs a restart to apply a configuration change. The restart has been pending for ${Math.floor(hours)} h.`,
-        zh: `${alias} 已等待重启 ${Math.floor(hours)} 小时。`,
+        zh: `${alias} 需重启才能使配置修改生效，已等待 ${Math.floor(hours)} 小时。`,
       },
       seen: mark ? minuteOf(mark.since) : '',
     };

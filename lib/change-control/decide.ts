@@ -41,7 +41,7 @@ function approvedTime({ startAt: requested }: ChangeRequest, chosen: string | un
   if (at && requested && at < requested)
     throw badStartTime({
       en: 'When you approve a request, you can postpone its start time, but you cannot make it earlier.',
-      zh: '开始时间不能早于申请的时间。',
+      zh: '审批时只能推迟申请中的开始时间，不能提前。',
     });
   return at ?? (requested && requested > new Date() ? requested : undefined);
 }

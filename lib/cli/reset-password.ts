@@ -48,7 +48,7 @@ export async function resetPassword({ argument: name, flags, locale }: Invocatio
   const { min, max } = passwordRules;
   if (password.length < min || password.length > max)
     throw new AppError('PASSWORD-LENGTH', {
-      en: `The password needs ${min} to ${max} characters.`,
+      en: `The password must be ${min} to ${max} characters long.`,
       zh: `密码长度须为 ${min} 到 ${max} 个字符。`,
     });
   await updateUser({ id: user.id, password, disabled: false }, { userName: 'reset-password (command line)' });

@@ -20,7 +20,7 @@ export async function resetSecondFactor({ argument: name, flags, locale }: Invoc
   if (!user) throw new UsageError(`There is no user ${show(name)}.`);
   await resetTwoFactor(user.id, { userName: 'reset-two-factor (command line)' });
   const done = {
-    en: `Two-factor sign-in of ${name} is reset. If two-factor sign-in is required, the user must set it up again at their next sign-in.`,
+    en: `Two-factor sign-in has been reset for ${name}. If two-factor sign-in is required, the user must set it up again at their next sign-in.`,
     zh: `已重置 ${name} 的双重认证。如果要求必须使用，下次登录时需重新设置。`,
   };
   console.log(done[locale]);

@@ -31,12 +31,12 @@ export async function restore({ argument, flags, locale }: Invocation): Promise<
   const target = isSharedDatabase() ? 'PostgreSQL' : dataDir;
   const notes = [
     {
-      en: `Restored the backup of ${createdAt} into ${target}.`,
+      en: `Restored the backup taken at ${createdAt} into ${target}.`,
       zh: `已将 ${createdAt} 的备份恢复到 ${target}。`,
     },
     ...(replaced ? [{ en: `The previous data is in ${replaced}.`, zh: `原有数据保存在 ${replaced}。` }] : []),
     ...missingPackages.map((name) => ({
-      en: `${name} is not in the backup. Upload it again on the Packages page.`,
+      en: `The package ${name} is not in the backup. Upload it again on the Packages page.`,
       zh: `备份中不含 ${name}，请在“安装包”页重新上传。`,
     })),
     { en: 'Start Deck and sign in again.', zh: '请启动 Deck 并重新登录。' },

@@ -31,7 +31,7 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
     ...(retried > 0
       ? [
           {
-            en: `Deck had paused ${retried} of its saved logins because they were rejected. It will try each of them once more at its next start.`,
+            en: `Deck had stopped using ${retried} of its saved logins because they were rejected. The next time Deck starts, it will retry each of them once.`,
             zh: `下次启动时，Deck 会对 ${retried} 个曾被拒绝的登录各重试一次。`,
           },
         ]

@@ -37,7 +37,7 @@ export function notConfirmed(
 ): AppError {
   return new AppError('CLUSTER-ACCOUNT-ADDRESS', {
     en: `Deck did not send the stored password of ${consoleUser} to ${addresses.join(', ')}. Deck sends this password only to approved node addresses. An administrator can approve an address, or you can approve it by entering the password again.`,
-    zh: `${consoleUser} 的已存密码尚未确认可用于 ${addresses.join('、')}，因此不会发送。`,
+    zh: `Deck 未将已保存的 ${consoleUser} 的密码发送到 ${addresses.join('、')}，因为密码只会发送到经过确认的节点地址。可由管理员确认地址，或由您重新输入密码来确认。`,
     remedy,
   });
 }

@@ -15,7 +15,7 @@ export async function licenceBytes({
   if (found === sha256) return content;
   throw new AppError('LICENCE-CHANGED', {
     en: 'The licence file stored in Deck has changed since this operation was planned.',
-    zh: '已存储的授权许可与计划中的不一致。',
+    zh: '生成本次操作的计划后，Deck 中保存的授权许可文件已发生变化。',
     seen: `expected ${sha256}, seen ${found}`,
     remedy: { en: 'Start the operation again.', zh: '请重新发起操作。' },
   });

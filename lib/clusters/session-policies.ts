@@ -92,7 +92,7 @@ function foundPolicy(spec: ClusterSpec | undefined, address: NodeAddress): NodeP
   const expectsHttps = spec !== undefined && node !== undefined && isConfiguredForHttps(spec, node);
   const remedy = {
     en: 'The node’s configuration sets enableHTTPS, but the node is not using HTTPS. Restart the node to apply that setting, or remove the setting.',
-    zh: '其配置文件启用了 enableHTTPS。请重启该节点，或删除该配置项。',
+    zh: '节点配置中启用了 enableHTTPS，但节点并未使用 HTTPS。请重启节点使配置生效，或删除该配置项。',
   };
   return {
     expectsHttps,

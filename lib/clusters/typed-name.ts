@@ -3,8 +3,8 @@ import type { Text } from '@/lib/text';
 
 /** What to do where consent is missing that no page has asked for. */
 export const reviewAgain = {
-  en: 'If the dialog has no field for the name, the operation has changed since you opened it. Close the dialog and open it again.',
-  zh: '若此处没有输入框，说明将执行的内容已有变化，请重新查看。',
+  en: 'If the dialog does not ask you to confirm, the operation has changed since you opened the dialog. Close the dialog and open it again.',
+  zh: '若对话框中没有用于确认的输入框，说明打开对话框后操作内容已有变化。请关闭对话框后重新打开。',
 };
 
 /** Returns what to do before something that must not happen by a slip of the hand. */

@@ -57,7 +57,7 @@ function newerArgumentFindings(report: CompatibilityReport | undefined, steps: P
         alias,
         remedy: {
           en: 'Add the node without a zone or compute group, or upgrade the cluster first.',
-          zh: '请去掉该设置，或先升级集群。',
+          zh: '请在添加节点时不指定区域或计算组，或先升级集群。',
         },
       }),
     );

@@ -53,7 +53,7 @@ function commentProblem(name: string, suggested: string): ValueProblem {
 function fractionProblem(parameter: Parameter, value: string, used: string): ValueProblem {
   const outOfRange = numberProblem(parameter, used);
   const said = {
-    en: `${parameter.name} takes a whole number${inUnit(parameter)}: the server reads ${value} as ${used}`,
+    en: `${parameter.name} takes a whole number${inUnit(parameter)}, so the server reads ${value} as ${used}`,
     zh: `${parameter.name} 只接受整数：服务器会把 ${value} 当作 ${used}`,
   };
   if (!outOfRange) return { text: said, certain: false, suggested: used };

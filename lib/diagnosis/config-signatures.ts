@@ -112,11 +112,11 @@ export const configSignatures: Signature[] = [
     /^Invalid config.*<ALIAS>|macro <ALIAS>/,
     {
       en: 'A line in cluster.cfg uses the node name placeholder <ALIAS>, but applies to only one node. DolphinDB accepts the placeholder only in lines that apply to several nodes.',
-      zh: 'cluster.cfg 中某行指定了节点别名，却又使用了 <ALIAS>。',
+      zh: 'cluster.cfg 中某行只针对一个节点，却使用了占位符 <ALIAS>。该占位符只能用于针对多个节点的配置行。',
     },
     {
       en: 'In that line of cluster.cfg, replace the placeholder <ALIAS> with the node’s name. If the line is meant for several nodes, keep <ALIAS> and change the node name at the start of the line to a pattern, such as node%.',
-      zh: '请直接写出别名，或在前面使用通配符 %。',
+      zh: '请将 cluster.cfg 该行中的 <ALIAS> 替换为节点别名。若该行要用于多个节点，请保留 <ALIAS>，并将行首的节点别名改为通配形式，例如 node%。',
     },
   ),
   sign(

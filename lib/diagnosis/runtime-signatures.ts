@@ -153,7 +153,7 @@ export const stopSignature: Signature = {
     { en: 'A user or another program stopped the process.', zh: '进程被人为或其他程序停止。' },
     {
       en: 'Find out who stopped the process (another operator or a service manager), then resume the run.',
-      zh: '请查明信号来源（其他管理员或服务管理程序）后继续执行。',
+      zh: '请查明是谁停止了该进程（其他运维人员或服务管理程序），然后继续执行任务。',
     },
   ),
   levels: ANY_LEVEL,

@@ -9,7 +9,7 @@ export const storageSignatures: Signature[] = [
     { en: 'The Raft files of this controller are damaged.', zh: '该控制节点的 Raft 文件已损坏。' },
     {
       en: 'First make sure that another controller is the Raft leader. Then move the raft and dfsMeta directories of the damaged controller elsewhere, and start that controller. It gets the metadata again from the leader.',
-      zh: '仅当其他控制节点已成为 leader 时：移走其 raft 与 dfsMeta 目录后重新启动，该节点会从 leader 同步。',
+      zh: '请务必先确认另一个控制节点已成为 leader，再移走损坏的控制节点的 raft 和 dfsMeta 目录并启动它。该节点会从 leader 重新同步元数据。',
     },
   ),
   sign(
@@ -18,7 +18,7 @@ export const storageSignatures: Signature[] = [
     /VectorUnmarshall::start Invalid data form|^The redo log for transaction \[\d+\] comes across error: Failed to unmarshall/,
     { en: 'The redo log of this data node is damaged.', zh: '该数据节点的 redo log 已损坏。' },
     {
-      en: 'Back up the redo log directories (redoLogDir and TSDBRedoLogDir). Move the file head.log out of both, then start the node. The node then skips the redo log, so committed writes may be lost. Check recently written data and load what is missing again.',
+      en: 'Back up the redo log directories (redoLogDir and TSDBRedoLogDir). Move the file head.log out of both directories, then start the node. The node will skip the redo log, so committed writes may be lost. Check recently written data and reload any that is missing.',
       zh: '请先备份 redoLogDir 和 TSDBRedoLogDir，移走其中的 head.log 后启动节点。节点将跳过 redo log 回放，已提交的写入可能丢失。启动后请核对最近写入的数据并补齐。',
     },
   ),
@@ -65,7 +65,7 @@ export const storageSignatures: Signature[] = [
     },
     {
       en: 'Add the missing plugin or module to preloadModules. The error can also mean that an update of the plugin or module renamed a function. In that case, reinstall the previous version so that the node can start. Then delete the scheduled job or function view that uses the function’s old name.',
-      zh: '请将其加入 preloadModules。若函数在更新后改名，请先回退插件或模块，并删除该作业或视图。',
+      zh: '请将缺少的插件或模块加入 preloadModules。若是插件或模块更新后函数改了名，请先装回旧版本使节点能够启动，再删除使用旧函数名的定时作业或函数视图。',
     },
   ),
   sign(
@@ -91,7 +91,7 @@ export const storageSignatures: Signature[] = [
     },
     {
       en: 'If a scheduled job uses the shared table, create the table in the startup script (startup.dos). If a function view uses the table, upgrade DolphinDB to at least 2.00.11.1 or 1.30.23.1, or contact DolphinDB support.',
-      zh: '请在 startup.dos 中创建该表。若是函数视图，此法无效，请升级到 2.00.11.1 或 1.30.23.1 及以上版本，或联系 DolphinDB 技术支持。',
+      zh: '若是定时作业使用该共享表，请在启动脚本 startup.dos 中创建该表。若是函数视图使用该表，请升级到 2.00.11.1 或 1.30.23.1 及以上版本，或联系 DolphinDB 技术支持。',
     },
   ),
   sign(

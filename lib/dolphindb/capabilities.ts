@@ -50,7 +50,7 @@ const overSsh: Text = {
 };
 const noCatalogs: Text = {
   en: 'Without this function, Deck cannot show catalog permissions.',
-  zh: '没有 catalog 级权限。',
+  zh: '缺少此函数时，Deck 无法显示 catalog 权限。',
 };
 
 const any = (names: string): Record<string, ValueKind> =>
@@ -101,7 +101,7 @@ const table = {
     since: V3_00_1,
     fallback: {
       en: 'Without this function, Deck removes a node by deleting it from the cluster’s node list. The node still appears as stopped until the controllers restart.',
-      zh: '仅保存节点列表；控制节点重启前，该节点仍显示为已停止。',
+      zh: '缺少此函数时，Deck 移除节点的方式是将其从集群的节点列表中删除。控制节点重启前，该节点仍显示为已停止。',
     },
   },
   backupSettings: { ...controller(1), since: SETTINGS_BACKUP },

@@ -56,7 +56,7 @@ export async function serverWallClock(session: DdbSession, options: CallOptions 
   const at = Date.parse(`${text.slice(0, 10).replaceAll('.', '-')}T${text.slice(11, 23)}Z`);
   if (Number.isNaN(at)) {
     throw new DdbError('DDB-ERROR', {
-      en: 'The server does not report its time.',
+      en: 'The DolphinDB server did not return its current time.',
       zh: '服务器未返回当前时间。',
     });
   }

@@ -92,7 +92,7 @@ function toArg(value: DdbArg): DdbObj {
 
 function cancelled(site: string): DdbError {
   return new DdbError('DDB-CANCELLED', {
-    en: `The call on ${site} was cancelled.`,
+    en: `The request to ${site} was cancelled.`,
     zh: `${site} 上的调用已取消。`,
   });
 }

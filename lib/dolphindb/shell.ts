@@ -229,7 +229,7 @@ export async function shellVariablePage(
 async function variablePage(session: DdbSession, name: string, page: Required<Page>): Promise<DdbValue> {
   const options = { timeoutMs: 60_000 };
   if (!/^[A-Za-z][A-Za-z0-9_]*$/.test(name)) {
-    throw new DdbError('DDB-ERROR', { en: 'This is not a variable name.', zh: '变量名无效。' });
+    throw new DdbError('DDB-ERROR', { en: 'This is not a valid variable name.', zh: '变量名无效。' });
   }
   const offset = Math.max(0, Math.trunc(page.offset));
   const limit = Math.max(1, Math.trunc(page.limit));

@@ -43,7 +43,7 @@ export async function changedRoute(
     const names = way.slice(0, circle).map(({ name }) => name);
     throw new AppError('HOST-WAY', {
       en: `This jump host would create a loop: Deck already connects to ${names.join(', ')} through ${host.name}.`,
-      zh: `${names.join('、')} 本身须经 ${host.name} 连接。`,
+      zh: `使用该跳板机会形成循环：Deck 本就须经 ${host.name} 才能连接 ${names.join('、')}。`,
       remedy: { en: 'Choose another host.', zh: '请选择其他主机。' },
     });
   }

@@ -30,11 +30,11 @@ function encodeChecked(original: Buffer | undefined, text: string, where: string
   const bytes = encodeLike(original, text);
   if (decodeConfig(bytes).text === text) return bytes;
   throw new AppError('CONFIG-ENCODING', {
-    en: `Deck did not save ${where}, because it would no longer be able to detect the file’s character encoding after your change.`,
+    en: `Deck did not save ${where}, because your change would leave Deck unable to detect the file’s character encoding.`,
     zh: `未写入 ${where}：修改后将无法识别该文件的编码。`,
     remedy: {
-      en: 'Convert the file to UTF-8 on the host. To keep the file’s current encoding instead, leave a long Chinese comment in it, from which Deck can detect the encoding.',
-      zh: '请在文件中保留一行较长的中文注释，或先在主机上将其转换为 UTF-8。',
+      en: 'Convert the file to UTF-8 on the host. Alternatively, keep a long comment in Chinese in the file, so that Deck has enough text to detect the current encoding.',
+      zh: '请先在主机上将文件转换为 UTF-8。如需保持现有编码，请在文件中保留一行较长的中文注释，供 Deck 识别编码。',
     },
   });
 }

@@ -103,7 +103,7 @@ function memory(
     limit < tightest.share
       ? {
           en: `The licence allows ${limit} GB of memory per node. The suggested value is 85% of that limit`,
-          zh: `授权许可每节点上限 ${limit} GB 的 85%`,
+          zh: `授权许可允许每个节点使用 ${limit} GB 内存，建议值为此上限的 85%`,
         }
       : {
           en: `${host} has ${gb} GB of memory. Controllers and the agent take ${taken} GB. The suggested memory limit is 85% of the rest, divided by ${counted(count, 'node')}`,

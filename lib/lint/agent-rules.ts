@@ -54,7 +54,7 @@ function* controllerSiteFindings(agent: OwnCfg, controllers: readonly Site[]): I
   const names = some(controllers.map(siteOf));
   yield finding.error('V-AGT-01', {
     ...locationIn(location),
-    en: `controllerSite ${show(entry.value)} is not the localSite of a controller (${names.en})`,
+    en: `controllerSite ${show(entry.value)} does not match the localSite of any controller (${names.en})`,
     zh: `controllerSite ${show(entry.value)} 与任何控制节点的 localSite 都不一致（${names.zh}）`,
     ...aliasOf(agent),
   });
@@ -107,7 +107,7 @@ function* sitesFindings(agent: OwnCfg, controllers: readonly Site[], ha: boolean
     .join('，');
   yield finding.error('V-AGT-04', {
     ...locationIn(location),
-    en: `The sites parameter must list exactly this cluster’s controllers, each as host:port:alias:controller. The current list ${en}`,
+    en: `The sites parameter must list all of this cluster’s controllers and no others, each as host:port:alias:controller. The current list ${en}`,
     zh: `sites 须恰好列出所有控制节点（主机:端口:别名:controller）：${zh}`,
     ...more,
   });

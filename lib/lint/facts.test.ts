@@ -103,11 +103,11 @@ describe('lintCluster with facts', () => {
         .map(({ rule, alias, message }) => `${rule} ${alias ?? ''} ${message.en}`);
 
     it('refuses their ports, also for subscriptions, and their directories', () => {
-      expect(errors(port(8802))).toEqual(['V-TOP-22 datanode1 10.0.0.80:8802 belongs to the cluster prod']);
+      expect(errors(port(8802))).toEqual(['V-TOP-22 datanode1 The cluster prod already uses 10.0.0.80:8802']);
       const nodeSettings = [...spec.nodeSettings, { qualifier: 'datanode1', name: 'subPort', value: '8900' }];
       expect(errors(port(8900), { nodeSettings })).toHaveLength(1);
       expect(errors(directory('/opt/dolphindb/two'))).toEqual([
-        'V-PTH-16  /opt/dolphindb/two belongs to the cluster prod',
+        'V-PTH-16  The cluster prod already uses /opt/dolphindb/two',
       ]);
     });
 
@@ -117,7 +117,7 @@ describe('lintCluster with facts', () => {
         nodeSettings: [...spec.nodeSettings, { name: 'volumes', value }],
       });
       expect(errors(claims, volumes('/hdd/<ALIAS>,/ssd/<ALIAS>/'))).toEqual([
-        'V-PTH-17 datanode1 10.0.0.80:/ssd/datanode1 belongs to the cluster prod',
+        'V-PTH-17 datanode1 The cluster prod already uses 10.0.0.80:/ssd/datanode1',
       ]);
       expect(errors(claims, volumes('/ssd/other/<ALIAS>'))).toEqual([]);
     });

@@ -117,7 +117,7 @@ function* limited(findings: readonly Finding[]): Iterable<Finding> {
     const rest = alike.length - MOST_ALIKE;
     const text = {
       en: `Similar problems in this file that are not shown: ${rest}`,
-      zh: `此文件中该规则另有 ${rest} 项`,
+      zh: `此文件中另有 ${rest} 个同类问题未显示`,
     };
     yield finding[result.severity](result.rule, { file: result.file, ...text });
   }

@@ -129,7 +129,7 @@ function* memoryOf(model: Model, host: string, nodes: readonly Process[], ram: n
     workers.length > 0 && fitting >= 1
       ? {
           en: `Set maxMemSize to at most ${fitting} GB for this host’s data and compute nodes`,
-          zh: `将其数据节点和计算节点的 maxMemSize 设为不超过 ${fitting} GB`,
+          zh: `将该主机上数据节点和计算节点的 maxMemSize 设为不超过 ${fitting} GB`,
         }
       : {
           en: 'Put fewer nodes on this host, or lower maxMemSize for the controllers on this host',

@@ -145,7 +145,7 @@ function* volumeFacts(model: Model, node: Process): Iterable<Finding> {
       yield finding.warning('V-PTH-10', {
         ...locationIn(given),
         en: `${show(path)} on ${node.host} is on NFS, which is slow and works only if DolphinDB runs as root`,
-        zh: `${node.host} 上的 ${show(path)} 位于 NFS，仅 root 可用且性能较差`,
+        zh: `${node.host} 上的 ${show(path)} 位于 NFS：性能较差，且 DolphinDB 须以 root 运行才能使用`,
         ...aboutNode(node),
       });
     }

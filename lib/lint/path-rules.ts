@@ -59,7 +59,7 @@ function* settingFindings(
   if (exact && value.includes(MACRO)) {
     yield finding.error('V-PTH-01', {
       ...locationIn(location),
-      en: `This setting applies only to ${show(qualifier)}, so it cannot use the node name placeholder <ALIAS>. The node will not start`,
+      en: `The <ALIAS> placeholder is not allowed in a setting for a single node (${show(qualifier)}). The node will not start`,
       zh: `在明确指定别名 ${show(qualifier)} 时不能使用 <ALIAS>，节点将无法启动`,
       remedy: {
         en: `Change to ${show(value.replaceAll(MACRO, qualifier))}`,

@@ -67,7 +67,7 @@ function* ofController(model: Model, own: OwnCfg): Iterable<Finding> {
   } else if (factor > 1 && factor === data.length) {
     yield finding.warning('V-REP-06', {
       ...locationIn(location),
-      en: `dfsReplicationFactor is ${factor}${unset.en} with ${data.length} data nodes. Writes fail while any data node is down`,
+      en: `dfsReplicationFactor is ${factor}${unset.en} and the cluster has only ${data.length} data nodes, so writes fail whenever one of them is down`,
       zh: `dfsReplicationFactor 为 ${factor}${unset.zh}，数据节点共 ${data.length} 个，任一宕机即无法写入`,
     });
   }

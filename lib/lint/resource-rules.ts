@@ -114,7 +114,7 @@ const CHECKS: Check[] = [
       (numberOf(value) ?? 0) <= 0 ||
       (numberOf(value) ?? 0) >= 100,
     en: (value) =>
-      `datanodeRestartInterval is ${value}. In DolphinDB versions before 2.00.9.4, set it to 100 plus the delay in seconds`,
+      `datanodeRestartInterval is ${value}. In DolphinDB versions before 2.00.9.4, the value must be the restart delay in seconds plus 100`,
     zh: (value) => `datanodeRestartInterval 当前为 ${value}。在 2.00.9.4 之前的版本中，须设为 100 加等待秒数`,
   },
 ];

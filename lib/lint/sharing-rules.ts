@@ -60,7 +60,7 @@ function* shared(model: Model, name: string): Iterable<Finding> {
             zh: `${name}：${node.host} 上的 ${who.zh} 共用 ${show(path)}，同一主机上的节点必须使用不同目录`,
             ...aboutNode(node),
             remedy: {
-              en: 'Give each node its own path. In a setting for several nodes, add <ALIAS>, which DolphinDB replaces with each node’s name. If a node already has data, stop it and move its files first',
+              en: 'Give each node its own path. If one setting applies to several nodes, put <ALIAS> in the path. DolphinDB replaces <ALIAS> with each node’s name. If a node already has data, stop it and move its files first',
               zh: '请为各节点指定不同路径。适用于多个节点的配置行可使用 <ALIAS>，DolphinDB 会将其替换为节点别名。若节点已有数据，请先停止节点并迁移文件',
             },
           });
@@ -123,7 +123,7 @@ function* spill(model: Model, node: Process): Iterable<Finding> {
       yield finding.error('V-PTH-14', {
         ...locationIn(given),
         en: `The directory ${show(hit)} (${name}) is inside tempResultsSpillDir (${show(given.value)}). The node empties tempResultsSpillDir at every start, so the files would be deleted`,
-        zh: `tempResultsSpillDir ${show(given.value)} 包含 ${name} ${show(hit)}：该目录每次启动都会被清空`,
+        zh: `目录 ${show(hit)}（${name}）位于 tempResultsSpillDir（${show(given.value)}）之内。节点每次启动都会清空 tempResultsSpillDir，上述目录中的文件也会被删除`,
         alias: node.alias,
       });
       return;
@@ -165,7 +165,7 @@ export function* changeRules(before: Model, after: Model): Iterable<Finding> {
       yield finding.error('V-PTH-13', {
         ...locationIn(after.given(node, 'TSDBRedoLogDir') ?? inFile(after.clusterFile)),
         en: `This change gives ${node.alias} a different TSDBRedoLogDir. Stop the node and move its redo logs to the new location. Also move the TSDBMeta directory, which must stay next to the redo log directory`,
-        zh: `${node.alias} 的 TSDBRedoLogDir 发生变化：须在节点停止时连同同级的 TSDBMeta 一并迁移`,
+        zh: `此修改会改变 ${node.alias} 的 TSDBRedoLogDir。请停止该节点，将 redo log 迁移到新位置。TSDBMeta 目录须与 redo log 目录保持同级，请一并迁移`,
         alias: node.alias,
       });
     }

@@ -38,7 +38,7 @@ function* beginning(file: ConfigFile, lines: readonly SourceLine[], bom: boolean
     yield finding.error('V-FIL-03', {
       ...inFile(file, 1),
       en: 'The file begins with a byte order mark (BOM), which becomes part of the first parameter or column name',
-      zh: '文件带有 BOM（字节顺序标记），会成为第一个名称的一部分',
+      zh: '文件开头带有 BOM（字节顺序标记），它会成为第一个参数名或列名的一部分',
       remedy: { en: 'Save as UTF-8 without BOM', zh: '另存为不带 BOM 的 UTF-8' },
     });
   }

@@ -92,7 +92,7 @@ function* controllerSpread({ processes, ha }: Model): Iterable<Finding> {
     yield finding.warning('V-TOP-13', {
       ...locationIn(second),
       en: `The controllers ${names.en} share the host ${first.host}, so they fail together if that host fails (pseudo-HA)`,
-      zh: `${names.zh} 位于同一主机 ${first.host}（伪高可用）`,
+      zh: `控制节点 ${names.zh} 位于同一主机 ${first.host}，该主机宕机时会同时失效（伪高可用）`,
       host: first.host,
     });
     const left = controllers.length - nodes.length;

@@ -36,7 +36,7 @@ export interface OpenedLog {
 const reasons = {
   runs: (alias: string): Text => ({
     en: `${alias} is responding, so Deck reads the log through that node.`,
-    zh: `${alias} 可正常应答，使用其日志函数读取。`,
+    zh: `${alias} 响应正常，Deck 通过该节点读取日志。`,
   }),
   agent: (alias: string): Text => ({
     en: `Agent ${alias} is responding, so Deck asks that agent for the logs of the nodes it manages.`,
@@ -44,7 +44,7 @@ const reasons = {
   }),
   kind: {
     en: 'Only the server log can be read through DolphinDB. Deck reads other log files directly from the host.',
-    zh: '服务器仅提供运行日志，该文件从主机读取。',
+    zh: '通过 DolphinDB 只能读取运行日志，其他日志文件由 Deck 直接从主机读取。',
   },
   chosen: { en: 'You selected this source.', zh: '由您指定。' },
   searching: {

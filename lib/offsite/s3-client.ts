@@ -66,7 +66,7 @@ export const unreachable = (seen: string): AppError =>
     seen,
     remedy: {
       en: 'Check that the storage is running and that Deck can reach it. If the storage uses a private certificate authority, set the NODE_EXTRA_CA_CERTS environment variable for Deck.',
-      zh: '请确认其正在运行且 Deck 可以访问。使用私有 CA 时，请设置 NODE_EXTRA_CA_CERTS。',
+      zh: '请确认存储服务正在运行，且 Deck 可以访问。若存储使用私有 CA，请为 Deck 设置环境变量 NODE_EXTRA_CA_CERTS。',
     },
   });
 

@@ -101,7 +101,7 @@ export async function deleteTarget({ id }: { id: string }, actor: Actor): Promis
     if (policy)
       throw new AppError('OFFSITE-IN-USE', {
         en: `Backup policy ${policy.name} of cluster ${policy.cluster.name} uses this target. Remove the target from that policy first.`,
-        zh: `${policy.cluster.name} 的备份策略 ${policy.name} 正在使用该目标。请先修改该策略。`,
+        zh: `集群 ${policy.cluster.name} 的备份策略 ${policy.name} 正在使用该目标。请先从策略中移除该目标。`,
       });
     await tx.offsiteTarget.delete({ where: { id } });
     await writeAudit(tx, actor, { action: 'offsite-target.delete', ...about('offsite-target', id, name) });

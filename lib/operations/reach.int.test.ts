@@ -97,8 +97,8 @@ test('on a shared host, a new path must stay clear of the other cluster’s dire
 test('findings stop naming another cluster once the cluster has a reader who may not see it', async () => {
   const findings = async () =>
     JSON.stringify(lintSpec(await specOf(other.clusterId), await lintContext(own.clusterId)));
-  expect(await findings()).toContain('belongs to the cluster derivatives');
+  expect(await findings()).toContain('The cluster derivatives already uses');
   await addUser({ username: 'desk', role: 'none', clusters: { [own.clusterId]: 'viewer' } });
-  expect(await findings()).toContain('belongs to another cluster');
+  expect(await findings()).toContain('Another cluster already uses');
   expect(await findings()).not.toContain('derivatives');
 });

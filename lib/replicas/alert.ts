@@ -15,7 +15,7 @@ interface Observed {
 export const replicaAlertKind = {
   name: { en: 'Damaged replicas', zh: '副本异常' },
   explanation: {
-    en: 'Some chunks (table partitions) have a problem that DolphinDB is not repairing. Either their replicas are missing, stale or corrupted, or the chunks are stuck in a transaction or recovery. The alert is critical if a chunk has no good replica.',
+    en: 'Some chunks (table partitions) have missing, stale or corrupted replicas, or are stuck in a transaction or recovery. DolphinDB is not repairing them. The alert is critical if a chunk has no good replica.',
     zh: '部分 chunk 的副本缺失、版本落后、损坏或状态停滞，且 DolphinDB 未在自动修复。若某个 chunk 已无完好副本，则为严重告警。',
   },
   remedy: {

@@ -17,7 +17,7 @@ export const problemTexts: Record<ProblemKind, { name: Text; explanation: Text }
     },
   },
   ahead: {
-    name: { en: 'Replica newer than the leader', zh: '副本版本高于 leader' },
+    name: { en: 'Replica newer than recorded', zh: '副本版本高于 leader' },
     explanation: {
       en: 'A replica contains a write that the leader controller did not record. This can happen after a crash during a commit, or after the controllers’ metadata is restored from an older backup. DolphinDB cannot repair this by itself.',
       zh: '副本中存在 leader 未记录的写入，常见于提交过程中宕机或恢复了较旧的元数据。DolphinDB 无法自行修复。',

@@ -35,8 +35,8 @@ export async function keepSpecInStep(
     ? []
     : [
         {
-          en: 'Some lines in the config files cannot be shown in Deck’s forms. Deck has still saved those lines, unchanged',
-          zh: '部分配置行无法写入集群描述，已保留在修订中',
+          en: 'Some lines in the config files cannot be shown in Deck’s forms. Deck has saved those lines as they are',
+          zh: '配置文件中的部分行无法在 Deck 的表单中显示，但已原样保存',
         },
       ];
 }

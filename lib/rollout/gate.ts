@@ -115,7 +115,7 @@ async function inspectAt(ctx: ActionContext, args: GateArgs): Promise<Observatio
     const seen = [
       {
         en: `${incomplete} of ${chunks} chunks recovering`,
-        zh: `${chunks} 个分区中 ${incomplete} 个正在恢复`,
+        zh: `${chunks} 个 chunk 中有 ${incomplete} 个正在恢复`,
       },
       { en: `${recovering} recovery tasks`, zh: `${recovering} 个恢复任务` },
       quorum.seen,
@@ -155,7 +155,7 @@ function closedError({ leaving }: GateArgs, seen: Text): AppError {
     ...what,
     seen: seen.en,
     remedy: {
-      en: 'Start the cluster to bring back any stopped nodes. This does not affect running nodes. Wait until data recovery and any long transactions have finished, then resume this run.',
+      en: 'Start the cluster to bring back any stopped nodes. Nodes that are already running are not affected. Wait until data recovery and any long transactions have finished, then resume this run.',
       zh: '请启动集群（已在运行的节点不受影响）并等待恢复和长事务结束，然后继续执行此任务。',
     },
   });
@@ -169,7 +169,7 @@ function loneError({ leaving }: GateArgs, seen: Text): AppError {
     seen: seen.en,
     remedy: {
       en: 'Add a second replica of the affected data, then resume the run. If this run is an upgrade, you can roll back instead. If it is a rolling restart, you can accept the downtime and restart the remaining nodes from the Overview tab.',
-      zh: '请为这些数据增加副本后继续执行。若为重启，也可在集群概览页对剩余节点重新发起滚动重启，并输入指定内容确认接受；若为升级，可以回退。',
+      zh: '请为这些数据增加副本后继续执行。若本任务是升级，也可以回退；若是滚动重启，且可以接受这些数据暂时无法读写，也可在“概览”页对剩余节点重新发起滚动重启，并输入确认文字。',
     },
   });
 }

@@ -33,7 +33,7 @@ function key(): Buffer {
       if (!bytes) {
         throw new AppError('SECRET-KEY', {
           en: `The key file ${file} does not contain 32 bytes in base64. Restore the original key file, which Deck used to encrypt its stored secrets.`,
-          zh: `密钥文件 ${file} 的内容不是 32 字节的 base64。请恢复与该数据库对应的密钥文件。`,
+          zh: `密钥文件 ${file} 的内容不是 32 字节的 base64。请恢复 Deck 加密机密信息时所用的原密钥文件。`,
         });
       }
       return bytes;
@@ -54,7 +54,7 @@ export function unreadable(cause?: unknown): AppError {
     cause,
     remedy: {
       en: 'Restore the original key file, which Deck used to encrypt its stored secrets, or enter the secret again.',
-      zh: '请恢复与该数据库对应的密钥文件，或重新录入该机密信息。',
+      zh: '请恢复 Deck 加密机密信息时所用的原密钥文件，或重新录入该机密信息。',
     },
   });
 }

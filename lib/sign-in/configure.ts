@@ -48,7 +48,7 @@ export async function testProvider<Id extends ProviderId>(
   if (settings.mappings.length === 0)
     report.findings.push(
       finding.warning('SIGN-IN-NO-MAPPING', {
-        en: 'You have not assigned a Deck role to any user group yet, so no user can sign in with this sign-in method.',
+        en: 'No one can sign in with this method yet, because you have not assigned a Deck role to any user group.',
         zh: '尚未给任何用户组分配角色，因此没有用户能通过此方式登录。',
       }),
     );

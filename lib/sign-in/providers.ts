@@ -60,7 +60,7 @@ export async function withSecret<Id extends ProviderId>(
     return { ...config, secret: await storedSecret(id) };
   throw new AppError('SIGN-IN-RETYPE', {
     en: 'You changed the sign-in provider’s address, CA certificate or account. For safety, Deck will not use the saved password or client secret with the new settings.',
-    zh: '地址、CA 证书或账户已更改，Deck 不会发送已保存的机密信息。',
+    zh: '您更改了登录服务的地址、CA 证书或账户。为安全起见，Deck 不会将已保存的密码或客户端密钥用于新设置。',
     remedy: { en: 'Type the bind password or client secret again.', zh: '请重新输入绑定密码或客户端密钥。' },
   });
 }

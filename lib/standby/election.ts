@@ -38,7 +38,7 @@ function requireSameKey({ keyMark }: LeaseView): void {
   if (keys.some((key) => key && markOf(key) === keyMark)) return;
   throw new AppError('SECRET-KEY-OTHER', {
     en: `The key file ${keyFile()} is missing or does not match Deck’s own database. Copy the key file from the other Deck server, then start this Deck again.`,
-    zh: `${keyFile()} 不存在，或不是该数据库的密钥。请从另一个 Deck 复制密钥文件，然后重新启动。`,
+    zh: `密钥文件 ${keyFile()} 不存在，或与 Deck 自身的数据库不匹配。请从另一台 Deck 服务器复制密钥文件，然后重新启动本 Deck。`,
   });
 }
 

@@ -150,8 +150,8 @@ function takenAddresses({ calls }: Observed): Text[] {
   };
   return [
     {
-      en: `${first.en}${others.en} This cluster’s ports are in use by nodes that do not belong to it. Deck does not read or change those nodes. Stop them or choose different ports before you start this cluster.`,
-      zh: `${first.zh}${others.zh}Deck 不会读取或修改这些节点：请先停止占用地址的节点再启动本集群，或更换端口。`,
+      en: `${first.en}${others.en} Nodes from outside this cluster are using its ports. Deck does not read from or change those nodes. Stop them or choose different ports before you start this cluster.`,
+      zh: `${first.zh}${others.zh}本集群的端口被不属于本集群的节点占用，Deck 不会读取或修改这些节点。启动本集群之前，请先停止这些节点，或更换端口。`,
     },
   ];
 }

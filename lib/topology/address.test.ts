@@ -37,8 +37,8 @@ test.each([
   ['http://ddb1', 'URL'],
   ['ddb1:22', 'a port'],
   ['fd00::1', 'IPv6'],
-  ['-ddb', 'starts and ends'],
-  ['ddb-.example', 'starts and ends'],
+  ['-ddb', 'must start and end'],
+  ['ddb-.example', 'must start and end'],
   ['a'.repeat(254), 'longer than 253'],
   ['', 'empty'],
 ])('%s is rejected with its cause', (text, cause) => {

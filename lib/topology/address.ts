@@ -18,28 +18,35 @@ function characterProblem(text: string): Text | undefined {
       zh: '此处不支持 IPv6 地址，请使用 IPv4 地址或主机名',
     };
   if (/^[a-z]+:\/\//i.test(text))
-    return { en: 'it is a URL; give only the host', zh: '这是 URL，请只填写主机部分' };
+    return { en: 'it is a URL; enter only the host name or IP address', zh: '这是 URL，请只填写主机部分' };
   if (/^[\d.]+\/\d+$/.test(text))
     return { en: 'it has a network prefix; remove the “/” part', zh: '含有网络前缀，请去掉“/”及其后的部分' };
   if (/^[\w.-]+@./.test(text))
-    return { en: 'it has a user name; give only the host', zh: '含有用户名，请只填写主机部分' };
+    return {
+      en: 'it includes a user name; enter only the host name or IP address',
+      zh: '含有用户名，请只填写主机部分',
+    };
   if (/^[\w.-]+:\d+$/.test(text))
-    return { en: 'it has a port; give only the host', zh: '含有端口，请只填写主机部分' };
+    return {
+      en: 'it includes a port; enter only the host name or IP address',
+      zh: '含有端口，请只填写主机部分',
+    };
   const [odd] = /[^\w.-]/u.exec(text) ?? [];
   if (odd === undefined) return undefined;
   const code = `U+${(odd.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
-  if (/\s/.test(odd)) return { en: `it has a space (${code})`, zh: `含有空白字符（${code}）` };
+  if (/\s/.test(odd))
+    return { en: `it contains a whitespace character (${code})`, zh: `含有空白字符（${code}）` };
   const name = /\p{C}/u.test(odd) ? code : `“${odd}”`;
   return /[\uFF01-\uFF5E]/.test(odd)
-    ? { en: `it has the full-width character ${name}`, zh: `含有全角字符 ${name}` }
-    : { en: `it has the character ${name}`, zh: `含有字符 ${name}` };
+    ? { en: `it contains the full-width character ${name}`, zh: `含有全角字符 ${name}` }
+    : { en: `it contains the invalid character ${name}`, zh: `含有字符 ${name}` };
 }
 
 function ipv4Problem(parts: string[]): Text | undefined {
   if (parts.length === 1) return { en: 'it is only a number', zh: '只是一个数字' };
   if (parts.length !== 4)
     return {
-      en: `an IPv4 address has 4 numbers, and this has ${parts.length}`,
+      en: `an IPv4 address must have 4 numbers, not ${parts.length}`,
       zh: `IPv4 地址应有 4 段，此处为 ${parts.length} 段`,
     };
   const word = parts.find((part) => !isNumber(part));
@@ -67,7 +74,7 @@ export function addressProblem(text: string): Text | undefined {
   if (character) return character;
   const parts = text.split('.');
   if (parts.includes(''))
-    return { en: 'a part before or after a dot is missing', zh: '句点前或句点后缺少内容' };
+    return { en: 'it starts or ends with a dot, or has two dots in a row', zh: '句点前或句点后缺少内容' };
   if (/^(\d+\.)*\d+-\d+(\.\d+)*$/.test(text))
     return { en: 'it is a range, not one address', zh: '这是地址范围，不是单个地址' };
   const numbers = parts.filter(isNumber).length;
@@ -75,7 +82,7 @@ export function addressProblem(text: string): Text | undefined {
   if (numbers > 3 && isNumber(parts.at(-1) ?? '')) return ipv4Problem(parts);
   if (/^[A-Za-z0-9](.*[A-Za-z0-9])?$/.test(text) && parts.every((part) => LABEL.test(part))) return undefined;
   return {
-    en: 'each part of a host name starts and ends with a letter or digit and has at most 63 characters',
+    en: 'each part of a host name must start and end with a letter or digit and have at most 63 characters',
     zh: '主机名的每一段须以字母或数字开头和结尾，且不超过 63 个字符',
   };
 }

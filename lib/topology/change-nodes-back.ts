@@ -116,7 +116,7 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
     seen: rows.join('\n'),
     remedy: {
       en: 'In Nodes Setup, remove the nodes whose address, role or group has changed. Then revert the configuration.',
-      zh: '请先在“节点管理”中移除这些节点，再恢复该修订。',
+      zh: '请先在“节点管理”中移除地址、类型或所属组有变化的节点，再恢复该修订。',
     },
   });
 }

@@ -48,7 +48,7 @@ export function goneFindings(
         ...about,
         rule: 'SETUP-HOST-NEEDED',
         message: {
-          en: `This change restarts the whole cluster, but ${host} is down, so its nodes cannot restart. Remove all of those nodes, or bring the host back online first`,
+          en: `This change restarts the whole cluster, but ${host} is down, so its nodes cannot restart. Remove all nodes on that host from the cluster, or bring the host back online first`,
           zh: `${host} 上仍保留节点，而该变更需停止并重启整个集群；请移除该主机的全部节点或先恢复该主机`,
         },
       };
@@ -58,7 +58,7 @@ export function goneFindings(
       rule: 'SETUP-HOST-GONE',
       message: {
         en: `Deck will not change anything on ${host}, so its config files will still point to this cluster. If that host comes back online, do not start the removed nodes: ${names.en}`,
-        zh: `Deck 不会在 ${host} 上执行任何操作。其进程的配置仍指向本集群，若该主机恢复，请勿在其上启动 ${names.zh}`,
+        zh: `Deck 不会改动 ${host} 上的任何内容，因此该主机的配置文件仍指向本集群。若该主机恢复，请勿启动已移除的节点：${names.zh}`,
       },
       why: {
         en: `${host} is not responding, so Deck cannot stop its nodes. Remove ${names.en} only if the host is permanently lost.`,

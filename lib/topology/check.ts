@@ -112,7 +112,7 @@ function* recordProblems(
     else if (rendered.includes(key))
       yield report(where, {
         en: 'Deck generates this parameter from the cluster’s hosts and nodes, so you cannot set it yourself',
-        zh: '由拓扑生成，不能在此设置',
+        zh: '该参数由 Deck 根据集群的主机和节点生成，不能手动设置',
       });
     else if (!isValue(value)) yield notValue(where, value);
   }
@@ -121,7 +121,7 @@ function* recordProblems(
 function* settingProblems(setting: NodeSetting, path: string): Iterable<SpecProblem> {
   if (setting.qualifier !== undefined && !isQualifier(setting.qualifier)) {
     yield report(`${path}.qualifier`, {
-      en: `not an alias or pattern: ${show(setting.qualifier)}`,
+      en: `not a valid node alias or wildcard pattern: ${show(setting.qualifier)}`,
       zh: `不是合法的别名或通配：${show(setting.qualifier)}`,
     });
   }

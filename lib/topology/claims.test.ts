@@ -121,7 +121,7 @@ describe('nodes that join a cluster', () => {
       {
         rule: 'V-TOP-22',
         severity: 'error',
-        message: { en: '10.0.0.80:8804 belongs to the cluster prod' },
+        message: { en: 'The cluster prod already uses 10.0.0.80:8804' },
         remedy: { en: 'Choose another port, such as 8814.' },
       },
     ]);

@@ -175,7 +175,7 @@ function belongs(what: string, { kind, name }: Owner): Text {
 
 const wanted = (what: string, name: string): Text => ({
   en: `${name ? `The newer draft cluster ${name}` : 'A newer draft cluster'} also uses ${what}. Change that draft before deploying it`,
-  zh: `较晚创建的草稿 ${name} 也使用 ${what}，该草稿须另行选择`,
+  zh: `较晚创建的草稿 ${name} 也使用 ${what}，部署该草稿之前请先修改其配置`,
 });
 
 function remedyFor(owner: Owner, choose: Text): Text {

@@ -22,7 +22,7 @@ export default async function SetupPage() {
       title={{ en: 'Create the first administrator', zh: '创建首个管理员' }}
       lead={{
         en: 'Deck has no users yet. After you create this administrator account, you can use it to add other users.',
-        zh: '目前还没有人可以使用 Deck。此账户可以添加其他用户。',
+        zh: 'Deck 中还没有用户。创建此管理员账户后，即可用它添加其他用户。',
       }}
       button={{ en: 'Create and sign in', zh: '创建并登录' }}
       passwordHelp={passwordHelp}

@@ -36,11 +36,11 @@ function refuseStale({ files, extra }: Comparison): void {
   if (stale.length + extra.length === 0) return;
   const error = new AppError('CLIENT-STALE', {
     en: 'Deck applied nothing, because the files below are out of sync. They changed in the cluster after your last "deck config pull", or they exist only locally or only in the cluster.',
-    zh: '未应用任何修改：下列文件在上次拉取后已在集群中变更，或仅存在于一侧。',
+    zh: '未应用任何修改：下列文件在上次执行“deck config pull”后已在集群中变更，或只存在于本地、只存在于集群中。',
     seen: [...stale, ...extra].map(({ file }) => file).join('\n'),
     remedy: {
       en: 'Delete any local config files that the cluster does not have. Then run "deck config pull", check the result, and apply your changes again.',
-      zh: '请执行“deck config pull”，核对后重新应用。集群中没有的文件请删除。',
+      zh: '请先删除集群中没有的本地配置文件，再执行“deck config pull”，核对后重新应用您的修改。',
     },
   });
   throw failure(error, EXIT.rejected);

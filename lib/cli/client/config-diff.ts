@@ -11,7 +11,7 @@ const states = {
   outdated: { en: 'changed in the cluster since the last pull', zh: '上次拉取后集群中已变更' },
   conflict: { en: 'changed both here and in the cluster', zh: '本地和集群中均已修改' },
   missing: { en: 'missing here', zh: '本地缺失' },
-  extra: { en: 'not a file of the cluster', zh: '集群中没有此文件' },
+  extra: { en: 'does not exist in the cluster', zh: '集群中没有此文件' },
 } satisfies Record<string, Text>;
 
 export interface Difference {

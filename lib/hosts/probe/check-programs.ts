@@ -106,11 +106,11 @@ function* checkRunning(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
       seen: others.map(describe).join('; '),
       why: {
         en: 'The other DolphinDB processes on this host compete with the new nodes for memory, disks and ports. DolphinDB’s stopAllNode.sh script would stop those processes too, so Deck does not use it to stop nodes.',
-        zh: '它们共享内存、磁盘和端口；官方 stopAllNode.sh 会将其一并停止，因此 Deck 不使用该脚本。',
+        zh: '该主机上的其他 DolphinDB 进程会与新节点争用内存、磁盘和端口。官方的 stopAllNode.sh 会将这些进程一并停止，因此 Deck 不用该脚本停止节点。',
       },
       remedy: {
         en: 'When you choose memory limits and ports for the new nodes, take the other DolphinDB processes on this host into account.',
-        zh: '规划内存和端口时请将其计入。',
+        zh: '为新节点规划内存上限和端口时，请将该主机上的其他 DolphinDB 进程考虑在内。',
       },
     });
   }
@@ -156,7 +156,7 @@ function* checkFirewalls({ firewalls, root }: HostFacts, { ports = [] }: Planned
     seen: firewalls.join(', '),
     why: {
       en: 'Every node port must be open to all hosts of the cluster and to clients. With lanCluster=1, open the ports for both TCP and UDP. Deck’s connectivity check between hosts shows which ports are blocked.',
-      zh: '所有主机之间、以及面向用户，每个节点端口都必须放行；lanCluster=1 时还包括 UDP。主机间检查会显示被拦截的端口。',
+      zh: '每个节点端口都必须对集群的所有主机和客户端放行；lanCluster=1 时须同时放行 TCP 和 UDP。Deck 的主机间连通性检查会显示被拦截的端口。',
     },
     remedy: { en: 'Open the node ports.', zh: '请放行节点端口。' },
     ...(canFix ? { fix: 'open-port' } : {}),

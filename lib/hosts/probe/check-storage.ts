@@ -160,7 +160,7 @@ function* checkFileSystem({ user }: HostFacts, { path, fsType }: Directory): Ite
       seen: fsType,
       why: {
         en: 'Network file systems are slow and their locks are unreliable. DolphinDB supports network file systems only when it runs as root.',
-        zh: '网络文件系统性能差且锁不可靠，官方仅允许以 root 运行的进程使用。',
+        zh: '网络文件系统性能差且锁不可靠。DolphinDB 仅在以 root 运行时才支持网络文件系统。',
       },
       remedy:
         user.uid === 0
@@ -176,7 +176,7 @@ function* checkFileSystem({ user }: HostFacts, { path, fsType }: Directory): Ite
     seen: fsType,
     why:
       fsType === 'tmpfs'
-        ? { en: 'Files on tmpfs are lost when the host reboots.', zh: '主机重启后其中的内容会丢失。' }
+        ? { en: 'Files on tmpfs are lost when the host reboots.', zh: 'tmpfs 上的文件会在主机重启后丢失。' }
         : { en: 'DolphinDB is tested with xfs.', zh: '官方以 xfs 进行测试。' },
     remedy: {
       en: 'Choose a directory on an xfs or ext4 disk.',

@@ -148,7 +148,7 @@ function* checkRights({ root, refusal, user }: HostFacts): Iterable<Finding> {
     ...(refusal ? { seen: refusal } : {}),
     why: {
       en: 'Without root access, Deck may be unable to see which processes use the ports. It may also miss some firewall rules and resource limits, and it cannot apply fixes that need root.',
-      zh: '端口属主、防火墙规则和系统限制只能部分看到，Deck 也无法执行需要 root 权限的修复。',
+      zh: '没有 root 权限时，Deck 可能看不到占用端口的进程，也可能漏掉部分防火墙规则和资源限制，并且无法执行需要 root 权限的修复。',
     },
     ...rightsAdvice(root, refusal, user.name),
   };

@@ -91,7 +91,7 @@ function* storageFindings({ engine }: EngineFacts): Iterable<Finding> {
     zh: '容器引擎的存储驱动为 vfs：每个容器都会完整复制一份镜像。',
     remedy: {
       en: 'Move the container engine’s data directory to an ext4 or xfs file system, so that the engine can use the overlay2 storage driver.',
-      zh: '请将其数据目录放在支持 overlay2 的 ext4 或 xfs 上。',
+      zh: '请将容器引擎的数据目录移到 ext4 或 xfs 文件系统上，以便使用 overlay2 存储驱动。',
     },
   });
 }

@@ -68,7 +68,7 @@ function checked<T>(schema: z.ZodType<T>, value: unknown): T {
   if (result.success) return result.data;
   throw new AppError('HOST-FIX-ARGS', {
     en: 'Deck cannot apply this automatic fix, because one of its parameters is not valid.',
-    zh: '该修复操作不适用于当前参数。',
+    zh: '有一个参数无效，Deck 无法执行此自动修复。',
     seen: quote(String(value)),
   });
 }

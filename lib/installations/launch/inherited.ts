@@ -22,13 +22,13 @@ export function notInheritedFindings(node: NodeArgs, pid: number, output: string
   if (names.length === 0) return [];
   return [
     finding.warning('LAUNCH-NOT-INHERITED', {
-      en: `${node.alias} has environment variables that its agent does not have. The node will lose these variables the next time the agent starts the node.`,
+      en: `${node.alias} has environment variables that its agent does not have, or a different value of TZ. The node will lose these settings the next time the agent starts the node.`,
       zh: `${node.alias} 的部分环境变量在其代理节点中不存在或取值不同，由代理节点重新启动后将会丢失。`,
       ...about(node),
       seen: names.join(', '),
       remedy: {
         en: 'Before you continue, set the listed environment variables for the node’s agent and restart the agent.',
-        zh: '请先在主机上设置这些变量并重启代理节点。',
+        zh: '继续之前，请为该节点的代理节点设置所列环境变量，并重启代理节点。',
       },
       accept: 'read',
     }),

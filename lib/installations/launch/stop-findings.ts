@@ -13,7 +13,7 @@ const namesIn = (rows: TableRow[]) =>
 /** Returns the finding for a unit that the login cannot control. */
 export function unitNeedsRoot(node: NodeArgs, unit: string): Finding {
   return finding.error('SYSTEMD-NEEDS-ROOT', {
-    en: `${node.alias} runs under ${unit} on ${node.address}. Only root can control that unit, and the host's credential has no sudo.`,
+    en: `${node.alias} runs under the systemd unit ${unit} on ${node.address}. Only root can control that unit, and the host’s credential cannot use sudo.`,
     zh: `${node.address} 上的 ${node.alias} 由 ${unit} 管理。只有 root 能控制该服务，而该主机的凭据没有 sudo 权限。`,
     ...about(node),
     remedy: { en: 'Give the host a credential with sudo.', zh: '请为该主机配置具有 sudo 权限的凭据。' },
@@ -48,7 +48,7 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
     return blocker(
       {
         en: 'Deck cannot use supervisorctl on this host. Stopping the node’s process directly would not work, because supervisord would restart it.',
-        zh: 'Deck 无法通过 supervisorctl 控制它，节点停止后会被重新拉起。',
+        zh: 'Deck 无法在该主机上使用 supervisorctl。直接停止节点进程也无效，因为 supervisord 会将其重新拉起。',
       },
       {
         en: 'Give the host an SSH credential that can use sudo or access the supervisord socket. Then check that supervisorctl works.',
@@ -61,7 +61,7 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
     return blocker(
       {
         en: `The same [program] section in supervisord also runs ${namesIn(siblings)}, so the nodes cannot be stopped separately.`,
-        zh: `该程序还运行着 ${namesIn(siblings)}，无法单独停止。`,
+        zh: `supervisord 的同一个 [program] 还运行着 ${namesIn(siblings)}，因此无法单独停止其中的节点。`,
       },
       {
         en: 'Give each controller and agent its own [program] section in the supervisord configuration.',
@@ -79,7 +79,7 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
       },
       {
         en: 'When you stop or restart this node, also select the other nodes that supervisord would stop with it.',
-        zh: '请将这些节点与其一并停止或重启。',
+        zh: '停止或重启该节点时，请同时选中会被 supervisord 一并停止的其他节点。',
       },
     );
   if (!/^(TERM|INT|15|2)$/.test(stopSignal))
@@ -90,7 +90,7 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
       },
       {
         en: 'Set stopsignal=TERM in the node’s [program] section of the supervisord configuration.',
-        zh: '请为该程序设置 stopsignal=TERM。',
+        zh: '请在 supervisord 配置中该节点的 [program] 段设置 stopsignal=TERM。',
       },
     );
   return [];
@@ -138,8 +138,8 @@ export function stopNotes(node: NodeArgs, { unit, supervision }: Inspection): Fi
   if (!unit?.launches || (unit.gentle && !unit.shared)) return [];
   const text = unit.shared
     ? {
-        en: `The systemd unit ${unit.unit} on ${address} runs other processes besides ${alias}. Deck stops only ${alias}, not the whole unit. This turns off systemd’s automatic restart of ${alias} after a crash. To turn it back on, restart the whole unit.`,
-        zh: `${address} 上的 ${unit.unit} 不只运行 ${alias}，Deck 仅停止该进程。在整个服务重启之前，systemd 不会在 ${alias} 崩溃后将其拉起。`,
+        en: `The systemd unit ${unit.unit} on ${address} runs other processes besides ${alias}. Deck stops only ${alias}, not the whole unit. After that, systemd will not restart ${alias} if it crashes. To restore automatic restarts, restart the whole unit.`,
+        zh: `${address} 上的 systemd 服务 ${unit.unit} 除 ${alias} 外还运行着其他进程。Deck 只停止 ${alias}，不停止整个服务。此后 systemd 不会在 ${alias} 崩溃时自动将其拉起；如需恢复自动拉起，请重启整个服务。`,
       }
     : {
         en: `Deck stops ${alias} directly with SIGTERM, so no other process is affected. Deck bypasses the ExecStop and KillMode settings of the systemd unit ${unit.unit}, but does not change the unit file.`,

@@ -30,7 +30,7 @@ export async function requireVersion({
     seen: odd.map(({ alias, number }) => `${alias}: ${number}`).join('\n'),
     remedy: {
       en: 'If you were deploying the cluster, stop the node that runs the old version, then deploy again. If you were upgrading it, choose “Replan remaining steps” on the Upgrade tab.',
-      zh: '请停止仍在运行旧程序的节点后重新部署；升级时请选择重新规划剩余步骤。',
+      zh: '若是在部署集群，请停止仍在运行旧版本的节点后重新部署。若是在升级，请在“升级”页选择“重新规划剩余步骤”。',
     },
   });
 }

@@ -7,7 +7,7 @@ const gigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(2)} GB`;
 export function nodesRun(address: string, dir: string, pids: number[]): AppError {
   return new AppError('BACKUP-RUNNING', {
     en: `DolphinDB is still running on ${address}: ${counted(pids.length, 'process', 'processes')} started from ${dir}.`,
-    zh: `${address} 上该安装的节点正在运行：${dir} 的 ${pids.length} 个进程。`,
+    zh: `${address} 上的 DolphinDB 仍在运行：有 ${pids.length} 个从 ${dir} 启动的进程。`,
     seen: pids.join(', '),
     remedy: {
       en: 'Stop the nodes first, or let Deck stop the cluster for the backup.',
@@ -59,10 +59,10 @@ export function filesChange(address: string, seen: string): AppError {
 /** The error for a backup that is not what its manifest says. */
 export function damaged(address: string, path: string, wrong: string[]): AppError {
   return new AppError('BACKUP-DAMAGED', {
-    en: `The backup ${path} on ${address} has changed since it was taken: ${counted(wrong.length, 'difference')}.`,
+    en: `The backup ${path} on ${address} has changed since it was taken. Deck found ${counted(wrong.length, 'difference')}.`,
     zh: `${address} 上的备份 ${path} 已被改动：${wrong.length} 处差异。`,
     seen: wrong.slice(0, 20).join('\n'),
-    remedy: { en: 'Do not use this backup. Take a new one.', zh: '请勿使用该备份，重新备份。' },
+    remedy: { en: 'Do not use this backup. Take a new one.', zh: '请勿使用该备份。请重新创建一个备份。' },
   });
 }
 

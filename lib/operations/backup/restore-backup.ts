@@ -76,8 +76,8 @@ async function putBack(ctx: HostContext, args: RestoreBackupArgs, item: Manifest
   if (state !== 'same' && (item.present || changed.length > 0))
     throw copyFailed(ctx.conn.address, item.path, changed.slice(0, 20).join('\n'));
   ctx.log({
-    en: `${item.key}: ${item.path}; the replaced files were moved to ${aside}`,
-    zh: `${item.key}：${item.path}；较新的状态保存在 ${aside}`,
+    en: `${item.key}: restored ${item.path} and moved the replaced files to ${aside}`,
+    zh: `${item.key}：${item.path}；被替换的文件已移至 ${aside}`,
   });
 }
 

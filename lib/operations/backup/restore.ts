@@ -52,7 +52,7 @@ function otherNodes({ cluster, facts: { backup } }: It): Finding[] {
       zh: `集群的主机或安装目录与备份不一致：${hosts}。`,
       remedy: {
         en: 'Choose a newer backup that matches the cluster’s current hosts. To use this backup instead, first undo the changes to the cluster’s hosts and installation directories.',
-        zh: '请选择主机变更之后的备份，或先撤销主机变更。',
+        zh: '请选择与集群当前主机一致的较新备份。如仍要使用此备份，请先撤销对集群主机和安装目录的变更。',
       },
     }),
   ];
@@ -81,13 +81,13 @@ function losses({ cluster: { name }, facts: { backup } }: It): Finding[] {
     accept: 'word',
     why: {
       en: 'This backup contains metadata, not table rows. Rows written after the backup remain on disk. The restored metadata has no record of those rows, so queries cannot find them.',
-      zh: '备份只含元数据，不含数据行。此后写入的数据仍在文件中，但较旧的元数据不认识它们。',
+      zh: '该备份只含元数据，不含表数据。备份之后写入的数据仍留在磁盘上，但恢复后的元数据中没有这些数据的记录，因此无法查询到。',
     },
     remedy: typeName(name),
   });
   const apart = finding.warning('RESTORE-MOMENTS', {
     en: 'This backup was taken while the cluster was running. Each node’s files were copied at a slightly different time, so chunks that were being written during the backup may be missing.',
-    zh: '该备份在集群运行时创建：各节点不是同一时刻，当时正在写入的 chunk 可能缺失。',
+    zh: '该备份在集群运行时创建，各节点文件的复制时间略有先后，备份期间正在写入的 chunk 可能缺失。',
     accept: 'read',
   });
   return backup.consistency === 'quiet' ? [loses, apart] : [loses];
@@ -105,7 +105,7 @@ function validate(it: It): Finding[] {
   });
   const drift = finding.info('RESTORE-DRIFT', {
     en: 'The restore undoes configuration changes made after the backup. Deck will list them on the Config tab under Drift, where you can apply them again.',
-    zh: '此后修改过的参数会出现在“配置 → 配置漂移”中，可在那里重新应用。',
+    zh: '恢复会撤销备份之后的配置修改。这些修改将列在“配置 → 配置漂移”中，您可在那里重新应用。',
   });
   const damaged = finding.error('BACKUP-DAMAGED', {
     en: 'This backup was found to be damaged when it was last verified.',

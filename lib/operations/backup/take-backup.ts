@@ -195,7 +195,7 @@ export const takeBackup = hostAction<TakeBackupArgs>({
       ctx.log(
         present
           ? {
-              en: `${key}: ${entries.length} entries of ${path}`,
+              en: `${key}: backed up ${entries.length} entries from ${path}`,
               zh: `${key}：${path} 的 ${entries.length} 项`,
             }
           : {

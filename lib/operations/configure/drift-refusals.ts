@@ -20,7 +20,7 @@ function rowsElsewhere({ hosts }: ClusterSpec, documents: Documents): { host: st
 
 const removeOrAdd = {
   en: 'Some nodes are on a host that Deck does not manage for this cluster. If a node change in Deck was interrupted, resume or revert it in Nodes Setup. If another tool added the nodes, either remove them with that tool, or stop them and add them again in Nodes Setup with the same aliases and ports.',
-  zh: '部分节点所在的主机在 Deck 中不属于该集群。若是 Deck 中的节点变更中断所致，请在“节点管理”中继续或撤回该变更；否则请在添加这些节点的地方将其从列表中移除；或停止这些节点，再在“节点管理”中添加该主机，并使用相同的别名和端口。',
+  zh: '部分节点所在的主机未在 Deck 中加入该集群。若是 Deck 中的节点变更中断所致，请在“节点管理”中继续或撤回该变更。若这些节点由其他工具添加，请用该工具将其移除；或先停止这些节点，再在“节点管理”中以相同的别名和端口重新添加。',
 };
 
 /** Returns the error for "no drift" in the named files (default: all), or for files that could not be read. */
@@ -33,7 +33,7 @@ export function noDrift(
   if (unread.length > 0) return unreadable(unread);
   return new AppError('CONFIG-NO-DRIFT', {
     en: 'The cluster’s configuration now matches Deck’s copy, so there is nothing to resolve.',
-    zh: '当前保存的内容与实际一致。',
+    zh: '集群当前的配置已与 Deck 保存的一致，无需处理。',
   });
 }
 
@@ -58,13 +58,13 @@ export function restoreRefusal(
   const elsewhere = rowsElsewhere(spec, present);
   return new AppError('CONFIG-DRIFT-NODES', {
     en: 'The cluster’s node list differs from the list stored in Deck. Deck will not overwrite the cluster’s list, because that would add or remove nodes without any safety checks.',
-    zh: '集群节点列表与 Deck 保存的节点不同。直接写回会在不检查进程、副本和代理节点的情况下增减节点。',
+    zh: '集群的节点列表与 Deck 保存的不同。Deck 不会覆盖集群的节点列表，因为这样会在未经安全检查的情况下增减节点。',
     remedy:
       elsewhere.length > 0
         ? removeOrAdd
         : {
             en: 'Click “Adopt” to save the cluster’s node list in Deck. Then add or remove nodes in Nodes Setup.',
-            zh: '请先采纳该列表，再在“节点管理”中添加或移除节点。',
+            zh: '请点击“采纳”，将集群的节点列表保存到 Deck，再在“节点管理”中添加或移除节点。',
           },
     ...(elsewhere.length > 0 && { seen: elsewhere.map(({ raw }) => raw).join('\n') }),
   });
@@ -81,13 +81,13 @@ export function adoptRefusal(spec: ClusterSpec, stored: Documents, after: Docume
       seen: textOf(after, 'cluster.nodes'),
       remedy: {
         en: 'Correct the node list, then click “Check now” on the Drift page.',
-        zh: '请在修改处更正节点列表，然后重新比对。',
+        zh: '请更正节点列表，然后在“配置漂移”页点击“立即比对”。',
       },
     });
   const hosts = [...new Set(elsewhere.map(({ host }) => host))];
   return new AppError('CONFIG-DRIFT-HOST', {
     en: `The cluster’s node list contains hosts that you have not added to this cluster in Deck: ${hosts.join(', ')}. Deck cannot accept this list, because it would be unable to monitor or remove the nodes on those hosts.`,
-    zh: `列表中有节点位于 ${hosts.join('、')}，Deck 中该集群没有此主机。采纳后将无法监控或移除这些节点。`,
+    zh: `集群的节点列表包含尚未在 Deck 中加入该集群的主机：${hosts.join('、')}。Deck 无法监控或移除这些主机上的节点，因此不能采纳该列表。`,
     seen: elsewhere.map(({ raw }) => raw).join('\n'),
     remedy: removeOrAdd,
   });

@@ -50,7 +50,7 @@ export function unresolvedMasks({ key, base, text }: DocumentChange): Finding[] 
     .map((name) =>
       finding.error('CONFIG-MASK', {
         en: `${show(name)} in ${key} is set to ***, the placeholder for a hidden secret. Deck does not have the real value.`,
-        zh: `${key} 中 ${show(name)} 的值为 ***，但 Deck 没有可用来替换它的现有值。`,
+        zh: `${key} 中 ${show(name)} 的值为 ***，这只是隐藏敏感信息的占位符，Deck 没有对应的实际值。`,
         file: key,
         remedy: {
           en: 'Replace *** with the real value, or remove the line.',

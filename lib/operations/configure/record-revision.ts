@@ -21,7 +21,7 @@ export const recordRevision: Action<RecordRevisionArgs> = {
     ctx.log({ en: `revision ${number} is stored`, zh: `修订 ${number} 已保存` });
     if (restart.length > 0)
       ctx.log({
-        en: `takes effect on ${restart.join(', ')} after a restart`,
+        en: `the change takes effect on ${restart.join(', ')} after a restart`,
         zh: `${restart.join('、')} 重启后生效`,
       });
   },

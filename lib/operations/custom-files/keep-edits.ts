@@ -77,7 +77,7 @@ async function requireMergeable(ctx: HostContext, args: SaveEditsArgs, saved: Sa
     zh: `${ctx.conn.address} 上对 ${path} 的修改与 ${args.to} 版本的该文件冲突。尚未停止任何节点。`,
     seen: `${newPathsOf(args.dir).server}/${INIT_SCRIPT}`,
     remedy: {
-      en: 'Restore the original lines of dolphindb.dos. Move your own code to the end of that file or to startup.dos. Then resume the run.',
+      en: 'Undo your edits to the original lines of dolphindb.dos. Put your own code at the end of that file or in startup.dos. Then resume the run.',
       zh: '请恢复原有内容，将新增内容移至文件末尾或 startup.dos，然后继续执行。',
     },
   });
@@ -134,8 +134,8 @@ export const saveEdits = hostAction<SaveEditsArgs>({
             zh: `已修改的文件：${edited.join('、') || '无'}`,
           }
         : {
-            en: `Deck cannot merge your edits to DolphinDB’s files into the new version, because it has no original ${from} package to compare the files with. The current files are saved in ${copy}`,
-            zh: `没有 ${from} 的安装包，无法合并修改。现有文件已保存到 ${copy}`,
+            en: `Deck does not have the original ${from} package, so it cannot tell which DolphinDB files you edited. Any edits will not be merged into the new version. The current files are saved in ${copy}`,
+            zh: `Deck 没有 ${from} 的原始安装包可供比对，无法将您对 DolphinDB 自带文件的修改合并到新版本。现有文件已保存到 ${copy}`,
           },
     );
   },
@@ -170,7 +170,7 @@ async function applyOne(ctx: HostContext, at: InstalledAt, saved: Saved, path: s
     merged === undefined
       ? {
           en: `Deck kept your version of ${file}, because your edits conflict with the new version. The new version is saved as ${fresh}`,
-          zh: `${file}：与新版本（${fresh}）冲突，已保留原文件`,
+          zh: `${file}：您的修改与新版本冲突，已保留您修改过的文件。新版本的文件另存为 ${fresh}`,
         }
       : { en: `${file}: your edits are kept`, zh: `${file}：已保留修改` },
   );

@@ -87,7 +87,7 @@ async function checkAll(ctx: ActionContext, args: CheckHostArgs): Promise<Text> 
     `${args.dirs.join(', ')}`,
     unpacked ? { en: 'already unpacked by Deck', zh: '已由 Deck 解压' } : { en: 'available', zh: '可用' },
     { en: `${megabytes} MB free`, zh: `剩余空间 ${megabytes} MB` },
-    { en: 'ports free or used by this cluster', zh: '端口可用或由本集群占用' },
+    { en: 'required ports are free or already used by this cluster', zh: '端口可用或由本集群占用' },
     Math.abs(facts.clockOffsetMs) > CLOCK_NOTE_MS
       ? {
           en: `clock is off by ${offset} s: synchronise the hosts’ clocks`,

@@ -38,7 +38,7 @@ interface Facts extends Pick<DeployInput, 'documents'> {
 const missing = (en: string, zh: string) => finding.error('DEPLOY-INCOMPLETE', { en, zh });
 
 const samePassword = finding.info('DEPLOY-PASSWORD', {
-  en: 'An earlier attempt to deploy this cluster already chose an admin password. Deck will use that same password.',
+  en: 'Deck will reuse the admin password from the earlier attempt to deploy this cluster.',
   zh: '沿用上次部署时设置的密码。',
 });
 

@@ -39,7 +39,7 @@ export async function requireOnline(
     seen: seen.join('\n'),
     remedy: {
       en: 'Check the logs of the offline nodes. If you were deploying the cluster, deploy again. If you were upgrading it, choose “Replan remaining steps” on the Upgrade tab to start the offline nodes.',
-      zh: '请查看离线节点的日志，然后重新部署；升级时请选择重新规划剩余步骤，以启动这些节点。',
+      zh: '请查看离线节点的日志。若正在部署集群，请重新部署；若正在升级，请在“升级”页选择“重新规划剩余步骤…”，以启动离线节点。',
     },
   });
 }

@@ -39,7 +39,7 @@ function groupOwns(address: string, path: string, now: string, planned: string):
         : 'the file on the host has lines that are not in the plan',
     remedy: {
       en: 'Edit the configuration on the cluster’s Config tab, not in the deployment wizard. If the deployment is not finished yet, first undo your edit in the wizard and finish deploying.',
-      zh: '请在该集群的“配置”页中修改；首次部署完成之前，请先撤回修改并完成部署，再到该页修改。',
+      zh: '请在该集群的“配置”页中修改，不要在部署向导中修改。若部署尚未完成，请先在向导中撤销修改并完成部署。',
     },
   });
 }

@@ -5,7 +5,7 @@ import type { ClusterLicences } from './view';
 
 const reason = {
   en: 'This node uses the licence built into its container image. To use a licence file on the host instead, the node’s container must be restarted.',
-  zh: '该节点使用镜像自带的授权许可，容器仅在启动时读取文件。',
+  zh: '该节点使用容器镜像自带的授权许可。要改用主机上的授权许可文件，须重启该节点的容器。',
 };
 
 /** Nodes in containers that were started without a licence file beside their project. */

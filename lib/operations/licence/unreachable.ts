@@ -39,7 +39,7 @@ export function unreachableFindings(
   }
   const remedy = {
     en: 'Bring the host back online, or update the licence on the other hosts only. You can skip this host because none of its nodes is running. A skipped host keeps the old licence file until you replace the licence again.',
-    zh: '请先恢复该主机；也可暂时跳过：其上没有节点在运行，旧文件会保留到再次更换授权许可为止。',
+    zh: '请先恢复该主机，或只更换其他主机上的授权许可。该主机上没有运行中的节点，因此可以跳过；跳过后，它会保留旧的授权许可文件，直到您再次更换授权许可。',
   };
   return [{ ...item, remedy, accept: 'word' }];
 }

@@ -55,7 +55,7 @@ export const verifyLicences: Action<VerifyLicenceArgs> = {
     if (files.length + odd.length === 0) {
       const [nodes, copies] = [args.nodes.length, args.installations.length];
       ctx.log({
-        en: `The new licence is in use on ${nodes} nodes and in ${copies} licence files. It is valid until ${args.terms.expiration}`,
+        en: `The new licence is loaded on ${nodes} nodes and saved in ${copies} licence files. It is valid until ${args.terms.expiration}`,
         zh: `${nodes} 个节点、${copies} 个文件：授权许可有效期至 ${args.terms.expiration}`,
       });
       return;
@@ -65,7 +65,7 @@ export const verifyLicences: Action<VerifyLicenceArgs> = {
       zh: `${odd.length} 个节点、${files.length} 个文件不是新的授权许可。`,
       seen: [...files, ...licenceLines(odd, args.terms).map(({ en }) => en)].join('\n'),
       remedy: {
-        en: 'To finish replacing the licence, resume the run or apply the same licence again on the Licence tab. Deck skips completed steps. You can also restore the old licence on that page.',
+        en: 'To finish replacing the licence, resume the run or apply the same licence again on the Licence tab. Deck skips completed steps. You can also restore the old licence on the Licence tab.',
         zh: '可继续执行，或在“授权许可”页用同一授权许可再次更换，已完成的部分会跳过。也可在该页恢复旧的授权许可。',
       },
     });

@@ -89,7 +89,7 @@ export const compareContents: Action<CompareContentsArgs> = {
     if (!before)
       return ctx.log({
         en: 'no nodes were changed, so there is no need to check for missing data',
-        zh: '没有记录，说明未做过更改',
+        zh: '未变更任何节点，无需核对数据是否缺失',
       });
     let missing: string[] = [];
     const now = await poll(ctx, patienceOf(ctx), async () => {

@@ -104,7 +104,7 @@ export function returnConsequences({ add }: NodeChange): Text[] {
 
 /** Returns what happens to removed compute nodes on a server without `removeNode`. */
 export const stillListed = (aliases: string[]): Text => ({
-  en: `The removed nodes (${aliases.join(', ')}) are listed as stopped until the controllers restart. This is a limitation of this DolphinDB version.`,
+  en: `The removed nodes (${aliases.join(', ')}) stay in the node list, shown as stopped, until the controllers restart. This DolphinDB version cannot remove them from the list sooner.`,
   zh: `该版本的 DolphinDB 在控制节点重启前仍会将 ${aliases.join('、')} 显示为已停止。`,
 });
 

@@ -96,8 +96,8 @@ const unreached = (move: CarryNodeArgs) =>
 
 const doubtful = (alias: string) =>
   finding.error('MOVE-LAST-COPY', {
-    en: `The data of ${alias} on its old host may be the only copy. Either the node was removed from the cluster after it moved, or the move was not verified. I confirm that I no longer need the data on the old host.`,
-    zh: `${alias} 已退出集群或其迁移未通过核对，旧数据可能是最后一份。我确认不再需要。`,
+    en: `The data that ${alias} left on its old host may be the only copy, because the move was not verified or the node has since been removed from the cluster. I confirm that I no longer need this data.`,
+    zh: `${alias} 在迁移后已被移出集群，或迁移未通过核对，因此原主机上的数据可能是仅存的一份。我确认不再需要原主机上的数据。`,
     accept: 'answer',
     alias,
   });

@@ -104,7 +104,7 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
     ...(old
       ? [
           finding.error('SETUP-HA-VERSION', {
-            en: `DolphinDB ${version} does not support switching to high availability. First upgrade to version 2.00.13.5 or later (for 2.x), or 3.00.1.4 or later (for 3.x). Patches of 2.00.12 from 2.00.12.8 also work`,
+            en: `DolphinDB ${version} does not support switching to high availability. First upgrade to version 2.00.13.5 or later (for 2.x), or 3.00.1.4 or later (for 3.x). Version 2.00.12.8 and later 2.00.12.x patches also work`,
             zh: `${version} 版本不支持此变更。请先升级到 2.00.13.5 及以上（2.x）或 3.00.1.4 及以上（3.x）；2.00.12.8 起的 2.00.12 补丁版本也可以`,
             seen: version,
           }),
@@ -113,7 +113,7 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
     ...(version === undefined
       ? [
           finding.warning('SETUP-HA-VERSION', {
-            en: 'I confirm that the servers run version 2.00.13.5 or later (for 2.x), 3.00.1.4 or later (for 3.x), or a patch of 2.00.12 from 2.00.12.8.',
+            en: 'I confirm that the servers run one of these versions: 2.00.13.5 or later (for 2.x), 3.00.1.4 or later (for 3.x), or 2.00.12.8 or later (for 2.00.12.x).',
             zh: '我确认服务器版本为 2.00.13.5 及以上（2.x）、3.00.1.4 及以上（3.x），或 2.00.12.8 起的 2.00.12 补丁版本。',
             accept: 'answer',
           }),
@@ -124,8 +124,8 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
       ? []
       : [
           finding.warning('SETUP-HA-REHEARSAL', {
-            en: 'I have tested this change on a copy of the cluster. (Without a copy, run a rehearsal on this cluster first. In a rehearsal, Deck enables high availability and then disables it again.)',
-            zh: '已在本集群的副本上演练过。（也可先在此处演练。）',
+            en: 'I have tested this change on a copy of the cluster. (If you have no copy, run a rehearsal on this cluster first. In a rehearsal, Deck enables high availability and then disables it again.)',
+            zh: '我已在按本集群复制出的测试集群上演练过此变更。（若没有测试集群，请先在本集群上演练：Deck 会启用高可用，随后再恢复为单控制节点。）',
             accept: 'answer',
           }),
         ]),
@@ -146,7 +146,7 @@ function goingBack({ written }: NonNullable<HaFacts['back']>): Finding[] {
   return [
     finding.error('SETUP-HA-WRITTEN', {
       en: 'Data has been written to these databases since high availability was enabled. Switching back to a single controller restores the metadata from before that time, so the newer data will be lost or unreadable',
-      zh: '以下数据库在启用高可用后有写入，原控制节点无法识别这些内容，回退后将丢失或无法读取',
+      zh: '以下数据库在启用高可用后有写入。恢复为单控制节点时，元数据会回到启用高可用之前的状态，此后写入的数据将丢失或无法读取',
       accept: 'read',
       seen: names,
     }),

@@ -156,7 +156,7 @@ async function weighOne(asked: Move): Promise<Weighed> {
       ...deep.map((path) =>
         finding.error('SETUP-MOVE-MOUNT', {
           en: `Deck cannot move ${path}, because it is a mount point inside a data directory of ${alias}. Mount the file system on the data directory itself, not on one of its subdirectories`,
-          zh: `${path} 挂载在 ${alias} 数据目录的深层子目录中，请将其挂载到配置所指定的目录`,
+          zh: `${path} 是 ${alias} 数据目录内部的挂载点，Deck 无法迁移。请将文件系统挂载到数据目录本身，而不是它的子目录`,
           alias,
           seen: path,
         }),

@@ -82,7 +82,7 @@ function validate({ facts, input }: It): Finding[] {
       ? [
           finding.error('SETUP-MOVE-ALONE', {
             en: `You cannot move some nodes and remove others in the same change, because Deck could not fully revert such a change. Move the nodes first, then remove ${also.join(', ')} in a separate change`,
-            zh: `迁移只能整体撤回：请在迁移完成后另行移除 ${also.join('、')}`,
+            zh: `不能在同一次变更中既迁移节点又移除节点，因为 Deck 无法完整撤回这样的变更。请先完成迁移，再另行移除 ${also.join('、')}`,
           }),
         ]
       : []),

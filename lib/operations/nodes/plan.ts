@@ -92,7 +92,7 @@ function projectStages(change: Change): PlanStage[] {
   const steps = staying(change).filter((at) => needsService(cluster, at));
   return stageOf(
     'projects',
-    { en: 'Add Docker Compose services for the new nodes', zh: '为新节点添加服务' },
+    { en: 'Add Docker Compose services for the new nodes', zh: '为新节点添加 Docker Compose 服务' },
     steps.flatMap((at) => projectStep(context, at)),
   );
 }

@@ -49,7 +49,7 @@ export const recordSetup: Action<RecordSetupArgs> = {
     const number = await setupStore().record({ ...args, restart, runId: ctx.runId });
     ctx.log({
       en: `The cluster’s node list (${rows.length} entries) is as planned and was saved as configuration revision ${number}`,
-      zh: `${rows.length} 行符合预期；修订 ${number}`,
+      zh: `集群的节点列表（${rows.length} 行）与计划一致，已保存为配置修订 ${number}`,
     });
   },
 };

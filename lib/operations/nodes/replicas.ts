@@ -94,7 +94,7 @@ export async function replicaFindings(
       lost.count > 0
         ? finding.error('SETUP-DATA-LOST', {
             en: `I confirm that the server cannot be recovered. I accept losing ${counted(lost.count, 'chunk')} whose last replica was on ${dead.join(', ')}.`,
-            zh: `该服务器无法恢复，确认放弃最后一个副本位于 ${dead.join('、')} 的 ${lost.count} 个 chunk。`,
+            zh: `我确认该服务器已无法恢复，并接受丢失 ${lost.count} 个 chunk 的数据（这些 chunk 的最后一个副本位于 ${dead.join('、')}）。`,
             accept: 'answer',
             seen: lost.examples.join(', '),
           })

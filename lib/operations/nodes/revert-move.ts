@@ -25,7 +25,7 @@ export function revertMoveFindings({ started }: WayHome): Finding[] {
   return [
     finding.error('SETUP-MOVE-STARTED', {
       en: 'The nodes have already been started on their new hosts. If you revert the move, you lose everything written since the nodes started there',
-      zh: '节点已在新位置启动过，撤回后此后写入的内容将丢失',
+      zh: '节点已在新主机上启动过。若撤回迁移，节点在新主机上启动以来写入的所有数据都将丢失',
       accept: 'read',
       remedy: {
         en: 'If all hosts are healthy, resume the interrupted run instead of reverting it. You can move the nodes back afterwards.',
@@ -38,7 +38,7 @@ export function revertMoveFindings({ started }: WayHome): Finding[] {
 /** Returns what it means to take such a change back. */
 export const homeConsequence: Text = {
   en: 'All nodes return to their original hosts and directories, with their previous metadata and configuration. This works even if the new hosts are down.',
-  zh: '所有节点恢复到原主机和原目录，元数据和配置恢复到变更之前，无需新主机参与。',
+  zh: '所有节点恢复到原主机和原目录，元数据和配置恢复到变更之前。即使新主机已宕机，也可以撤回。',
 };
 
 /** The same where the change had only prepared hosts. */

@@ -10,7 +10,7 @@ const MOVE_FIXED = '3.00.4.3';
 
 const remedy = {
   en: 'Try this change on a copy of the cluster first. Back up your tables before you start: the automatic backup that Deck takes for this change does not include table data.',
-  zh: '请先在集群的副本上演练，并备份表数据（本次变更自动创建的备份不含表数据）。',
+  zh: '请先在按本集群复制出的测试集群上演练。开始前请备份表数据：Deck 为本次变更自动创建的备份不含表数据。',
 };
 
 function undocumented({ cluster: { spec }, nodeChange }: SetupFacts): Finding[] {
@@ -19,11 +19,11 @@ function undocumented({ cluster: { spec }, nodeChange }: SetupFacts): Finding[] 
   const message =
     nodeChange.ha === undefined
       ? {
-          en: 'This change to the controllers has been tested only on a simulator, not on real DolphinDB servers. It relies on undocumented behaviour: the controllers must accept new Raft members and addresses after a restart',
+          en: 'This change to the controllers has been tested only on a simulator, not on real DolphinDB servers. Deck assumes that the controllers accept new Raft members and addresses after a restart. DolphinDB does not document this behaviour',
           zh: '此次控制节点变更依赖官方文档未说明的行为：Raft 组须在重启后接受新的成员和地址。Deck 仅在模拟器上测试过该流程',
         }
       : {
-          en: 'Switching between a single controller and high availability has been tested only on a simulator. DolphinDB’s manual only outlines the procedure, so Deck relies on undocumented behaviour: a restart must write the controller’s metadata to disk',
+          en: 'Switching between a single controller and high availability has been tested only on a simulator. DolphinDB’s manual only outlines the procedure. Deck assumes that a restart writes the controller’s metadata to disk, but this behaviour is not documented',
           zh: '单控制节点与高可用之间的切换依赖官方文档未说明的行为：官方仅给出概要，其中的 master checkpoint 步骤由重启集群代替。Deck 仅在模拟器上测试过该流程',
         };
   return [finding.warning('SETUP-UNDOCUMENTED', { ...message, remedy })];

@@ -83,7 +83,7 @@ export function addAgentStep(change: Change, at: ResolvedInstallation, node: Nod
   const requested = change.nodeChange.add.find(({ alias }) => alias === node.alias);
   const args: Setup.AddAgentArgs = { ...asked(change), node, row: requested ? nodeLine(requested) : '' };
   const title = {
-    en: `Start ${node.alias} on ${at.address} and add it`,
+    en: `Start ${node.alias} on ${at.address} and add it to the cluster`,
     zh: `在 ${at.address} 上启动 ${node.alias} 并加入集群`,
   };
   return stepOn(at, 'add-agent', title, args, 2 * MINUTE);

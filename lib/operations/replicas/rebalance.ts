@@ -60,7 +60,7 @@ function pinnedFindings({ pinned: { unhealthy, written, 'read-only': readOnly } 
   if (busyCount > 0)
     findings.push(
       finding.info('REBALANCE-PINNED', {
-        en: `Deck will not move ${counted(busyCount, 'partition')}. Partitions cannot be moved while they are read-only or being written to`,
+        en: `Deck will not move ${counted(busyCount, 'partition')}, because a partition cannot be moved while it is read-only or being written to`,
         zh: `${busyCount} 个分区为只读或正在写入，不会迁移`,
       }),
     );
@@ -83,7 +83,7 @@ function outcomeFindings(facts: Planned): Finding[] {
   });
   const details = {
     en: `Deck found no safe way to even out the data. The fullest node would still hold more than ${BALANCED} times as much data as the emptiest node`,
-    zh: `没有安全的迁移方案能使各数据节点的数据量之比不超过 ${BALANCED}`,
+    zh: `Deck 未找到能使数据均衡的安全迁移方案：数据最多的节点，数据量仍会超过最少节点的 ${BALANCED} 倍`,
     why: {
       en: 'When rebalancing, Deck never splits a partition or fills up a disk. Deck also keeps the replicas of each chunk on different hosts and in different zones.',
       zh: 'Deck 不会拆分分区、写满磁盘，也不会把同一 chunk 的两个副本迁到同一主机或同一区域。',

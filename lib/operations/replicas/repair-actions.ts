@@ -43,7 +43,7 @@ export const reportChunks: Action<RepairArgs> = {
         await requestReport(session, alias);
         ctx.log({
           en: `Asked ${alias} to report its chunks to the leader controller.`,
-          zh: `已要求 ${alias} 重新汇报。`,
+          zh: `已要求 ${alias} 向 leader 重新汇报 chunk 信息。`,
         });
       }
     }),

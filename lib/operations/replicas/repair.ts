@@ -81,7 +81,7 @@ function lossFindings(it: Repair, targets: Target[]): Finding[] {
     return [
       finding.error('REPAIR-CANNOT-SAVE', {
         en: 'This repair can lose data, so the affected replicas must be backed up first. Deck cannot make that backup: it cannot find replica files when nodes run in containers or use relative volume paths',
-        zh: '此修复可能丢失数据，须先保存所有副本。Deck 无法定位容器中或使用相对卷路径的节点的文件',
+        zh: '此修复可能丢失数据，须先备份受影响的副本。但节点运行在容器中或 volumes 使用相对路径时，Deck 无法定位副本文件，因此不能代为备份',
         remedy: {
           en: 'Back up the replicas’ files yourself. Then repair the replicas with the DolphinDB functions listed on the Replicas page of Deck’s manual.',
           zh: '请自行备份副本文件，再执行手册“副本”页列出的函数。',

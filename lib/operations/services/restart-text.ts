@@ -5,7 +5,7 @@ export function restartText(seconds: number, toRestart: string[]): Text {
   if (toRestart.length > 0)
     return {
       en: `Automatic restart of data and compute nodes is ${seconds > 0 ? 'on' : 'off'} in the saved configuration. The controllers may still be using an older setting. To apply the saved setting, restart ${toRestart.join(', ')}.`,
-      zh: `已保存的配置${seconds > 0 ? '开启' : '关闭'}了数据节点和计算节点的自动恢复。为确保生效，请重启 ${toRestart.join('、')}。`,
+      zh: `已保存的配置${seconds > 0 ? '开启' : '关闭'}了数据节点和计算节点的自动恢复，但控制节点可能仍在使用旧设置。为确保生效，请重启 ${toRestart.join('、')}。`,
     };
   if (seconds > 0)
     return {

@@ -82,8 +82,8 @@ export class DatabaseCopy {
       state.final = { takenAt, lockMs, whole, tables, chunks: expectedChunks(before, after) };
       await writeWorkState(ctx, args, state);
       ctx.log({
-        en: `Writes were blocked for at most ${formatDuration(lockMs)} while the backup finished copying data.`,
-        zh: `最后一次调用阻塞写入不超过 ${formatDuration(lockMs)}。`,
+        en: `The final stage of the backup blocked writes for at most ${formatDuration(lockMs)}.`,
+        zh: `备份在复制数据的收尾阶段阻塞了写入，时长不超过 ${formatDuration(lockMs)}。`,
       });
       return;
     }

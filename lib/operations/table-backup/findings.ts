@@ -68,7 +68,7 @@ function contentFindings({ databases, missing, unsupported, down }: ServerFacts)
         zh: `Deck 将跳过 ${some(unsupported, '、')}：DolphinDB 无法对 chunkGranularity 为 DATABASE 的数据库做一致性备份。`,
         remedy: {
           en: 'Copy the skipped tables into a new database whose chunkGranularity is TABLE. Or back them up yourself with DolphinDB’s SQL-based backup.',
-          zh: '请将表迁移到新建的数据库，或自行通过 SQL 语句备份。',
+          zh: '请将跳过的表复制到 chunkGranularity 为 TABLE 的新数据库，或自行使用 DolphinDB 基于 SQL 的备份方式备份这些表。',
         },
       }),
     down.length > 0 &&

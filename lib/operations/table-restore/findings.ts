@@ -21,7 +21,7 @@ function inputProblem({ input, facts }: RestoreCase): Finding | undefined {
   const { database, table, partitions, newDatabase, newTable } = input;
   if (((table || newDatabase) && !database) || ((partitions || newTable) && !table))
     return finding.error('RESTORE-SELECTION', {
-      en: 'Your selection is incomplete. Choose the database first, then the table, then any partitions. Before you enter a new name, choose the database or table that it applies to.',
+      en: 'Your selection is incomplete. Choose the database first, then the table, then any partitions. To restore a database or table under a new name, choose that database or table first.',
       zh: '选择表或重命名数据库前，请先选择数据库；选择分区或重命名表前，请先选择表。',
     });
   if (newDatabase && (!DATABASE_NAME.test(newDatabase) || isDrillDatabase(newDatabase)))

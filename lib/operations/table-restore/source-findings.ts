@@ -21,7 +21,7 @@ function versionFindings({ manifest, serverVersion: runs }: Source): Finding[] {
   const made = manifest.serverVersion;
   if (!below(runs, made)) return [];
   const text = {
-    en: `DolphinDB ${made} made this backup, but the cluster runs ${runs}. The older version may be unable to read the backup.`,
+    en: `This backup was made with DolphinDB ${made}, but the cluster runs the older version ${runs}, which may be unable to read it.`,
     zh: `该备份由 DolphinDB ${made} 创建，而集群运行的是 ${runs}。较旧的版本可能无法读取该备份。`,
     remedy: { en: `Upgrade the cluster to ${made} or newer.`, zh: `请将集群升级到 ${made} 或更高版本。` },
   };
@@ -45,7 +45,7 @@ function nodeFindings({ offline, dataNodes, freeBytes }: Source, copies: number,
   if (freeBytes !== undefined && bytes * copies > freeBytes) {
     found.push(
       finding.error('RESTORE-SPACE', {
-        en: `The restored data needs ${formatBytes(bytes * copies)} with all replicas. The data nodes have ${formatBytes(freeBytes)} free.`,
+        en: `The restored data needs ${formatBytes(bytes * copies)}, including all replicas, but the data nodes have only ${formatBytes(freeBytes)} free.`,
         zh: `恢复的数据连同副本共需 ${formatBytes(bytes * copies)}，而数据节点的可用空间为 ${formatBytes(freeBytes)}。`,
         remedy: {
           en: 'Free up disk space, or restore fewer tables or partitions.',

@@ -77,7 +77,7 @@ function badCopy({ node }: WorkspaceArgs, seen: string): AppError {
     seen,
     remedy: {
       en: 'The backup files may have been damaged when they were copied. Check the disk of the host that received the backup files, then resume the run.',
-      zh: '请检查该主机的磁盘，然后继续执行该任务。',
+      zh: '备份文件可能在复制过程中损坏。请检查接收备份文件的主机的磁盘，然后继续执行该任务。',
     },
   });
 }

@@ -110,7 +110,7 @@ function wrongAddress(host: HostAt, nodes: Addressed[]): TakeOverFinding[] {
         ...about,
         remedy: {
           en: 'In each host’s “Address for nodes” field, enter the name or address that the cluster’s configuration uses. You can enter a name even if Deck’s machine cannot resolve it. This does not change the cluster or the hosts’ SSH addresses.',
-          zh: '请将其设为各主机的节点地址。SSH 地址和集群均保持不变，Deck 所在机器也无需能解析这些主机名。',
+          zh: '请在各主机的“节点地址”中填写集群配置所用的主机名或地址，即使 Deck 所在机器无法解析该主机名也可以填写。这不会改动集群，也不会改变主机的 SSH 地址。',
         },
       });
   return [
@@ -129,7 +129,7 @@ function unreachable({ id, closedPorts = {} }: SeenHost, members: Member[]): Tak
     ...subjectOf(members),
     seen: members.map(({ site }) => `${site.host}:${site.port}: ${closedPorts[site.port]}`).join('\n'),
     remedy: {
-      en: 'Open the node ports to the machine that runs Deck, and make sure that it can resolve the nodes’ host names. Alternatively, an administrator can set Deck to connect to each host’s SSH address or through an SSH tunnel.',
+      en: 'Make sure that the machine that runs Deck can resolve the nodes’ host names and reach their ports. Alternatively, an administrator can have Deck connect to the nodes at each host’s SSH address, or through an SSH tunnel.',
       zh: '管理员可以让 Deck 改连主机的 SSH 地址或经 SSH 转发；也可以在 Deck 所在机器上配置主机名解析，并对其开放这些端口。',
     },
   });

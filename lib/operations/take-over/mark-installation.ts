@@ -32,7 +32,7 @@ function otherVersion(alias: string, found: string, wanted: string): AppError {
     zh: `${alias} 当前运行 ${found} 版本，而非 ${wanted}。`,
     remedy: {
       en: 'The cluster changed during the take-over. Remove the cluster from Deck, and take it over again when all its nodes run the same version.',
-      zh: '集群正在被他人变更。请先将其从 Deck 移除，待变更完成后重新接管。',
+      zh: '集群在接管期间发生了变更。请先将集群从 Deck 移除，待所有节点版本一致后重新接管。',
     },
   });
 }

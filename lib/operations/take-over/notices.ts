@@ -96,7 +96,7 @@ function renamedExecutables({ name, renamed = [] }: SeenHost): TakeOverFinding[]
 function withoutController({ host, site, controllers }: Member): TakeOverFinding {
   return finding.warning('TAKE-CONTROLLER', {
     en: `Deck found agents on the selected hosts, but their controllers are not running on any of those hosts. The controllers are: ${controllers.join(', ')}.`,
-    zh: `以下代理节点所属集群的控制节点不在所选主机上运行：${controllers.join('、')}。`,
+    zh: `Deck 在所选主机上找到了代理节点，但对应的控制节点未在这些主机上运行。这些控制节点是：${controllers.join('、')}。`,
     host: host.name,
     seen: `${host.name}: ${site.alias}`,
     remedy: {

@@ -96,7 +96,7 @@ function goesOn(address: string, processes: ScannedProcess[]): AppError {
   };
   const remedy = {
     en: 'Nodes flush their caches before they exit, which can take minutes. Check the node’s log, then resume.',
-    zh: '节点需先写入缓存，可能需要数分钟：请查看其日志后继续。',
+    zh: '节点退出前需将缓存写入磁盘，可能需要数分钟。请查看节点日志，然后继续执行。',
   };
   return new AppError('STOP-STILL-RUNNING', { ...message, seen: pids, remedy });
 }
@@ -188,7 +188,7 @@ export const copyContainers = hostAction<CopyContainersArgs>({
           ? { en: `${copy.to}: copied from ${from}`, zh: `${copy.to}：已从 ${from} 复制` }
           : {
               en: `${from} is empty, so there is nothing to copy to ${copy.to}`,
-              zh: `${copy.to}：${from} 中没有内容`,
+              zh: `${from} 为空，没有需要复制到 ${copy.to} 的内容`,
             },
       );
     }

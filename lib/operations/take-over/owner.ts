@@ -38,7 +38,7 @@ function readMarker(text: string | undefined): Marker['cluster'][] {
 function replaces(names: string[]): Finding {
   const name = [...new Set(names)].join(', ');
   return finding.warning('TAKE-DECK', {
-    en: `A Deck server has managed this cluster before, under the name ${name}. I confirm that it no longer does, and I want this Deck server to take over.`,
+    en: `This cluster was previously managed in Deck as ${name}. I confirm that no other Deck server still manages the cluster, and I want this server to take it over.`,
     zh: `该集群曾由某个 Deck 以名称 ${name} 管理。我确认该 Deck 已不再管理此集群，现由本 Deck 接替。`,
     accept: 'answer',
   });
@@ -73,11 +73,11 @@ function heldServices({ installations }: FoundCluster): Finding[] {
     if (host.files[path] === undefined) return [];
     const message = {
       en: `Another Deck installation started an upgrade or restore on ${host.name} and did not finish it. The host’s systemd services are still blocked from starting nodes.`,
-      zh: `其他 Deck 在 ${host.name} 上的升级或恢复被中断，系统服务无法启动节点。`,
+      zh: `另一个 Deck 在 ${host.name} 上发起的升级或恢复没有完成，该主机的 systemd 服务仍被禁止启动节点。`,
     };
     const remedy = {
       en: `Check that all hosts have the same version of the DolphinDB binaries. Then delete the file that blocks systemd from starting the nodes: rm ${path}`,
-      zh: `请先确认各主机的程序版本一致，然后执行：rm ${path}`,
+      zh: `请先确认各主机的 DolphinDB 程序版本一致，然后删除阻止 systemd 启动节点的文件：rm ${path}`,
     };
     return [finding.error('TAKE-HELD', { ...message, host: host.address, remedy })];
   });

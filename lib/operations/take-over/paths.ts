@@ -69,7 +69,7 @@ export function misfits({ host, at, members }: NamedInstallation): Finding[] {
   if (homes.size === 1 && at.started.flatMap(filesOf).every(([, file]) => file)) return [];
   const message = {
     en: `Deck cannot locate the config and log files of the installation in ${at.programs}.`,
-    zh: `Deck 无法确定 ${at.programs} 的文件位置。`,
+    zh: `Deck 无法确定安装目录 ${at.programs} 对应的配置文件和日志文件的位置。`,
   };
   const remedy = {
     en: 'Start the controller and agent with the same -home directory, and pass the options -config and -logFile to both. For the controller, also pass -nodesFile and -clusterConfig.',

@@ -123,7 +123,7 @@ function regroupStages(context: ClusterContext, { group, spec, documents }: Rema
     remove: [...spec.nodes.map(({ alias }) => alias), ...group.gone],
     settings: { add: [], remove: [] },
   };
-  const save = { en: 'Save the new addresses through the leader', zh: '通过 leader 保存新地址' };
+  const save = { en: 'Save the new node addresses on the leader controller', zh: '通过 leader 保存新地址' };
   const replace = { en: 'Update node addresses in the config files', zh: '更新列有节点的配置文件' };
   const files = context.installations.map((each) => {
     const all = Object.entries(filesWith(documents, each)).map(([name, content]) => ({ name, content }));

@@ -58,7 +58,7 @@ interface Examined {
 function gone(): AppError {
   return new AppError('TAKE-GONE', {
     en: 'This cluster has changed or stopped since the last scan.',
-    zh: '所选主机上已找不到与之前一致的该集群。',
+    zh: '上次扫描之后，该集群已发生变化或已停止。',
     remedy: { en: 'Scan again.', zh: '请重新扫描。' },
   });
 }

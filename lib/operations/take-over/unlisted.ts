@@ -23,7 +23,7 @@ export function unlistedNodes(cluster: FoundCluster): Finding[] {
       seen: lines.join('\n'),
       accept: 'read',
       why: {
-        en: 'Deck does not monitor, back up or restart nodes that are missing from the cluster’s node list. However, upgrading the cluster would also replace the binaries of those unlisted nodes.',
+        en: 'Deck does not monitor, back up or restart unlisted nodes, but an upgrade of the cluster would still replace their binaries.',
         zh: 'Deck 不会监控、备份或重启这些节点，而升级会替换它们正在使用的程序文件。',
       },
       remedy: {

@@ -30,7 +30,7 @@ function samePorts({ spec }: FoundCluster): Finding[] {
     if (!other) return [];
     const message = {
       en: `${node.alias} and ${other.alias} both use port ${node.port}. The two nodes would conflict once Deck recreates their containers on the host’s network.`,
-      zh: `${node.alias} 与 ${other.alias} 使用相同的端口 ${node.port}，仅靠容器内部地址区分。`,
+      zh: `${node.alias} 与 ${other.alias} 都使用端口 ${node.port}。Deck 以主机网络重建容器后，这两个节点的端口会冲突。`,
     };
     const remedy = {
       en: 'Give each node on this host its own port, then scan again.',
@@ -96,7 +96,7 @@ function amongPrograms({ spec, documents }: FoundCluster, { host, at }: NamedIns
     };
     const remedy = {
       en: `In cluster.cfg, make the data nodes write to a directory under ${at.programs}/data. Then restart the data nodes and scan again.`,
-      zh: `请改为 ${at.programs}/data 下的目录，重启数据节点后重新扫描。`,
+      zh: `请在 cluster.cfg 中将数据节点的写入路径改为 ${at.programs}/data 下的目录，重启数据节点后重新扫描。`,
     };
     return finding.error('TAKE-LAYER', { ...message, host: host.address, remedy });
   });
@@ -112,7 +112,7 @@ function remade(apart: NamedInstallation[]): Finding[] {
   return [
     finding.warning('TAKE-REMADE', {
       en: 'This cluster uses paths that exist only inside its containers, so Deck will recreate the containers from the same image. Deck stops the cluster, copies its files and starts the cluster again.',
-      zh: '其容器使用独立的路径，Deck 将以相同镜像重建容器：集群会停止，复制文件后重新启动。',
+      zh: '该集群使用的路径仅存在于容器内部，因此 Deck 将以相同镜像重建容器：先停止集群，复制文件后再重新启动。',
       accept: 'read',
       seen: locations.join('\n'),
       why: {

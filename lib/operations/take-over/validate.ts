@@ -123,7 +123,7 @@ function wrongProject({ host, at, started, site }: Member): Finding[] {
     zh: `${site.alias} 的容器使用的文件位于 ${project ?? '未知位置'}，而不是 ${at.programs}。`,
   };
   const remedy = {
-    en: `Stop the containers. On the host, move the Compose project directory to the path that it has inside the containers. Then run docker compose up -d in that directory.`,
+    en: 'Stop the containers. Move the Compose project directory so that its path on the host is the same as its path inside the containers. Then run docker compose up -d in that directory.',
     zh: `请停止容器，将项目移至与容器内一致的路径，并在该处执行 docker compose up -d。`,
   };
   return [finding.error('TAKE-PROJECT', { ...message, host: site.host, alias: site.alias, remedy })];
@@ -143,7 +143,7 @@ function differences(cluster: FoundCluster, { group }: Surroundings): Finding[] 
       const message = group
         ? {
             en: `The file ${key} on controller ${site.alias} differs from the configuration that the cluster is running with. Deck will use the running configuration and ignore that file.`,
-            zh: `${site.alias} 的 ${key} 与集群实际使用的内容不一致，以集群内容为准。`,
+            zh: `控制节点 ${site.alias} 上的 ${key} 与集群正在使用的配置不一致。Deck 将以正在使用的配置为准，忽略该文件。`,
           }
         : {
             en: `The copy of ${key} on controller ${site.alias} differs from the copies on the other controllers.`,

@@ -66,7 +66,7 @@ function validate({ cluster: { name }, facts: { view, hosts } }: It): Finding[] 
       },
       {
         en: 'Close the upgrade only if you can neither resume it nor roll it back, for example because a host is permanently lost. Closing unblocks other operations on the cluster. It does not restore files or start nodes. You must then bring all nodes to the same version, for example by removing the lost host and upgrading again. The backups and the old version’s files remain on the hosts.',
-        zh: '用于既不能继续也不能回退的升级，例如主机已永久丢失。不会恢复、替换或启动任何内容，其他操作重新可用。请自行确保所有节点版本一致，例如移除丢失的主机后重新升级。备份和移走的旧文件仍保留在主机上。',
+        zh: '仅当升级既不能继续也不能回退时（例如主机已永久丢失）才应强制结束。结束后可以对集群执行其他操作，但 Deck 不会恢复文件，也不会启动节点。您须自行将所有节点统一到同一版本，例如移除丢失的主机后重新升级。备份和旧版本的文件仍保留在主机上。',
       },
     ),
     ...held.map(({ host, dir }) =>

@@ -90,10 +90,10 @@ function over(): AppError {
 function startRollbackAgain(): AppError {
   return new AppError('ROLLBACK-ANEW', {
     en: 'This rollback was interrupted while some nodes were still running, so clients may have written more data. Deck must check again whether rolling back would lose data.',
-    zh: '该回退在集群完全停止之前结束：自上次检查新数据以来可能又有写入。',
+    zh: '回退中断时仍有节点在运行，客户端可能又写入了数据。Deck 须重新检查回退是否会丢失数据。',
     remedy: {
       en: 'Click “Roll back…” on the Upgrade tab to start the rollback again. Deck will first check whether the rollback would lose newly written data.',
-      zh: '请在该集群的“升级”页面重新执行回退，届时会再次检查。',
+      zh: '请在“升级”页点击“回退…”重新发起回退。Deck 会先检查回退是否会丢失新写入的数据。',
     },
   });
 }
@@ -111,8 +111,8 @@ function unfinished(to: string): AppError {
 
 function notFinalized(to: string): AppError {
   return new AppError('UPGRADE-OPEN', {
-    en: `Deck blocks this operation until you finalize or roll back the upgrade to ${to}. The operation would make the cluster differ from the backup that a rollback restores.`,
-    zh: `到 ${to} 的升级尚未确认完成：此操作会使升级备份与集群不再匹配。`,
+    en: `Deck blocks this operation until you finalize or roll back the upgrade to ${to}. After this operation, the cluster would no longer match the backup that is needed for a rollback.`,
+    zh: `到 ${to} 的升级确认完成或回退之前，不能执行此操作，否则集群将与回退所用的备份不一致。`,
     remedy: {
       en: 'First finalize the upgrade to make it permanent, or roll it back.',
       zh: '请先确认完成或回退。',

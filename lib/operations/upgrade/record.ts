@@ -59,7 +59,7 @@ export async function dataStateBefore(upgradeId: string): Promise<DataState> {
   if (found?.dataBefore) return found.dataBefore as unknown as DataState;
   throw new AppError('NOT-FOUND', {
     en: 'Deck has no record of the state of the databases before the upgrade. It therefore cannot tell whether data has been written since then.',
-    zh: '没有升级前数据状态的记录。',
+    zh: 'Deck 没有升级前数据库状态的记录，因此无法判断此后是否有数据写入。',
   });
 }
 

@@ -59,7 +59,7 @@ const said = {
   },
   'never-started': {
     en: 'No node has been started on the new version. If a pre-upgrade backup exists, Deck first checks that no data has been written since that backup.',
-    zh: 'Deck 尚未启动过新版本节点。改动之前会将主机现状与备份（如有）比对。',
+    zh: '尚无节点以新版本启动过。如有升级前的备份，Deck 会先确认备份之后没有数据写入。',
   },
   kept: {
     en: 'The rollback keeps the cluster’s current metadata, so data written since the upgrade is not lost.',
@@ -157,7 +157,7 @@ const mixes = (name: string) =>
     accept: 'word',
     why: {
       en: 'Each host was backed up just before its own upgrade, so the backups are from different times. Hosts that were not upgraded keep their current metadata. After the rollback, Raft logs and chunk metadata will therefore be inconsistent between hosts. If most controllers have older Raft logs, the remaining controllers may lose their newer log records. Chunks written during the upgrade may be lost. Restore the metadata only if the old DolphinDB version cannot read the current metadata.',
-      zh: '各主机的备份取自各自升级之前，尚未升级的主机则保留现状。控制节点的 Raft 日志与数据节点的 chunk 元数据因此并非同一时刻：持有较旧日志的多数节点可能使其他节点丢弃较新的条目，期间写入的 chunk 可能缺失。仅在旧版本无法读取当前元数据时使用。',
+      zh: '每台主机都在自身升级前才备份，备份时间各不相同；尚未升级的主机则保留当前元数据。因此回退后，各主机的 Raft 日志和 chunk 元数据会不一致。若多数控制节点的 Raft 日志较旧，其余控制节点可能丢失较新的日志记录。升级期间写入的 chunk 可能丢失。仅当旧版本无法读取当前元数据时，才应恢复元数据。',
     },
     remedy: typeName(name),
   });

@@ -49,15 +49,15 @@ function testOffers(provider: Provider, { findings }: TestReport): void {
     findings.push(
       finding.warning('OIDC-GROUPS', {
         en: `The provider does not list ${show(groupsClaim)} as a supported claim. Deck reads each user’s groups from this claim, so make sure that the provider sends it.`,
-        zh: `身份提供方未列出声明 ${show(groupsClaim)}。请确认它会向 Deck 发送该声明。`,
+        zh: `身份提供方支持的声明（claim）中未列出 ${show(groupsClaim)}。Deck 从该声明读取用户所属的组，请确认身份提供方会发送该声明。`,
         seen: claims.join(', '),
       }),
     );
   if (!scopesOf(provider).includes('offline_access') || grants?.includes('refresh_token') === false)
     findings.push(
       finding.warning('OIDC-REFRESH', {
-        en: 'The provider might not issue a long-lived refresh token. Without that token, a user who is removed at the provider keeps access to Deck until their session ends.',
-        zh: 'Deck 可能无法获得长期有效的刷新令牌。没有刷新令牌时，Deck 在会话结束前无法发现用户已被移除。',
+        en: 'The provider might not issue a long-lived refresh token. Without that token, a user whose account is removed from the provider can keep using Deck until their session ends.',
+        zh: '身份提供方可能不会签发长期有效的刷新令牌。没有刷新令牌时，已在身份提供方被移除的用户在会话结束前仍可访问 Deck。',
         remedy: {
           en: 'Allow the offline_access scope and the refresh token grant for this client.',
           zh: '请为该客户端开放 offline_access 和刷新令牌模式。',

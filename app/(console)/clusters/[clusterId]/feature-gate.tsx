@@ -49,7 +49,7 @@ export async function ServerWarnings({ clusterId }: { clusterId: string }) {
     .map((name) => features[name].title);
   const disabled = {
     en: `This DolphinDB version lacks functions that Deck needs, so these features are disabled: ${titles.map(({ en }) => en).join('; ')}.`,
-    zh: `服务器与 Deck 的预期不符，已停用：${titles.map(({ zh }) => zh).join('；')}。`,
+    zh: `此 DolphinDB 版本缺少 Deck 所需的函数，以下功能已停用：${titles.map(({ zh }) => zh).join('；')}。`,
   };
   const old = oldVersionFindings(report?.nodes.map(({ version }) => version) ?? []);
   return [...old.map(({ message }) => message), ...(titles.length > 0 ? [disabled] : [])].map((text) => (

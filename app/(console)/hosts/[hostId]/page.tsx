@@ -42,8 +42,8 @@ export default async function HostPage({ params }: { params: Promise<{ hostId: s
           host.via && t({ en: `through ${host.via}`, zh: `经跳板机 ${host.via}` }),
           host.nodePorts === 'ssh-address' &&
             t({
-              en: 'Deck connects to this host’s DolphinDB nodes at its SSH address',
-              zh: '节点端口连接 SSH 地址',
+              en: 'Deck uses this host’s SSH address to connect to its DolphinDB nodes',
+              zh: 'Deck 使用该主机的 SSH 地址连接其上的节点',
             }),
           host.nodePorts === 'ssh' && t({ en: 'node ports through SSH', zh: '节点端口经 SSH 转发' }),
           host.hostKey,

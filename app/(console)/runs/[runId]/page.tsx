@@ -39,7 +39,7 @@ async function AfterSetup({ clusterId, moved }: { clusterId: string; moved: bool
   const t = await getT();
   const kept = {
     en: 'The nodes have moved. A copy of their data remains on the old hosts until you finalize the move, which deletes that copy.',
-    zh: '已完成。旧数据将保留到确认完成迁移为止。',
+    zh: '节点已迁移。原主机上仍保留一份旧数据，确认完成迁移时才会删除。',
   };
   return (
     <Notice

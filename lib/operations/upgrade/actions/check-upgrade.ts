@@ -50,7 +50,7 @@ async function inspect(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text
   if (marker.package.variant !== pkg.variant)
     throw new AppError('UPGRADE-VARIANT', {
       en: `The DolphinDB build (standard, ABI or JIT) on ${remote.conn.address} differs from the package’s build.`,
-      zh: `${remote.conn.address} 上 DolphinDB 的变体与安装包不同。`,
+      zh: `${remote.conn.address} 上 DolphinDB 的变体（标准版、ABI 或 JIT）与安装包不同。`,
       seen: `${marker.package.variant || 'standard'} / ${pkg.variant || 'standard'}`,
     });
   const done = isUnpacked(marker, pkg) || isReady(await readyPackage(remote, dir), marker.package, pkg);

@@ -55,7 +55,7 @@ export const noteData: Action<NoteDataArgs> = {
       ctx.log(
         {
           en: `${code}: Deck could not record the current state of the databases. If you roll back, Deck will compare files to find out whether new data was written`,
-          zh: `${code}：未能记录，回退时将改为比对文件`,
+          zh: `${code}：未能记录数据库的当前状态。回退时 Deck 将改为比对文件，以判断是否有新数据写入`,
         },
         'err',
       );

@@ -50,7 +50,7 @@ export const restoreBinaries = hostAction<OldProgramsArgs>({
         seen: `recorded ${before?.version ?? 'nothing'} ${before?.binarySha256 ?? ''}, seen ${now ?? 'no file'}`,
         remedy: {
           en: 'Check the log of the restore step, then resume the run.',
-          zh: '请查看恢复备份的步骤后继续执行。',
+          zh: '请查看恢复备份这一步骤的日志，然后继续执行。',
         },
       });
     // Binaries replaced outside Deck before the upgrade were backed up as they were.

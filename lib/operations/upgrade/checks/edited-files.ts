@@ -73,7 +73,7 @@ function uncompared(all: EditedFiles[]): Finding[] {
   const suspects = pathsIn(all);
   const message = url
     ? {
-        en: `To find and preserve your edits, Deck compares your dolphindb.dos, modules and trading calendars with the originals. The hosts will download the original package of version ${from} for this comparison. If the download fails, the new version’s files replace your edited files`,
+        en: `The hosts will download the original package of version ${from}. Deck compares your dolphindb.dos, modules and trading calendars with that package so that it can preserve your edits. If the download fails, the upgrade overwrites your edited files`,
         zh: `各主机将下载 ${from} 版本，以识别并保留对 dolphindb.dos、模块和交易日历的修改。若下载失败，这些文件将被新版本替换`,
       }
     : {
@@ -105,7 +105,7 @@ export function editFindings(all: EditedFiles[] = []): Finding[] {
     seen: listed(edited),
     why: {
       en: 'If your edits to a module or dictionary file conflict with the new version, Deck keeps your file unchanged. If your edits to the init script dolphindb.dos conflict, you must merge them by hand. The run’s log shows where the conflict is.',
-      zh: '发生冲突时，模块和词典保持原样；dolphindb.dos 的冲突需手动处理，详见任务日志。',
+      zh: '若您对模块或词典文件的修改与新版本冲突，Deck 会原样保留您的文件；若 dolphindb.dos 发生冲突，则需要您手动合并。冲突位置见任务日志。',
     },
   });
   return [...(edited.length > 0 ? [kept] : []), ...uncompared(all.filter(({ compared }) => !compared))];

@@ -93,7 +93,7 @@ const HAZARDS: Hazard[] = [
     severity: 'info',
     message: {
       en: 'From version 3.00.5, DolphinDB’s Orca streaming platform is disabled by default, so stream graphs will not run',
-      zh: '自 3.00.5 起默认关闭 Orca',
+      zh: '自 3.00.5 起默认关闭 Orca，流图将无法运行',
     },
     remedy: {
       en: 'If the cluster uses stream graphs, set enableORCA=true.',

@@ -50,7 +50,7 @@ function program({ from }: UpgradeFacts, at: InstallationFacts): Finding[] {
       seen: `SHA-256 ${binarySha256}`,
       why: {
         en: 'Someone replaced the DolphinDB executable without using Deck. If you roll back this upgrade, you get the executable that is on the host now, not the one that Deck installed.',
-        zh: '该文件已被手工替换；回退时恢复的是当前文件。',
+        zh: '有人在 Deck 之外替换了 DolphinDB 可执行文件。若回退本次升级，恢复的是主机上现有的文件，而不是 Deck 当初安装的文件。',
       },
     }),
   ];
@@ -76,7 +76,7 @@ function plugins({ to, installations }: UpgradeFacts): Finding[] {
     return [
       finding.warning('V-UPG-07', {
         en: `Plugins on the hosts: ${found.join(', ')}. Until the new package is downloaded, Deck cannot check whether it includes these plugins`,
-        zh: `主机上的插件：${found.join('、')}。下载前无法确认新安装包是否包含`,
+        zh: `主机上的插件：${found.join('、')}。新安装包下载之前，Deck 无法确认其中是否包含这些插件`,
       }),
       ask(
         'PLUGINS',
@@ -101,7 +101,7 @@ function plugins({ to, installations }: UpgradeFacts): Finding[] {
         zh: 'DolphinDB 可能拒绝加载版本不匹配的插件。若定时作业或函数视图用到此类插件，节点可能无法启动。',
       },
       remedy: {
-        en: 'Get builds of these plugins for the new version before you upgrade, and install them afterwards. If a node does not start without them, install them and then continue the upgrade.',
+        en: 'Before you upgrade, get builds of these plugins for the new version. Install them after the upgrade. If a node fails to start during the upgrade without the new plugins, install them at that point and continue.',
         zh: '请在升级前准备好新版本对应的插件，升级后替换。若节点因缺少插件而无法启动，请先替换插件，再继续升级。',
       },
     }),

@@ -37,7 +37,7 @@ function variant({ from, to }: UpgradeFacts): Finding[] {
       zh: `集群使用 ${from.variant || '标准'} 版，而安装包为 ${to.variant || '标准'} 版`,
       remedy: {
         en: 'Choose a package of the same build as the cluster (standard, ABI or JIT).',
-        zh: '请选择相同变体的安装包。',
+        zh: '请选择与集群变体（标准版、ABI 或 JIT）相同的安装包。',
       },
     }),
   ];
@@ -50,7 +50,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
     return [
       finding.warning('V-UPG-02', {
         en: `Deck does not know the compatibility level of an upgrade from ${from.version} to ${to.version}. Look it up in DolphinDB’s release notes`,
-        zh: `Deck 不知道 ${to.version} 相对 ${from.version} 的兼容性等级`,
+        zh: `Deck 不知道从 ${from.version} 升级到 ${to.version} 的兼容性等级，请查阅 DolphinDB 的版本说明`,
         seen,
         why: {
           en: 'DolphinDB’s release notes give each version a compatibility level. That level determines whether you can roll back after new data has been written.',
@@ -82,7 +82,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
       zh: `兼容性等级 ${found}：${back.zh}`,
       seen,
       why: {
-        en: 'A rollback that restores the metadata from the backup loses the data written since the upgrade.',
+        en: 'If a rollback restores the metadata from the backup, any data written since the upgrade is lost.',
         zh: '回退时若从备份恢复元数据，升级后写入的数据将丢失。',
       },
     }),

@@ -3,7 +3,7 @@ import { finding } from '@/lib/make-finding';
 
 const unanswered = {
   en: 'Deck cannot verify this upgrade requirement, so you must confirm it yourself. Run the upgrade checks again, then tick the box next to the requirement.',
-  zh: '此项尚未确认，请重新检查。',
+  zh: 'Deck 无法验证这项升级条件，需要您自行确认。请重新执行升级检查，然后勾选该项。',
 };
 
 /** Builds a statement that the user must confirm because Deck cannot check it. */

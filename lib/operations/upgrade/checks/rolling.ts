@@ -57,7 +57,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
   if (found !== null)
     return [
       finding.error('V-UPG-02', {
-        en: `DolphinDB’s release notes give these two versions compatibility level ${found}, so they cannot run together. A rolling upgrade needs level 4 or 5`,
+        en: `These two versions cannot run together. DolphinDB’s release notes rate their compatibility as level ${found}, and a rolling upgrade needs level 4 or 5`,
         zh: `兼容性等级 ${found}：两个版本的节点不能同时工作，滚动升级要求等级 4 或 5`,
         seen,
         remedy: { en: 'Upgrade the whole cluster at once.', zh: '请改用整集群升级。' },
@@ -70,7 +70,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
       seen,
       why: {
         en: 'If the release notes give a compatibility level below 4, upgraded nodes may write data that the other nodes cannot read. This can damage the cluster’s metadata.',
-        zh: '等级较低时，新版本节点写入的内容旧版本可能无法读取，可能导致集群元数据损坏。',
+        zh: '若版本说明中的兼容性等级低于 4，已升级节点写入的数据可能无法被其他节点读取，进而损坏集群元数据。',
       },
     }),
     ask(
@@ -99,7 +99,7 @@ function factor({ hosts, replicationFactor }: RollingFacts): Finding[] {
   if (replicationFactor === undefined || all === 0 || all - most >= replicationFactor) return [];
   return [
     finding.warning('V-REP-06', {
-      en: `Writes can fail while a host is being upgraded. They need ${counted(replicationFactor, 'replica')}, but only ${counted(all - most, 'data node')} will be running`,
+      en: `Writes can fail while a host is being upgraded. Each write needs ${counted(replicationFactor, 'replica')}, but only ${counted(all - most, 'data node')} will be running`,
       zh: `升级某台主机期间写入可能失败：写入需要 ${replicationFactor} 个副本，而届时仅剩 ${all - most} 个数据节点`,
     }),
   ];

@@ -31,7 +31,7 @@ export function neededBytes(
 
 const otherLocation = {
   en: 'Make the backup directory writable, with enough free space. Or choose another directory under Backups → Metadata → “Schedule and location”.',
-  zh: '请在备份的“定时与位置”中另选目录，或处理该目录。',
+  zh: '请确保备份目录可写且空间充足，或在“备份”→“元数据”→“定时与位置”中另选目录。',
 };
 
 function backupBase(at: InstallationFacts): Finding[] {

@@ -32,7 +32,7 @@ export function scriptFailure(address: string, end: ScriptEnd): AppError | undef
   if (unexpected !== undefined)
     return new AppError('UPGRADE-SCRIPT-PROMPT', {
       en: `Deck stopped upgrade.sh on ${address} because it showed an unexpected prompt.`,
-      zh: `${address} 上的 upgrade.sh 提出了 Deck 未知的问题，已终止。`,
+      zh: `${address} 上的 upgrade.sh 出现了预期之外的交互提示，Deck 已终止该脚本。`,
       seen: `${unexpected}\n---\n${seen}`,
       remedy,
     });
@@ -61,7 +61,7 @@ export function scriptFailure(address: string, end: ScriptEnd): AppError | undef
     });
   return new AppError('UPGRADE-SCRIPT-FAILED', {
     en: `upgrade.sh on ${address} exited without printing UpgradeSuccess.`,
-    zh: `${address} 上的 upgrade.sh 结束时没有 UpgradeSuccess。`,
+    zh: `${address} 上的 upgrade.sh 已退出，但没有输出 UpgradeSuccess。`,
     seen,
     remedy,
   });
@@ -97,7 +97,7 @@ export function notThere(address: string, url: string, seen: string): AppError {
 export function unproven(address: string, seen: string): AppError {
   return new AppError('UPGRADE-SCRIPT-UNPROVEN', {
     en: `upgrade.sh on ${address} reported success, but Deck cannot verify the installed files. The unpacked upgrade package was not kept, so Deck has nothing to compare the files with.`,
-    zh: `${address} 上的 upgrade.sh 报告成功，但无法与安装包核对。`,
+    zh: `${address} 上的 upgrade.sh 报告成功，但解压后的升级包没有保留，Deck 无法核对已安装的文件。`,
     seen,
     remedy: perhapsTouched,
   });
