@@ -47,6 +47,15 @@ export function versionName({ version, variant }: { version: string; variant: st
   return [version, variant].filter(Boolean).join('_');
 }
 
+/** From this version on, the ABI build includes JIT and there is no JIT package. See https://docs.dolphindb.cn/zh/rn/server/server_release_package_version_selection.html */
+export const JIT_IN_ABI_SINCE = '3.00.6';
+
+/** Returns whether a cluster with this build can upgrade to the package's build. */
+export function buildFits(variant: string, to: { version: string; variant: string }): boolean {
+  if (variant === to.variant) return true;
+  return variant === 'JIT' && to.variant === 'ABI' && compareVersions(to.version, JIT_IN_ABI_SINCE) >= 0;
+}
+
 /** Parses a package's file name. Throws PACKAGE-WINDOWS or PACKAGE-NAME. */
 export function parsePackageName(name: string): PackageName {
   const found = fileName.exec(name.split(/[\\/]/).at(-1) ?? '');

@@ -5,7 +5,7 @@ import type { Upgrade } from '@/lib/db/generated/client';
 import { overStates, type StoredState } from '@/lib/db/upgrade-states';
 import { AppError, isAppError } from '@/lib/errors';
 import type { Finding } from '@/lib/finding';
-import { compareVersions, versionName } from '@/lib/packages/name';
+import { buildFits, compareVersions, versionName } from '@/lib/packages/name';
 import { guardsAllowResume } from '@/lib/runs/guards';
 import { resumableAfter } from '@/lib/runs/policy';
 import { getRunView } from '@/lib/runs/queries';
@@ -140,7 +140,7 @@ async function packageChoices(
       id: row.id,
       label: contained ? row.fileName : versionName(row),
       source: row.source as 'upload' | 'download',
-      fits: row.variant === variant && compareVersions(row.version, version) > 0,
+      fits: buildFits(variant, row) && compareVersions(row.version, version) > 0,
     }));
 }
 

@@ -92,3 +92,24 @@ describe('a rollback', () => {
     expect(await rows()).toBe(24);
   });
 });
+
+test('a JIT cluster upgrades to the ABI build of 3.00.6 and rolls back to the JIT build', async () => {
+  const marker = `${dir}/.deck.json`;
+  const variants = async () =>
+    (await everywhere(`cat ${marker}`)).map((text) => JSON.parse(text).package.variant);
+  await everywhere(`sed -i -E 's/("variant": ?)""/\\1"JIT"/' ${marker}`);
+  buildPackage('3.00.6', '--variant', 'ABI');
+  const from = { version: '2.00.12.1', variant: 'JIT' };
+  const plan = planUpgrade(deployInput(), {
+    package: { ...packageOf('3.00.6'), variant: 'ABI' },
+    upgradeId: 'ub2',
+    backupId: 'b2',
+    seen: { from, installations: [], leader: null },
+  });
+  expect((await run(outsideDeck(plan))).errors).toEqual([]);
+  expect(await variants()).toEqual(['ABI', 'ABI', 'ABI']);
+  const back = planRollback(deployInput(), { from, backup: { id: 'b2', settings }, stamp: 'to-b2' });
+  expect((await run(outsideDeck(back))).errors).toEqual([]);
+  expect(await variants()).toEqual(['JIT', 'JIT', 'JIT']);
+  expect(await rows()).toBe(24);
+});

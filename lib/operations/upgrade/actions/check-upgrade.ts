@@ -10,6 +10,7 @@ import { ownPathsOf } from '@/lib/installations/paths';
 import { hostOf } from '@/lib/installations/remote';
 import { noSpace } from '@/lib/operations/backup/errors';
 import { ownMarkerIn, readOnlyStep, succeeds } from '@/lib/operations/on-host';
+import { buildFits } from '@/lib/packages/name';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
 import { CheckUpgradeArgs } from '../args';
@@ -47,7 +48,7 @@ async function inspect(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text
   if (args.project) await requireOpenImage(remote, args.project);
   if (pkg.arch && facts.machine && pkg.arch !== facts.machine)
     throw wrongArchitecture(remote.conn.address, facts.machine, pkg.arch);
-  if (marker.package.variant !== pkg.variant)
+  if (!buildFits(marker.package.variant, pkg))
     throw new AppError('UPGRADE-VARIANT', {
       en: `The DolphinDB build (standard, ABI or JIT) on ${remote.conn.address} differs from the package’s build.`,
       zh: `${remote.conn.address} 上 DolphinDB 的变体（标准版、ABI 或 JIT）与安装包不同。`,

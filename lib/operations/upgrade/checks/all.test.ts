@@ -81,6 +81,33 @@ test('many files beside the programs are pointed out, because they lengthen the 
   expect(rules(oneHost({ programBytes: 100e9, freeBytes: 500e9 }), 'warning')).toContain('V-UPG-06');
 });
 
+describe('builds from 3.00.6 on', () => {
+  const build = (from: string, version: string, variant: string, arch = 'x86_64') =>
+    checkUpgrade(
+      facts({
+        from: { version: '2.00.10.4', variant: from },
+        to: { ...facts().to, version, variant, arch },
+        installations: [],
+      }),
+    ).flatMap(({ rule, severity }) => (rule === 'V-UPG-08' ? [severity] : []));
+
+  test('the ABI build replaces the JIT build, with a warning about plugins', () => {
+    expect(build('JIT', '3.00.6', 'ABI')).toEqual(['warning']);
+    expect(build('JIT', '3.00.7.1', 'ABI')).toEqual(['warning']);
+  });
+  test('every other change of build is still blocked', () => {
+    expect(build('JIT', '3.00.5.9', 'ABI')).toEqual(['error']);
+    expect(build('JIT', '3.00.6', '')).toEqual(['error']);
+    expect(build('', '3.00.6', 'ABI')).toEqual(['error']);
+  });
+  test('ARM64 gets the same warning, and the other builds none', () => {
+    expect(build('', '3.00.6', '', 'aarch64')).toEqual(['warning']);
+    expect(build('', '3.00.5', '', 'aarch64')).toEqual([]);
+    expect(build('', '3.00.6', '')).toEqual([]);
+    expect(build('ABI', '3.00.6', 'ABI')).toEqual([]);
+  });
+});
+
 describe('forbidden', () => {
   const to = facts().to;
   test.each<[string, Partial<UpgradeFacts>, string]>([

@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/finding';
 import { finding } from '@/lib/make-finding';
-import { compareVersions, versionName } from '@/lib/packages/name';
+import { buildFits, compareVersions, JIT_IN_ABI_SINCE, versionName } from '@/lib/packages/name';
 import { compatibilityOf } from './compatibility';
 import type { UpgradeFacts } from './facts';
 import { ask } from './question';
@@ -29,15 +29,32 @@ function order({ from, to }: UpgradeFacts): Finding[] {
 }
 
 function variant({ from, to }: UpgradeFacts): Finding[] {
-  if (from.variant === to.variant) return [];
+  if (buildFits(from.variant, to)) return [];
   const word = (name: string) => name || 'standard';
   return [
     finding.error('V-UPG-08', {
       en: `The cluster uses the ${word(from.variant)} build, but the package is the ${word(to.variant)} build`,
       zh: `集群使用 ${from.variant || '标准'} 版，而安装包为 ${to.variant || '标准'} 版`,
       remedy: {
-        en: 'Choose a package of the same build as the cluster (standard, ABI or JIT).',
-        zh: '请选择与集群变体（标准版、ABI 或 JIT）相同的安装包。',
+        en: 'Choose a package of the same build as the cluster (standard, ABI or JIT). From version 3.00.6, a JIT cluster needs the ABI build.',
+        zh: '请选择与集群变体（标准版、ABI 或 JIT）相同的安装包。自 3.00.6 起，JIT 版集群请选择 ABI 版。',
+      },
+    }),
+  ];
+}
+
+/** In 3.00.6, the JIT and ARM64 builds moved to the newer C++ ABI. */
+function pluginAbi({ from, to }: UpgradeFacts): Finding[] {
+  const isNewer = (version: string) => compareVersions(version, JIT_IN_ABI_SINCE) >= 0;
+  const changes = from.variant === 'JIT' || to.arch === 'aarch64';
+  if (!changes || isNewer(from.version) || !isNewer(to.version) || !buildFits(from.variant, to)) return [];
+  return [
+    finding.warning('V-UPG-08', {
+      en: `Your current plugins will not work with version ${to.version}, because this build uses a newer C++ binary interface (ABI=1)`,
+      zh: `${to.version} 的该安装包改用新的 C++ 二进制接口（ABI=1），现有插件将无法使用`,
+      remedy: {
+        en: 'Before you upgrade, get an ABI=1 build of each plugin that you use. Recompile your own plugins with ABI=1.',
+        zh: '请在升级前准备好所用插件的 ABI=1 版本；自行开发的插件须以 ABI=1 重新编译。',
       },
     }),
   ];
@@ -91,5 +108,5 @@ function level({ from, to }: UpgradeFacts): Finding[] {
 
 /** Checks the package against the cluster: order of versions, build, compatibility level. */
 export function packageChecks(facts: UpgradeFacts): Finding[] {
-  return [...order(facts), ...variant(facts), ...level(facts)];
+  return [...order(facts), ...variant(facts), ...pluginAbi(facts), ...level(facts)];
 }
