@@ -86,4 +86,35 @@ test('running clusters are found and taken over without a restart, and with noth
     await page.getByRole('button', { name: 'Change password' }).click();
     await expect(warning).toBeHidden();
   });
+
+  await test.step('Deck switches to another account only if it is an administrator and can sign in', async () => {
+    await page.getByRole('link', { name: 'Accounts', exact: true }).click();
+    const dialog = page.getByRole('dialog');
+    for (const name of ['reader', 'deck']) {
+      await page.getByRole('button', { name: 'Add account…' }).click();
+      await dialog.getByLabel('Name').fill(name);
+      await dialog.getByLabel('Password').fill('Own-account-1');
+      await dialog.getByLabel('Cluster administrator').setChecked(name === 'deck');
+      await dialog.getByRole('button', { name: 'Add account' }).click();
+      await expect(dialog).toBeHidden();
+    }
+    const panel = page
+      .locator('section')
+      .filter({ has: page.getByRole('heading', { name: 'Account that Deck uses' }) });
+    const save = async (user: string, password: string) => {
+      await panel.getByLabel('User').fill(user);
+      await panel.getByLabel('Password').fill(password);
+      await panel.getByRole('button', { name: 'Save account' }).click();
+    };
+    await save('deck', 'mistyped');
+    await expect(panel.getByText('DDB-AUTH')).toBeVisible();
+    await save('reader', 'Own-account-1');
+    await expect(panel.getByText('DDB-NO-PRIVILEGE')).toBeVisible();
+    await page.reload();
+    await expect(panel.getByLabel('User')).toHaveValue('admin');
+    await save('deck', 'Own-account-1');
+    await expect(page.getByText('Account saved.')).toBeVisible();
+    await page.reload();
+    await expect(page.getByRole('row', { name: /^deck / })).toContainText('used by Deck');
+  });
 });

@@ -35,7 +35,7 @@ export function AccountPanel({ cluster, save, confirm }: Props) {
     },
   });
   return (
-    <Panel title={t({ en: 'Account on the cluster', zh: '集群账户' })}>
+    <Panel title={t({ en: 'Account that Deck uses', zh: 'Deck 使用的账户' })}>
       <Form
         className="flex flex-wrap items-end gap-3 p-4"
         onSubmit={() =>
@@ -48,10 +48,15 @@ export function AccountPanel({ cluster, save, confirm }: Props) {
         }
       >
         <p className="w-full text-muted">
-          {t({
-            en: 'Deck signs in to the nodes with this account and sets its password during deployment. If you change the password outside Deck, enter the new one here.',
-            zh: 'Deck 使用该账户登录集群节点。其密码在部署时设置；如在 Deck 之外修改了密码，请在此处更新。',
-          })}
+          {cluster.deployed
+            ? t({
+                en: 'Deck signs in to the nodes with this DolphinDB administrator account. Deck tests the account before saving it. Saving does not change any password on the cluster.',
+                zh: 'Deck 使用该 DolphinDB 管理员账户登录各节点。保存前 Deck 会先测试登录；保存不会修改集群上的任何密码。',
+              })
+            : t({
+                en: 'Deck signs in to the nodes with this account and sets its password during deployment. If you change the password outside Deck, enter the new one here.',
+                zh: 'Deck 使用该账户登录集群节点。其密码在部署时设置；如在 Deck 之外修改了密码，请在此处更新。',
+              })}
         </p>
         {cluster.unconfirmed.length > 0 ? (
           <div className="w-full">

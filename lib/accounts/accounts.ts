@@ -59,8 +59,8 @@ function requireOther(names: string[], own: string): void {
     en: `Deck signs in to the cluster as ${own}.`,
     zh: `Deck 使用 ${own} 登录该集群。`,
     remedy: {
-      en: 'Switch Deck to a different DolphinDB account before you change this account. To switch, open step 4 of the cluster’s deployment wizard and edit “Account on the cluster”.',
-      zh: '请先在向导第 4 步的“集群账户”中改用其他账户。',
+      en: 'Switch Deck to a different DolphinDB account before you change this account. To switch, edit “Account that Deck uses” on the Accounts tab.',
+      zh: '请先在“账户”页的“Deck 使用的账户”中改用其他账户。',
     },
   });
 }

@@ -25,8 +25,8 @@ export function unconfirmed(
 }
 
 const whereConfirmed: Text = {
-  en: 'In step 4 of the deployment wizard, type the password again under “Account on the cluster”. Alternatively, an administrator can open that step and approve sending the stored password to the nodes.',
-  zh: '请在向导第 4 步的“集群账户”中重新输入密码，或由管理员在该处确认这些地址。',
+  en: 'Type the password again under “Account that Deck uses”, or ask an administrator to confirm the addresses there. You find that panel on the Accounts tab, or in step 4 of the wizard if the cluster is not deployed yet.',
+  zh: '请在“Deck 使用的账户”中重新输入密码，或由管理员在该处确认这些地址。该面板位于“账户”页；集群尚未部署时位于向导第 4 步。',
 };
 
 /** The error for addresses that are not confirmed for the stored password. */
@@ -53,8 +53,8 @@ export async function consoleAccount(
       en: 'No DolphinDB account is stored for this cluster.',
       zh: '该集群未保存账户。',
       remedy: {
-        en: 'Enter a DolphinDB account under “Account on the cluster” in step 4 of the deployment wizard.',
-        zh: '请在向导第 4 步的“集群账户”中填写。',
+        en: 'Enter a DolphinDB account under “Account that Deck uses” on the Accounts tab. If the cluster is not deployed yet, use step 4 of the wizard.',
+        zh: '请在“账户”页的“Deck 使用的账户”中填写；集群尚未部署时，请在向导第 4 步填写。',
       },
     });
   }

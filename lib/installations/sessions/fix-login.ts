@@ -6,6 +6,7 @@ import { consoleAccount, typedPassword } from '@/lib/clusters/console-account';
 import { controllersOf } from '@/lib/clusters/layout';
 import { resolveCluster } from '@/lib/clusters/resolve-cluster';
 import { db } from '@/lib/db/client';
+import type { DdbSession } from '@/lib/dolphindb/session';
 import { AppError, toAppError } from '@/lib/errors';
 import { withAddresses } from '@/lib/hosts/address-range';
 import { targetFor } from '@/lib/hosts/target';
@@ -39,10 +40,16 @@ async function attempt(login: Login, record: AuditRecord, actor: Actor, signIn: 
   }
 }
 
-async function tryCluster(id: string, password: string | undefined, actor: Actor) {
+interface OtherAccount {
+  user: string;
+  /** Runs once the login has succeeded. */
+  check: (session: DdbSession) => Promise<unknown>;
+}
+
+async function tryCluster(id: string, password: string | undefined, actor: Actor, other?: OtherAccount) {
   const cluster = await resolveCluster(id);
   const controllers = controllersOf(cluster);
-  const { consoleUser: user } = await db().cluster.findUniqueOrThrow({ where: { id } });
+  const user = other?.user ?? (await db().cluster.findUniqueOrThrow({ where: { id } })).consoleUser;
   const secret = password ?? (await consoleAccount(id, controllers)).password;
   const record: AuditRecord = {
     action: password ? 'login.new-password' : 'login.retry',
@@ -51,7 +58,12 @@ async function tryCluster(id: string, password: string | undefined, actor: Actor
   };
   const options = { timeoutMs: TIMEOUT_MS, electionMs: TIMEOUT_MS };
   await attempt({ kind: 'dolphindb', scope: id, user, secret }, record, actor, () =>
-    onProvenLeader(controllers, { user, password: secret }, async () => undefined, options),
+    onProvenLeader(
+      controllers,
+      { user, password: secret },
+      async (session) => other?.check(session),
+      options,
+    ),
   );
   return { record, addresses: cluster.spec.nodes.map(({ host }) => host) };
 }
@@ -94,6 +106,17 @@ export async function enterClusterPassword(
     });
     await writeAudit(tx, actor, record);
   });
+}
+
+/** Throws unless the account can sign in to the cluster as an administrator. Stores nothing. */
+export async function testClusterAccount(
+  id: string,
+  { user, password }: { user: string; password: string },
+  actor: Actor,
+): Promise<void> {
+  // Only administrators may list users.
+  const check = (session: DdbSession) => session.call('getUserList', [], { timeoutMs: TIMEOUT_MS });
+  await tryCluster(id, password, actor, { user, check });
 }
 
 /** Stores a host's new SSH or sudo password in its credential, once the host has accepted it. Throws CREDENTIAL-KIND if the credential has no such password. */

@@ -16,6 +16,7 @@ import { advice, following, type Suggestion, valueNow } from '@/lib/lint/advice'
 import { activeStatuses } from '@/lib/runs/transitions';
 import { refreshSpecHosts } from '@/lib/topology/change-hosts';
 import { ClusterSpec } from '@/lib/topology/spec';
+import { testNewAccount } from './test-account';
 
 const stale = () =>
   new AppError('CLUSTER-CHANGED', {
@@ -110,6 +111,7 @@ async function refit(tx: Tx, id: string, spec: ClusterSpec, before: Suggestion[]
 /** Updates a draft and returns its new revision. Throws CLUSTER-CHANGED if it changed since `revision`, and CLUSTER-BUSY. */
 export async function updateDraft(raw: UpdateDraftInput, actor: Actor): Promise<number> {
   const input = UpdateDraftInput.parse(raw);
+  await testNewAccount(input, actor);
   return db().$transaction(async (tx) => {
     const cluster = await tx.cluster.findUniqueOrThrow({ where: { id: input.id } });
     const active = await tx.run.count({ where: { clusterId: cluster.id, status: { in: activeStatuses } } });

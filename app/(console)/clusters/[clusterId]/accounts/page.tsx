@@ -1,8 +1,11 @@
 import type { Metadata } from 'next';
 import { AccountsView } from '@/components/accounts/accounts-view';
 import { QueriesProvider } from '@/components/form/queries-provider';
+import { AccountPanel } from '@/components/wizard/account-panel';
+import { can } from '@/lib/access';
 import { pageUser } from '@/lib/auth/session';
 import { hasRole } from '@/lib/roles';
+import { confirmAccountAction, updateDraftAction } from '../../actions';
 import { clusterOr404 } from '../cluster';
 import { FeatureGate, isEnabled } from '../feature-gate';
 import { OwnAccountsSetting } from '../query/account-gate';
@@ -21,7 +24,8 @@ export const metadata: Metadata = { title: 'Accounts · 账户' };
 
 export default async function AccountsPage({ params }: { params: Promise<{ clusterId: string }> }) {
   const user = await pageUser('operator', params);
-  const { id } = await clusterOr404((await params).clusterId);
+  const cluster = await clusterOr404((await params).clusterId);
+  const { id } = cluster;
   const mayChange = hasRole(user.role, 'administrator') && (await isEnabled(id, 'changeAccounts'));
   return (
     <>
@@ -45,6 +49,13 @@ export default async function AccountsPage({ params }: { params: Promise<{ clust
           />
         </QueriesProvider>
       </FeatureGate>
+      {can(user.access, 'operator') ? (
+        <AccountPanel
+          cluster={cluster}
+          save={updateDraftAction}
+          confirm={can(user.access, 'administrator') ? confirmAccountAction : undefined}
+        />
+      ) : null}
     </>
   );
 }
