@@ -1,4 +1,5 @@
 import type { Text } from '@/lib/text';
+import * as fallbacks from './fallbacks';
 import type { Since } from './releases';
 
 /** The types that Deck can read a value as. `any` is turned into text. */
@@ -32,34 +33,21 @@ const V3_00_2: Since = ['3.00.2'];
 const FILE_BACKUP: Since = ['1.30.20', '2.00.8'];
 const SETTINGS_BACKUP: Since = ['2.00.12.2', '3.00.0.2'];
 
-const fromConfig: Text = {
-  en: 'Without this function, Deck reads the setting with getConfig instead.',
-  zh: '改用 getConfig 读取该值。',
-};
-const byRestart: Text = {
-  en: 'Without this function, a changed setting takes effect only after a restart.',
-  zh: '该参数在重启后生效。',
-};
-const ownSetter: Text = {
-  en: 'Without this function, Deck changes each setting with its own function, such as setMaxMemSize.',
-  zh: '改用各参数专用的设置函数。',
-};
-const overSsh: Text = {
-  en: 'Without this function, Deck reads the log over SSH.',
-  zh: '改为通过 SSH 读取日志。',
-};
-const noCatalogs: Text = {
-  en: 'Without this function, Deck cannot show catalog permissions.',
-  zh: '缺少此函数时，Deck 无法显示 catalog 权限。',
-};
-
 const any = (names: string): Record<string, ValueKind> =>
   Object.fromEntries(names.split(' ').map((name) => [name, 'any']));
 const controller = (...args: number[]): Capability => ({ args, on: 'controller' });
 const dataNode = (...args: number[]): Capability => ({ args, on: 'datanode' });
 const anyNode = (...args: number[]): Capability => ({ args });
-const setter = (base: Capability, since?: Since): Capability => ({ ...base, since, fallback: byRestart });
-const getter = (base: Capability, since?: Since): Capability => ({ ...base, since, fallback: fromConfig });
+const setter = (base: Capability, since?: Since): Capability => ({
+  ...base,
+  since,
+  fallback: fallbacks.byRestart,
+});
+const getter = (base: Capability, since?: Since): Capability => ({
+  ...base,
+  since,
+  fallback: fallbacks.fromConfig,
+});
 
 const table = {
   // Identity and status
@@ -69,10 +57,7 @@ const table = {
   getNodeAlias: anyNode(0),
   getHomeDir: {
     args: [0],
-    fallback: {
-      en: 'Without this function, Deck verifies the node’s identity over SSH.',
-      zh: '改为通过 SSH 确认节点身份。',
-    },
+    fallback: fallbacks.identityOverSsh,
   },
   getActiveMaster: controller(0),
   getClusterPerf: {
@@ -83,10 +68,7 @@ const table = {
   },
   isDataNodeInitialized: {
     ...dataNode(0),
-    fallback: {
-      en: 'Without this function, Deck gets the node’s state from the leader controller.',
-      zh: '以 leader 的节点列表为准。',
-    },
+    fallback: fallbacks.stateFromLeader,
   },
   defs: { args: [0], columns: { name: 'text' }, optional: any('syntax minParamCount maxParamCount') },
   funcByName: anyNode(1),
@@ -99,10 +81,7 @@ const table = {
   removeNode: {
     ...controller(1),
     since: V3_00_1,
-    fallback: {
-      en: 'Without this function, Deck removes a node by deleting it from the cluster’s node list. The node still appears as stopped until the controllers restart.',
-      zh: '缺少此函数时，Deck 移除节点的方式是将其从集群的节点列表中删除。控制节点重启前，该节点仍显示为已停止。',
-    },
+    fallback: fallbacks.editNodeList,
   },
   backupSettings: { ...controller(1), since: SETTINGS_BACKUP },
   restoreSettings: { ...controller(2), since: SETTINGS_BACKUP },
@@ -117,13 +96,10 @@ const table = {
   saveClusterNodesConfigs: controller(1),
   reloadClusterConfig: {
     ...controller(0),
-    fallback: {
-      en: 'Without this function, nodes read saved settings only when they start.',
-      zh: '节点在启动时读取已保存的配置。',
-    },
+    fallback: fallbacks.readAtStart,
   },
-  getDynamicConfig: { args: [0], since: AFTER_2_00_11, fallback: ownSetter },
-  setDynamicConfig: { args: [2], since: AFTER_2_00_11, fallback: ownSetter },
+  getDynamicConfig: { args: [0], since: AFTER_2_00_11, fallback: fallbacks.ownSetter },
+  setDynamicConfig: { args: [2], since: AFTER_2_00_11, fallback: fallbacks.ownSetter },
   setMaxMemSize: setter(anyNode(1)),
   setMaxConnections: setter(anyNode(1), ['1.30.21', '2.00.9']),
   setLogLevel: setter(anyNode(1), V2_00_7),
@@ -192,10 +168,7 @@ const table = {
   getBackupStatus: {
     ...dataNode(0),
     since: FILE_BACKUP,
-    fallback: {
-      en: 'Without this function, Deck shows the progress of a restore per table, not per partition.',
-      zh: '恢复进度改为按表显示。',
-    },
+    fallback: fallbacks.progressPerTable,
     columns: any('type completedPartitions completed'),
   },
   existsTable: dataNode(2),
@@ -235,16 +208,13 @@ const table = {
   },
   getCompletedQueries: {
     ...dataNode(1),
-    fallback: { en: 'Without this function, Deck cannot list slow queries.', zh: '不显示慢查询。' },
+    fallback: fallbacks.noSlowQueries,
     columns: { level: 'number', startTime: 'time', endTime: 'time' },
     optional: any('userID sessionID jobID jobDesc errorMsg remoteIP'),
   },
   getStreamingStat: {
     ...dataNode(0),
-    fallback: {
-      en: 'Without this function, Deck cannot check for stream subscriptions before an upgrade.',
-      zh: '升级前无法统计流订阅。',
-    },
+    fallback: fallbacks.noSubscriptions,
     columns: { subWorkers: 'any' },
   },
   submitJob: dataNode(4),
@@ -269,11 +239,11 @@ const table = {
   grant: controller(2, 3),
   deny: controller(2, 3),
   revoke: controller(2, 3),
-  getAllCatalogs: { ...controller(0), since: ['3.00.0'], fallback: noCatalogs },
+  getAllCatalogs: { ...controller(0), since: ['3.00.0'], fallback: fallbacks.noCatalogs },
   getSchemaByCatalog: {
     ...controller(1),
     since: ['3.00.0'],
-    fallback: noCatalogs,
+    fallback: fallbacks.noCatalogs,
     columns: any('schema dbUrl'),
   },
 
@@ -287,8 +257,8 @@ const table = {
     columnsSince: { moduleNames: AFTER_2_00_11 },
   },
   updateLicense: anyNode(0),
-  getServerLog: { ...controller(4), fallback: overSsh },
-  getServerLogLength: { ...controller(1), fallback: overSsh },
+  getServerLog: { ...controller(4), fallback: fallbacks.overSsh },
+  getServerLogLength: { ...controller(1), fallback: fallbacks.overSsh },
 } satisfies Record<string, Capability>;
 
 export type ServerFunctionName = keyof typeof table;
