@@ -1,5 +1,6 @@
 import 'server-only';
 import { ZodError } from 'zod';
+import { en, zhCN } from 'zod/locales';
 import { AppError, toAppError } from './errors';
 import { logger } from './logger';
 
@@ -58,9 +59,18 @@ function isLeft(error: unknown): boolean {
   );
 }
 
+/** Translates zod's stock messages. A message that a schema sets itself is kept. */
+function inChinese(issue: ZodError['issues'][number]): string {
+  // The stock message names the input's type, which the issue no longer holds.
+  if (issue.code === 'invalid_type') return '该值无效。';
+  const raw = { ...issue, input: undefined } as Parameters<ReturnType<typeof en>['localeError']>[0];
+  const chinese = zhCN().localeError(raw);
+  return en().localeError(raw) === issue.message && typeof chinese === 'string' ? chinese : issue.message;
+}
+
 function invalidInput(error: ZodError): AppError {
   const fields = Object.fromEntries(
-    error.issues.map((i) => [i.path.join('.'), { en: i.message, zh: i.message }]),
+    error.issues.map((i) => [i.path.join('.'), { en: i.message, zh: inChinese(i) }]),
   );
   return new AppError('INVALID', {
     en: 'Some of the values you entered are not valid.',

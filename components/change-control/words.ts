@@ -1,15 +1,16 @@
 import type { Tone } from '@/components/ui/badge';
 import type { RequestState } from '@/lib/change-control/schemas';
+import { stateNames } from '@/lib/change-control/state-names';
 import type { Text } from '@/lib/text';
 
 export const stateWords: Record<RequestState, { tone: Tone; text: Text }> = {
-  pending: { tone: 'attention', text: { en: 'waiting for approval', zh: '待审批' } },
-  scheduled: { tone: 'starting', text: { en: 'scheduled', zh: '待执行' } },
-  started: { tone: 'running', text: { en: 'started', zh: '已开始' } },
-  rejected: { tone: 'stopped', text: { en: 'rejected', zh: '已驳回' } },
-  withdrawn: { tone: 'stopped', text: { en: 'withdrawn', zh: '已撤回' } },
-  expired: { tone: 'stopped', text: { en: 'expired', zh: '已过期' } },
-  void: { tone: 'failed', text: { en: 'no longer valid', zh: '已失效' } },
-  missed: { tone: 'failed', text: { en: 'missed', zh: '已错过' } },
-  blocked: { tone: 'failed', text: { en: 'blocked', zh: '被阻止' } },
+  pending: { tone: 'attention', text: stateNames.pending },
+  scheduled: { tone: 'starting', text: stateNames.scheduled },
+  started: { tone: 'running', text: stateNames.started },
+  rejected: { tone: 'stopped', text: stateNames.rejected },
+  withdrawn: { tone: 'stopped', text: stateNames.withdrawn },
+  expired: { tone: 'stopped', text: stateNames.expired },
+  void: { tone: 'failed', text: stateNames.void },
+  missed: { tone: 'failed', text: stateNames.missed },
+  blocked: { tone: 'failed', text: stateNames.blocked },
 };

@@ -67,7 +67,7 @@ export function AddNodeRow({ text, aliases, names, onText }: Props) {
       <CellInput
         className="w-64"
         aria-label={t({ en: 'Value in the new line', zh: '新配置行的取值' })}
-        placeholder={defaultText(known) || t({ en: 'Value', zh: '取值' })}
+        placeholder={t(defaultText(known)) || t({ en: 'Value', zh: '取值' })}
         value={value}
         onChange={({ target }) => setValue(target.value)}
       />

@@ -52,7 +52,7 @@ export function AddParameter({ file, taken, onAdd }: Props) {
       <CellInput
         className="w-60"
         aria-label={t({ en: 'Value of the parameter to add', zh: '要添加的参数取值' })}
-        placeholder={defaultText(known) || t({ en: 'Value', zh: '取值' })}
+        placeholder={t(defaultText(known)) || t({ en: 'Value', zh: '取值' })}
         aria-invalid={problem?.certain || undefined}
         value={value}
         onChange={(event) => setValue(event.target.value)}

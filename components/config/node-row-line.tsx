@@ -72,7 +72,7 @@ export function NodeRowLine({ row, total, names, editable, present, onRename, on
           secret={isSecret(name)}
           value={value}
           required
-          placeholder={defaultText(parameter)}
+          placeholder={t(defaultText(parameter))}
           disabled={!editable}
           label={t({ en: `Value of ${key}`, zh: `${key} 的取值` })}
           invalid={problem?.certain ?? false}

@@ -28,12 +28,11 @@ interface Props {
   onScope: (alias: string) => void;
 }
 
-/** The default as far as it is known, or how it is computed. */
-export function defaultText(parameter: Parameter | undefined): string {
-  const known = parameter?.default;
-  return known === null || known === undefined || known === ''
-    ? (parameter?.defaultExpr ?? '')
-    : String(known);
+/** Returns the default, or how it is computed. Empty if unknown. */
+export function defaultText(parameter: Parameter | undefined): Text {
+  const known = String(parameter?.default ?? '');
+  const en = known || (parameter?.defaultExpr ?? '');
+  return { en, zh: known || (parameter?.defaultExpr_zh ?? en) };
 }
 
 /** When a new value takes effect. */
@@ -74,7 +73,7 @@ export function ParameterRow({ row, others, fixed, editable, onChange, onUndo, o
   const overrides = (useConfig().view?.overrides ?? []).filter(
     ({ alias, name }) => name === parameter?.name && row.values.some((each) => each.alias === alias),
   );
-  const byDefault = defaultText(parameter);
+  const byDefault = t(defaultText(parameter));
   const placeholder = row.differs
     ? t({ en: 'differs between nodes', zh: '各节点不同' })
     : parameter?.type === 'bool'
@@ -230,16 +229,15 @@ function Description({ row, fixed }: { row: FormRow; fixed: boolean }) {
       </p>
     );
   }
-  const { min, max } = parameter;
+  const { min, max, deprecated = '', deprecated_zh = deprecated } = parameter;
+  const byDefault = t(defaultText(parameter));
   const facts = [
     min !== undefined || max !== undefined
       ? `${min ?? ''} … ${max ?? ''} ${parameter.unit ?? ''}`.trim()
       : '',
-    defaultText(parameter)
-      ? t({ en: `default ${defaultText(parameter)}`, zh: `默认 ${defaultText(parameter)}` })
-      : '',
+    byDefault ? t({ en: `default ${byDefault}`, zh: `默认 ${byDefault}` }) : '',
     parameter.since ? t({ en: `since ${parameter.since}`, zh: `${parameter.since} 起` }) : '',
-    parameter.deprecated ?? '',
+    t({ en: deprecated, zh: deprecated_zh }),
   ].filter(Boolean);
   return (
     <div className="min-w-0 text-[13px] text-muted">

@@ -32,3 +32,10 @@ describe('computed defaults', () => {
     expect(orphans.map((item) => item.name)).toEqual([]);
   });
 });
+
+it('version notes need no translation, or have one', () => {
+  const english = parameters.filter(
+    ({ since = '', deprecated, deprecated_zh }) => /[^\d.x/, ]/.test(since) || (deprecated && !deprecated_zh),
+  );
+  expect(english.map((item) => item.name)).toEqual([]);
+});

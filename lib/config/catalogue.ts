@@ -26,6 +26,7 @@ export interface Parameter {
   roles: string[];
   since?: string;
   deprecated?: string;
+  deprecated_zh?: string;
   notes?: string;
   tuning?: string;
   required?: string[];

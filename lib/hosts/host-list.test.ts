@@ -32,7 +32,7 @@ test.each([
 test.each([
   ['172.16.4.256', '256 is greater than 255'],
   ['172.16.4.[254-257]', '256 is greater than 255'],
-  ['172.16..1', 'is missing'],
+  ['172.16..1', 'two dots in a row'],
   ['22', 'only a number'],
   ['172.16.4.1, 2, 3', 'only a number'],
   ['172.16.4.1, 2', 'only a number'],

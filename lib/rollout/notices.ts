@@ -25,7 +25,7 @@ function restartNotice({ restart, restartUnknown }: OperateFacts): Finding[] {
       zh: `节点停止 ${seconds} 秒后，集群会自动重新启动它，即使是您主动停止的节点。维护期间请将 datanodeRestartInterval 设为 0。`,
     }),
     ...notice(level !== 'OFFLINE', 'OPERATE-INTERVAL', {
-      en: `This cluster restarts a crashed node after ${seconds} s (datanodeRestartInterval). A node counts as crashed unless it was stopped through the leader controller.`,
+      en: `This cluster restarts a crashed node after ${seconds} s (datanodeRestartInterval). A node that is stopped through the leader controller stays stopped. Any other exit counts as a crash.`,
       zh: `datanodeRestartInterval 已生效（${seconds} 秒，级别 CRASH）：通过 leader 停止的节点不会被自动启动，以其他方式退出的节点会被重新启动。`,
     }),
   ];

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { DryRun, Review } from '@/lib/api/routes/operations';
 import type { Run } from '@/lib/api/routes/runs';
 import type { RequestSummary, Started } from '@/lib/change-control/schemas';
+import { stateNames } from '@/lib/change-control/state-names';
 import type { Text } from '@/lib/text';
 import type { Context } from './context';
 import { EXIT, Failure } from './failure';
@@ -94,7 +95,7 @@ function describe({ id, state, startAt, comment }: RequestSummary): Text {
     return { en: `Request ${id} will start at ${startAt}.`, zh: `申请 ${id} 将于 ${startAt} 开始。` };
   return {
     en: `Request ${id} will not run (${state}). ${comment}`,
-    zh: `申请 ${id} 不会执行（${state}）。${comment}`,
+    zh: `申请 ${id} 不会执行（${stateNames[state].zh}）。${comment}`,
   };
 }
 

@@ -1,0 +1,14 @@
+import type { Text } from '@/lib/text';
+import type { RequestState } from './schemas';
+
+export const stateNames: Record<RequestState, Text> = {
+  pending: { en: 'waiting for approval', zh: '待审批' },
+  scheduled: { en: 'scheduled', zh: '待执行' },
+  started: { en: 'started', zh: '已开始' },
+  rejected: { en: 'rejected', zh: '已驳回' },
+  withdrawn: { en: 'withdrawn', zh: '已撤回' },
+  expired: { en: 'expired', zh: '已过期' },
+  void: { en: 'no longer valid', zh: '已失效' },
+  missed: { en: 'missed', zh: '已错过' },
+  blocked: { en: 'blocked', zh: '被阻止' },
+};
