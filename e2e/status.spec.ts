@@ -44,12 +44,12 @@ test('health for anybody, a full disk said on every page, figures for Prometheus
   expect((await fetch(`${deck.url}/metrics?token=${token}`)).status).toBe(200);
   for (const wrong of [undefined, `${token}x`]) expect((await figures(wrong)).status).toBe(401);
 
-  await page.getByLabel('Interval with a page open (s)').fill('2');
+  await page.getByLabel('Polling interval while viewing (s)').fill('2');
   const panel = page.locator('form').filter({ hasText: 'Interval while watched' });
   await panel.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByText('Saved.')).toBeVisible();
   await page.reload();
-  await expect(page.getByLabel('Interval with a page open (s)')).toHaveValue('2');
+  await expect(page.getByLabel('Polling interval while viewing (s)')).toHaveValue('2');
   await page.getByRole('button', { name: 'Turn off' }).click();
   await expect(page.getByText('/metrics is off. Create a token')).toBeVisible();
   expect((await figures(token)).status).toBe(401);
@@ -69,7 +69,7 @@ test('health for anybody, a full disk said on every page, figures for Prometheus
   const theirs = await other.newPage();
   await signIn(theirs, viewer);
   await theirs.goto('/settings');
-  await expect(theirs.getByLabel('Interval with a page open (s)')).toBeDisabled();
+  await expect(theirs.getByLabel('Polling interval while viewing (s)')).toBeDisabled();
   await expect(theirs.getByRole('button', { name: 'Create a token' })).toHaveCount(0);
   await other.close();
 });

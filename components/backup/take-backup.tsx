@@ -15,7 +15,7 @@ const modes: { mode: Mode; text: Text; help: Text }[] = [
     mode: 'running',
     text: { en: 'While the cluster runs', zh: '集群运行时备份' },
     help: {
-      en: 'The cluster stays available, but each node’s files are copied at a slightly different time. Appending to a file does not disturb the copy. After any other change, Deck copies the file again. The backup fails if the file keeps changing.',
+      en: 'The cluster stays available, but each node’s files are copied at a slightly different time. If a file changes while it is being copied, Deck copies it again, unless data was only appended. The backup fails if the file keeps changing in other ways.',
       zh: '备份期间集群保持可用，但各节点文件的复制时刻略有不同。文件在复制期间发生变化时，Deck 会重新复制（仅在末尾追加数据的除外）；若文件持续变化，备份将失败。',
     },
   },

@@ -17,7 +17,10 @@ function confirmation({ listed, columns, unread }: FunctionResult): Text {
         en: 'Deck checked the name but not the argument count, because DolphinDB’s defs() does not list this function',
         zh: 'DolphinDB 的 defs() 未列出该函数，因此只核对了函数名，未核对参数个数',
       };
-  if (columns) return { en: `${found.en}, result columns`, zh: `${found.zh}、返回列` };
+  if (columns)
+    return listed
+      ? { en: `${found.en}, result columns`, zh: `${found.zh}、返回列` }
+      : { en: `${found.en}. The result columns are as expected.`, zh: `${found.zh}。返回列符合预期。` };
   if (unread === 'NO-SAMPLE')
     return {
       en: `${found.en}. Deck could not check which columns this function returns, because the function has no data to return yet.`,

@@ -45,7 +45,7 @@ export function RawView({ document }: { document: CurrentDocument }) {
       {document.source === 'group' ? (
         <p className="px-4 pt-2 text-[13px] text-muted">
           {t({
-            en: 'Comments that you type here are not saved, because the controllers share only settings with each other. Comments that are already in the config files are kept.',
+            en: 'Comments that you type here are not saved, because the controllers’ Raft group stores settings but not comments. Comments that are already in the config files are kept.',
             zh: 'Raft 组只保存配置项，在此输入的注释不会保存；各控制节点文件中已有的注释会保留。',
           })}
         </p>

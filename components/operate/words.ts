@@ -22,7 +22,7 @@ export const operationLeads: Record<Operation, Text> = {
     zh: '同时进行：先安全关闭，再重新启动。',
   },
   'rolling-restart': {
-    en: 'Deck restarts one node at a time. Before it stops a node, Deck waits until no data chunk is being recovered and the node’s data has an up-to-date replica on another running node. It also waits until a majority of the controllers would still be running without that node.',
+    en: 'Deck restarts one node at a time. It stops a node only when it is safe: no data is being recovered, the node’s data has an up-to-date replica elsewhere, and a majority of the controllers will keep running.',
     zh: '逐个重启节点。重启每个节点之前，Deck 会等待三个条件满足：该节点停止后仍有过半数控制节点在运行；没有 chunk 正在恢复；该节点的数据另有最新的在线副本。',
   },
 };

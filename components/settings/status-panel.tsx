@@ -11,7 +11,7 @@ import { SettingsForm } from './settings-form';
 const fields: { name: keyof StatusSettings; label: Text; help: Text; min: number; max: number }[] = [
   {
     name: 'watchedS',
-    label: { en: 'Interval with a page open (s)', zh: '查看时的轮询间隔（秒）' },
+    label: { en: 'Polling interval while viewing (s)', zh: '查看时的轮询间隔（秒）' },
     help: {
       en: 'How often Deck polls a cluster’s status while a user has one of that cluster’s pages open.',
       zh: '有人打开该集群页面时。',
@@ -21,7 +21,7 @@ const fields: { name: keyof StatusSettings; label: Text; help: Text; min: number
   },
   {
     name: 'idleS',
-    label: { en: 'Background interval (s)', zh: '平时的轮询间隔（秒）' },
+    label: { en: 'Background polling interval (s)', zh: '平时的轮询间隔（秒）' },
     help: {
       en: 'How often Deck polls a cluster’s status while no user has its pages open. Deck also evaluates alerts at this interval.',
       zh: '无人打开集群页面时，Deck 轮询该集群状态的间隔。告警也按此间隔判断。',

@@ -27,7 +27,7 @@ function ofControllers({ spec, claims }: SetupView): Migration {
     return {
       title: { en: 'Enable high availability', zh: '启用高可用' },
       about: {
-        en: `Several controllers share the cluster’s metadata, so the cluster keeps working if one controller fails. One of the controllers stays on ${except[0]}.`,
+        en: `Several controllers share the cluster’s metadata, so the cluster keeps working if one controller fails. One of them will run on ${except[0]}, the host of the current controller.`,
         zh: `多个控制节点共同维护元数据，单个控制节点故障时集群仍可用。其中一个控制节点仍位于 ${except[0]}。`,
       },
       counts: [2, 4],

@@ -75,7 +75,7 @@ function Expansions({ rows }: { rows: Expansion[] }) {
     <div className="border-line border-t p-4">
       <h3 className="mb-1 font-medium">
         {t({
-          en: 'Which nodes each node-specific setting applies to',
+          en: 'Node-specific settings and the nodes they apply to',
           zh: '针对特定节点的配置及其适用的节点',
         })}
       </h3>

@@ -99,7 +99,7 @@ const sentences = {
   'group.delete': { en: 'Delete group {account}', zh: '删除用户组 {account}' },
   'group.members': { en: 'Change the members of group {account}', zh: '调整用户组 {account} 的成员' },
   'login.new-password': {
-    en: 'Save the new password of {account} on {name} in Deck',
+    en: 'Update Deck’s stored password for {account} on {name}',
     zh: '录入 {account} 在 {name} 上的新密码',
   },
   'login.retry': { en: 'Retry the login of {account} on {name}', zh: '重试 {account} 在 {name} 上的登录' },

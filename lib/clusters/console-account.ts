@@ -25,7 +25,7 @@ export function unconfirmed(
 }
 
 const whereConfirmed: Text = {
-  en: 'Type the password again under “Account that Deck uses”, or ask an administrator to confirm the addresses there. You find that panel on the Accounts tab, or in step 4 of the wizard if the cluster is not deployed yet.',
+  en: 'Enter the password again under “Account that Deck uses”, or ask an administrator to approve the node addresses in that panel. The panel is on the Accounts tab, or in step 4 of the wizard if the cluster is not deployed yet.',
   zh: '请在“Deck 使用的账户”中重新输入密码，或由管理员在该处确认这些地址。该面板位于“账户”页；集群尚未部署时位于向导第 4 步。',
 };
 

@@ -3,7 +3,7 @@ import type { Text } from '@/lib/text';
 
 /** What to do where consent is missing that no page has asked for. */
 export const reviewAgain = {
-  en: 'If the dialog does not ask you to confirm, the operation has changed since you opened the dialog. Close the dialog and open it again.',
+  en: 'If the dialog gives you no way to confirm, close it and open it again. The operation has changed since you opened the dialog.',
   zh: '若对话框中没有用于确认的输入框，说明打开对话框后操作内容已有变化。请关闭对话框后重新打开。',
 };
 

@@ -35,7 +35,7 @@ function userFindings(
     ];
   return [
     finding.warning('LAUNCH-OTHER-USER', {
-      en: `${node.alias} will run as user ${login.user} on ${node.address}, but DolphinDB runs as user ${user} on ${record.address}.`,
+      en: `${node.alias} will run as user ${login.user} on ${node.address}. This differs from the host ${record.address}, where DolphinDB runs as user ${user}.`,
       zh: `${node.alias} 将在 ${node.address} 上以用户 ${login.user} 运行，而 ${record.address} 上的 DolphinDB 以 ${user} 运行。`,
       ...about(node),
       remedy,

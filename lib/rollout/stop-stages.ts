@@ -73,14 +73,14 @@ export function stillStages(
 /** Returns the stages that stop nodes, or else the whole cluster, so that nothing starts them before `releaseStage`: neither their services, at a boot, nor the leader. */
 export function heldStopStages(...chosen: Parameters<typeof stopStages>): PlanStage[] {
   const [context, nodes = allNodes(context)] = chosen;
-  const title = { en: 'Prevent services from starting nodes', zh: '禁止系统服务拉起节点' };
+  const title = { en: 'Prevent systemd from starting nodes', zh: '禁止系统服务拉起节点' };
   const hold = steps(context, nodes, 'hold-services', { en: 'Suspend the services on', zh: '暂停系统服务' });
   return [stage('hold', title, hold), ...stopStages(...chosen), ...stillStages(...chosen)];
 }
 
 /** Returns the stage after which services may start these nodes, or else all, again. */
 export function releaseStage(context: ClusterContext, nodes: NodeArgs[] = allNodes(context)): PlanStage {
-  const title = { en: 'Let services start nodes again', zh: '恢复系统服务' };
+  const title = { en: 'Let systemd start nodes again', zh: '恢复系统服务' };
   const release = { en: 'Re-enable the services on', zh: '恢复系统服务' };
   return stage('release', title, steps(context, nodes, 'release-services', release));
 }

@@ -19,7 +19,7 @@ function rowsElsewhere({ hosts }: ClusterSpec, documents: Documents): { host: st
 }
 
 const removeOrAdd = {
-  en: 'Some nodes are on a host that Deck does not manage for this cluster. If a node change in Deck was interrupted, resume or revert it in Nodes Setup. If another tool added the nodes, either remove them with that tool, or stop them and add them again in Nodes Setup with the same aliases and ports.',
+  en: 'Some nodes are on a host that Deck does not manage for this cluster. If a node change in Deck was interrupted, resume or revert it in Nodes Setup. If another tool added the nodes, you can remove them with that tool. To keep them instead, stop them, then add them in Nodes Setup with the same aliases and ports.',
   zh: '部分节点所在的主机未在 Deck 中加入该集群。若是 Deck 中的节点变更中断所致，请在“节点管理”中继续或撤回该变更。若这些节点由其他工具添加，请用该工具将其移除；或先停止这些节点，再在“节点管理”中以相同的别名和端口重新添加。',
 };
 

@@ -84,7 +84,7 @@ function tooLittleMemory(candidate: LicenceTerms, nodes: PredictedNode[]): Findi
   const [first] = short;
   if (!first) return [];
   const text = {
-    en: `The licence allows only ${allowed} GB of memory per node, but maxMemSize is ${first.memoryGb} on ${first.alias}${short.length > 1 ? ` and also too high on ${short.length - 1} more` : ''}.`,
+    en: `The licence allows only ${allowed} GB of memory per node, but maxMemSize is ${first.memoryGb} on ${first.alias}.${short.length > 1 ? ` It is also too high on ${counted(short.length - 1, 'other node')}.` : ''}`,
     zh: `授权许可每节点仅允许 ${allowed} GB 内存，低于 ${first.alias}${short.length > 1 ? ` 等 ${short.length} 个节点` : ''}的 maxMemSize=${first.memoryGb}。`,
   };
   const remedy = {

@@ -96,7 +96,7 @@ export function returnConsequences({ add }: NodeChange): Text[] {
   if (data.length === 0) return [];
   return [
     {
-      en: `When you add ${namesOf(data)} back to the cluster, each node reuses any of its old data that is still on its host.`,
+      en: `This change adds ${namesOf(data)} back to the cluster. Each node will reuse its old data if the data is still on its host.`,
       zh: `${namesOf(data)} 将沿用其遗留在主机上的数据（如仍存在）。`,
     },
   ];
@@ -110,7 +110,7 @@ export const stillListed = (aliases: string[]): Text => ({
 
 /** Returns where the password of the cluster's account goes for the first time. */
 export const passwordConsequence = ({ user, addresses }: { user: string; addresses: string[] }): Text => ({
-  en: `Deck will sign in to ${addresses.join(', ')} for the first time. Signing in sends the password of ${user} to each address listed.`,
+  en: `Deck will sign in to DolphinDB at ${addresses.join(', ')} for the first time. This sends the password of the DolphinDB user ${user} to each address.`,
   zh: `Deck 将首次使用 ${user} 的密码登录 ${addresses.join('、')}。`,
 });
 

@@ -99,7 +99,7 @@ export async function replicaFindings(
             seen: lost.examples.join(', '),
           })
         : finding.info('SETUP-REPLICAS', {
-            en: `${counted(held.count, 'chunk')} on ${away.join(', ')} will get a replica on another data node. A chunk is read-only while it is being copied`,
+            en: `Deck will copy ${counted(held.count, 'chunk')} stored on ${away.join(', ')} to other data nodes. A chunk is read-only while it is being copied`,
             zh: `${away.join('、')} 上的 ${held.count} 个 chunk 将在其他数据节点上建立副本，复制期间对应 chunk 不可写入`,
           }),
       busy,

@@ -135,7 +135,7 @@ function regroupStages(context: ClusterContext, { group, spec, documents }: Rema
   });
   return [
     lending('lend', true, {
-      en: 'Temporarily add the old addresses to the host',
+      en: 'Temporarily assign the controllers’ old IP addresses to the host',
       zh: '临时为主机添加原地址',
     }),
     ...startStages(context, controllers),

@@ -111,7 +111,7 @@ function unfinished(to: string): AppError {
 
 function notFinalized(to: string): AppError {
   return new AppError('UPGRADE-OPEN', {
-    en: `Deck blocks this operation until you finalize or roll back the upgrade to ${to}. After this operation, the cluster would no longer match the backup that is needed for a rollback.`,
+    en: `Deck blocks this operation until you finalize or roll back the upgrade to ${to}. The operation would change the cluster so that it no longer matches the backup needed for a rollback.`,
     zh: `到 ${to} 的升级确认完成或回退之前，不能执行此操作，否则集群将与回退所用的备份不一致。`,
     remedy: {
       en: 'First finalize the upgrade to make it permanent, or roll it back.',

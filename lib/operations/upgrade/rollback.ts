@@ -58,7 +58,7 @@ const said = {
     zh: '尚未替换任何程序：无需恢复，也不会丢失数据。仅以旧版本启动未运行的节点。',
   },
   'never-started': {
-    en: 'No node has been started on the new version. If a pre-upgrade backup exists, Deck first checks that no data has been written since that backup.',
+    en: 'No node has been started on the new version. If a pre-upgrade backup exists, Deck checks that no data has been written since that backup before it rolls back.',
     zh: '尚无节点以新版本启动过。如有升级前的备份，Deck 会先确认备份之后没有数据写入。',
   },
   kept: {

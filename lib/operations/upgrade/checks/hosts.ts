@@ -101,7 +101,7 @@ function plugins({ to, installations }: UpgradeFacts): Finding[] {
         zh: 'DolphinDB 可能拒绝加载版本不匹配的插件。若定时作业或函数视图用到此类插件，节点可能无法启动。',
       },
       remedy: {
-        en: 'Before you upgrade, get builds of these plugins for the new version. Install them after the upgrade. If a node fails to start during the upgrade without the new plugins, install them at that point and continue.',
+        en: 'Before you upgrade, get builds of these plugins for the new version. Install them after the upgrade. If a node cannot start during the upgrade because it needs the new plugins, install them and then resume the upgrade.',
         zh: '请在升级前准备好新版本对应的插件，升级后替换。若节点因缺少插件而无法启动，请先替换插件，再继续升级。',
       },
     }),
