@@ -130,7 +130,7 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
     const back = panel(page, 'Revert the nodes to revision 2');
     await expect(back.getByText('datanode4, computenode4')).toBeVisible();
     await expect(
-      page.getByText('When you add datanode4 back to the cluster, each node reuses any of its old data'),
+      page.getByText('This change adds datanode4 back to the cluster. Each node will reuse its old data'),
     ).toBeVisible();
     await apply(page);
     await until('the controller sees both online again', async () => {
