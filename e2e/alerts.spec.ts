@@ -75,7 +75,7 @@ async function stopNode(page: Page, clusterId: string, alias: string): Promise<v
   const typed = dialog.getByLabel(/^Type .* to confirm$/);
   if (await typed.isVisible()) {
     const label = await dialog.getByText(/^Type .* to confirm$/).textContent();
-    await typed.fill(/^Type (.*) to confirm$/.exec(label ?? '')?.[1] ?? '');
+    await typed.fill(/^Type “(.*)” to confirm$/.exec(label ?? '')?.[1] ?? '');
   }
   await dialog.getByRole('button', { name: 'Stop', exact: true }).click();
   await page.waitForURL('**/runs/*');

@@ -161,7 +161,7 @@ test('a directory user requests an upgrade during a freeze, a second user approv
       await expect(hers.getByText('A change freeze blocks this run until')).toBeVisible();
       await expect(hers.getByLabel('Reason to override the freeze')).toHaveCount(0);
       await hers.getByLabel('Message to the approver').fill('CHG-1042');
-      await hers.getByLabel('Type market-data to confirm').fill('market-data');
+      await hers.getByLabel('Type “market-data” to confirm').fill('market-data');
       for (const box of await hers.getByRole('checkbox').all()) await box.check();
       await button(hers, 'Request approval').click();
       await expect(button(hers, 'Withdraw')).toBeVisible();

@@ -93,7 +93,9 @@ test('GBK comments survive take-over and changes, and command-line options are s
     await expect(parameter(page, 'Value of TSDBCacheEngineSize')).toHaveValue('1');
     await parameter(page, 'Value of subExecutors').fill('3');
     await page.keyboard.press('Control+s');
-    await expect(review(page).getByText(/rewrites these config files without their comments/)).toBeVisible();
+    await expect(
+      review(page).getByText(/removes the comments when it rewrites these config files/),
+    ).toBeVisible();
     await apply(page);
     expect(await filesIn(dirs.raft)).toEqual(
       before.raft.map((text) =>
@@ -105,7 +107,7 @@ test('GBK comments survive take-over and changes, and command-line options are s
   const config = await takeOver(page, 'single', ':8990');
   await test.step('with a single controller, whose command line overrides maxMemSize', async () => {
     await page.goto(`${config}/controller`);
-    await expect(page.getByText('In effect on master: 4 (command line)')).toBeVisible();
+    await expect(page.getByText('In effect on master: 4 (set in the node’s start command)')).toBeVisible();
     await expect(page.getByText('GBK', { exact: true })).toBeVisible();
     await parameter(page, 'maxMemSize').fill('6');
     await page.getByRole('link', { name: /^Nodes Config/ }).click();

@@ -266,7 +266,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     await review(page).getByLabel('Note').fill('workers of one node');
     await expect(review(page).getByText('OPERATE-LAST-REPLICA')).toBeVisible();
     const applies = review(page).getByRole('button', { name: 'Apply and restart' });
-    const word = review(page).getByLabel('Type datanode2 to confirm');
+    const word = review(page).getByLabel('Type “datanode2” to confirm');
     await review(page).getByLabel('I understand what this means.').check();
     await word.fill('datanode2');
     await expect(applies).toBeEnabled();
@@ -287,7 +287,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
 
   await test.step('a parameter is set in the running controllers', async () => {
     await page.goto(`${config}/controller`);
-    await page.getByRole('button', { name: 'Set maxConnections now without restart' }).click();
+    await page.getByRole('button', { name: 'Set maxConnections now, without a restart' }).click();
     const dialog = page.getByRole('dialog', { name: 'Set maxConnections without restart' });
     await dialog.getByLabel('maxConnections').fill('600');
     await dialog.getByRole('button', { name: 'Set now only' }).click();
@@ -299,7 +299,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
 
   await test.step('a parameter is set in the running controllers and kept: no restart is asked for', async () => {
     await page.goto(`${config}/controller`);
-    await page.getByRole('button', { name: 'Set maxConnections now without restart' }).click();
+    await page.getByRole('button', { name: 'Set maxConnections now, without a restart' }).click();
     const dialog = page.getByRole('dialog', { name: 'Set maxConnections without restart' });
     await dialog.getByLabel('maxConnections').fill('601');
     await dialog.getByRole('button', { name: 'Set now and save' }).click();

@@ -74,7 +74,7 @@ async function upgraded(page: Page, id: string): Promise<void> {
   await page.getByRole('button', { name: 'Check', exact: true }).click();
   const act = page.getByRole('button', { name: `Upgrade to ${imageOf(newer)}` });
   await expect(act).toBeDisabled();
-  await page.getByLabel('Type market-data to confirm').fill('market-data');
+  await page.getByLabel('Type “market-data” to confirm').fill('market-data');
   const questions = page.getByRole('group', { name: 'What Deck cannot check' });
   for (const box of await questions.getByRole('checkbox').all()) await box.check();
   await act.click();

@@ -187,7 +187,7 @@ const planned = (page: Page, stage: string, address: string | undefined) =>
 
 async function seePlan(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Deploy and start' }).click();
-  await page.getByRole('button', { name: 'Compare with the hosts' }).click();
+  await page.getByRole('button', { name: 'Dry run' }).click();
   const configure = planned(page, 'Write the configuration', hosts[1]);
   await expect(configure.getByText('to do')).toBeVisible();
   await configure.locator('summary').click();

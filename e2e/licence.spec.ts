@@ -139,7 +139,7 @@ test('a better licence is taken without a restart, a smaller one with one; what 
     await upload(ending.buffer);
     await expect(dialog.getByText('LICENCE-HOST')).toBeVisible();
     await expect(go).toBeDisabled();
-    await dialog.getByLabel(`Type ${last} to confirm`).fill(last);
+    await dialog.getByLabel(`Type “${last}” to confirm`).fill(last);
     await runToEnd(page);
     await fault(last, 'start');
     expect(await files()).toEqual([ending.sha256, ending.sha256, better.sha256]);
@@ -168,7 +168,7 @@ test('a better licence is taken without a restart, a smaller one with one; what 
     await expect(go).toBeDisabled();
     await dialog.getByLabel('Whole cluster').check();
     await dialog.getByLabel('I understand what this means.').check();
-    await dialog.getByLabel('Type market-data to confirm').fill('market-data');
+    await dialog.getByLabel('Type “market-data” to confirm').fill('market-data');
     await runToEnd(page);
     expect(await files()).toEqual(old);
     expect((await processes()).filter((each) => before.includes(each))).toEqual([]);

@@ -149,7 +149,7 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
     await expect(log(page)).toContainText('first of the new file');
     await log(page).evaluate((box) => box.scrollTo(0, 0));
     await append(second, 'datanode2.log', `${await stampNow(second)} <INFO> :written while paused`);
-    await page.getByRole('button', { name: /^Paused · [1-9]/ }).click();
+    await page.getByRole('button', { name: /^Scrolling paused · New lines: [1-9]/ }).click();
     await expect(log(page)).toContainText('written while paused');
     await expect(page.getByText(/^Updated/)).toBeVisible();
   });

@@ -121,7 +121,7 @@ test('chosen nodes are restarted; what must not be done is refused with its reas
     await page.goto(`/clusters/${clusterId}/services`);
     await expect(page.getByText('not installed')).toHaveCount(6);
     await page.getByRole('button', { name: 'Install…' }).click();
-    await dialog(page).getByRole('button', { name: 'Compare with the hosts' }).click();
+    await dialog(page).getByRole('button', { name: 'Dry run' }).click();
     await dialog(page)
       .locator('summary', { hasText: 'Install services: ddbcontroller-opt-dolphindb.service' })
       .first()

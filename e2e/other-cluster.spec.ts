@@ -249,7 +249,7 @@ test('a stopped cluster reaches nothing of the running one that has its hosts, p
   };
   const named =
     /10\.0\.0\.8\d:88\d\d belongs to cluster market-data\. Deck expected node \w+ of this cluster/;
-  const advised = /Stop that node before you start this cluster/;
+  const advised = /Before you start this cluster, stop the conflicting node/;
 
   await test.step('its page says who answers at its addresses, and takes nothing from there', async () => {
     await page.goto(`/clusters/${solo.id}`);

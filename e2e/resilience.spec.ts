@@ -140,7 +140,7 @@ interface NodeLocation {
   runId: string;
 }
 
-const lost = (page: Page) => page.getByText('Connection to Deck lost', { exact: false });
+const lost = (page: Page) => page.getByText('The connection to Deck was lost', { exact: false });
 
 /** Cancels the run in the middle of a stage: what it was doing on the hosts ends too, but for the nodes. */
 async function cancel({ page }: NodeLocation): Promise<void> {

@@ -53,7 +53,7 @@ async function prepareDraft({ page, button, both }) {
 async function runPlan({ page, both }) {
   await both('06-plan', undefined, async () => {
     await page.getByRole('button', { name: either('Deploy and start', '部署并启动') }).click();
-    await page.getByRole('button', { name: either('Compare with the hosts', '与主机现状比对') }).click();
+    await page.getByRole('button', { name: either('Dry run', '试运行') }).click();
     const configure = page
       .getByRole('dialog')
       .locator('section')

@@ -65,7 +65,9 @@ const kinds = [
     picture: 'fault-leader-killed',
     cause: (leader) => signal(leader, 'KILL'),
     shown: async (page) => {
-      await page.getByText(/^(The leader controller is now|leader 已切换为)/).waitFor({ timeout: 60_000 });
+      await page
+        .getByText(/ as the leader controller \(elected|^leader 已切换为/)
+        .waitFor({ timeout: 60_000 });
     },
     mend: startController,
   },

@@ -33,7 +33,7 @@ async function check(page, { locale }, version, rolling = false) {
 async function begin(page, version) {
   const questions = page.getByRole('group', { name: 'What Deck cannot check' });
   for (const box of await questions.getByRole('checkbox').all()) await box.check();
-  await page.getByLabel('Type market-data to confirm').fill('market-data');
+  await page.getByLabel('Type “market-data” to confirm').fill('market-data');
   await page.getByRole('button', { name: `Upgrade to ${version}` }).click();
   await page.waitForURL('**/runs/*');
 }

@@ -219,7 +219,7 @@ test('secrets that were entered are found in no file, log, answer, page or proce
     }
     await page.goto(`/clusters/new/${clusterId}/start`);
     await page.getByRole('button', { name: 'Deploy and start' }).click();
-    await page.getByRole('button', { name: 'Compare with the hosts' }).click();
+    await page.getByRole('button', { name: 'Dry run' }).click();
     await expect(page.getByText('startController.sh').first()).toBeAttached();
     await keepPage();
     const downloads = [

@@ -82,14 +82,14 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
   await expect(page.getByRole('region', { name: 'Nodes' }).getByRole('row')).toHaveCount(13);
   await add(page, 'data node', first);
   await add(page, 'compute node', second);
-  await expect(page.getByText('This change: 2 to add')).toBeVisible();
+  await expect(page.getByText('Nodes in this change: 2 to add')).toBeVisible();
   await page.reload();
-  await expect(page.getByText('This change: 2 to add')).toBeVisible();
+  await expect(page.getByText('Nodes in this change: 2 to add')).toBeVisible();
   expect(await findings(page)).toEqual([]);
   await page.getByRole('button', { name: 'Review…' }).click();
   await expect(page.getByText('online, no downtime')).toBeVisible();
   await expect(page.getByText(`+ ${first}:8804:datanode4,datanode`)).toBeVisible();
-  await page.getByRole('button', { name: 'Compare with the hosts' }).click();
+  await page.getByRole('button', { name: 'Dry run' }).click();
   await expect(page.getByText(`addNode("${first}", 8804, "datanode4", true, "datanode")`)).toBeAttached();
   expect(await findings(page)).toEqual([]);
   await apply(page);
@@ -112,7 +112,7 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
     await expect(back.getByRole('listitem')).toHaveText(['controller.cfg:controller1 maxConnections']);
     await expect(page.getByText(`- ${first}:8804:datanode4,datanode`)).toBeVisible();
     expect(await findings(page)).toEqual([]);
-    await page.getByLabel('Type market-data to confirm').fill('market-data');
+    await page.getByLabel('Type “market-data” to confirm').fill('market-data');
     await apply(page);
     await expectContents(controller, 2);
     expect(await listed()).toEqual(rowsBefore);
@@ -153,10 +153,10 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
     await dialog.getByLabel(new RegExp(second)).check();
     expect(await findings(page)).toEqual([]);
     await dialog.getByRole('button', { name: 'Add to pending changes' }).click();
-    await expect(page.getByText('This change: 1 to move')).toBeVisible();
+    await expect(page.getByText('Nodes in this change: 1 to move')).toBeVisible();
     await page.getByRole('button', { name: 'Review…' }).click();
     await expect(page.getByText(`from ${first} to ${second} and verifies every file`)).toBeVisible();
-    await page.getByLabel('Type market-data to confirm').fill('market-data');
+    await page.getByLabel('Type “market-data” to confirm').fill('market-data');
     await apply(page);
     await until('the controller sees it again', async () => (await states()).get('datanode4') === 1);
     expect((await listed()).filter((row) => row.includes('datanode4'))).toEqual([
@@ -182,7 +182,7 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
       page.getByText(`${third} is not responding, so Deck cannot stop its nodes. Remove agent3, datanode3`),
     ).toBeVisible();
     await expect(page.getByText(`Deck will not change anything on ${third}`)).toBeVisible();
-    await page.getByLabel('Type market-data to confirm').fill('market-data');
+    await page.getByLabel('Type “market-data” to confirm').fill('market-data');
     await expect(page.getByRole('button', { name: 'Apply this change' })).toBeDisabled();
     await page.getByLabel('I understand what this means.').check();
     await expect(page.getByText(/Stop (agent3|data and compute nodes)/)).toHaveCount(0);

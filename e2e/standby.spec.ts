@@ -47,7 +47,7 @@ test('on PostgreSQL, a standby takes over with the session and the uploaded pack
 
     await b.becomes('standby');
     expect((await page.goto(`${b.url}/clusters`))?.status()).toBe(503);
-    await expect(page.getByText('The active Deck is deck-a.')).toBeVisible();
+    await expect(page.getByText('The active server is deck-a.')).toBeVisible();
     await expect(page.getByRole('link')).toHaveAttribute('href', a.url);
     const statusOf = async (url: string) => (await fetch(url)).status;
     const routes = [`${a.url}/readyz`, `${b.url}/readyz`, `${b.url}/healthz`];

@@ -45,7 +45,7 @@ test('health for anybody, a full disk said on every page, figures for Prometheus
   for (const wrong of [undefined, `${token}x`]) expect((await figures(wrong)).status).toBe(401);
 
   await page.getByLabel('Polling interval while viewing (s)').fill('2');
-  const panel = page.locator('form').filter({ hasText: 'Interval while watched' });
+  const panel = page.locator('form').filter({ hasText: 'Polling interval while viewing' });
   await panel.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByText('Saved.')).toBeVisible();
   await page.reload();

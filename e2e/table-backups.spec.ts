@@ -74,7 +74,7 @@ database("dfs://scratch", VALUE, 1..2).createPartitionedTable(t, "t", "k")`);
   await onHost(first, `echo '{"hold":{"backup":70}}' > ${HOOKS}.json`);
   await page.getByRole('button', { name: 'Back up now…' }).click();
   await expect(dialog.getByRole('row', { name: 'dfs://ticks' })).toContainText(
-    'Writes to the whole database are blocked once, for about',
+    'Writes to the whole database are blocked for a single period of about',
   );
   await expect(dialog).toContainText(/Free space: \d/);
   await inspect(page);

@@ -102,7 +102,7 @@ loadTable("${DB}", "orders").append!(table([3] as day, [3] as id))`);
     await expect(dialog.getByRole('row', { name: /orders/ })).toContainText(
       /replaces 3 rows.*kept as orders_before_/,
     );
-    await dialog.getByLabel('Type market-data to confirm').fill('market-data');
+    await dialog.getByLabel('Type “market-data” to confirm').fill('market-data');
     expect(await findingsInBothThemes(page)).toEqual([]);
   });
 

@@ -54,7 +54,7 @@ test('a cluster with another user and with host names that only its servers reso
     const overview = page.url();
     await page.getByText('Actions', { exact: true }).click();
     await page.getByRole('button', { name: 'Stop all…' }).click();
-    await dialog.getByLabel('Type named to confirm').fill('named');
+    await dialog.getByLabel('Type “named” to confirm').fill('named');
     await dialog.getByRole('button', { name: 'Stop', exact: true }).click();
     await page.waitForURL('**/runs/*');
     await runEnds(page);

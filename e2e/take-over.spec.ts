@@ -47,6 +47,15 @@ async function takeOver(page: Page, name: Name): Promise<void> {
   await runEnds(page);
 }
 
+const accountPanel = (page: Page) =>
+  page.locator('section').filter({ has: page.getByRole('heading', { name: 'Account that Deck uses' }) });
+
+async function saveAccount(page: Page, user: string, password: string): Promise<void> {
+  await accountPanel(page).getByLabel('User').fill(user);
+  await accountPanel(page).getByLabel('Password').fill(password);
+  await accountPanel(page).getByRole('button', { name: 'Save account' }).click();
+}
+
 test('running clusters are found and taken over without a restart, and with nothing new on their hosts but records of Deck', async ({
   page,
 }) => {
@@ -82,13 +91,15 @@ test('running clusters are found and taken over without a restart, and with noth
     await found(page, name).getByRole('link', { name, exact: true }).click();
     const warning = page.getByText('admin still has the default password.');
     await expect(warning).toBeVisible();
+    await page.getByRole('link', { name: 'Accounts', exact: true }).click();
+    await saveAccount(page, 'deck', 'Own-account-1');
+    await expect(page.getByText('ACCOUNT-DEFAULT-PASSWORD')).toBeVisible();
     await page.getByRole('button', { name: 'Set a new password…' }).click();
     await page.getByRole('button', { name: 'Change password' }).click();
     await expect(warning).toBeHidden();
   });
 
   await test.step('Deck switches to another account only if it is an administrator and can sign in', async () => {
-    await page.getByRole('link', { name: 'Accounts', exact: true }).click();
     const dialog = page.getByRole('dialog');
     for (const name of ['reader', 'deck']) {
       await page.getByRole('button', { name: 'Add account…' }).click();
@@ -98,23 +109,16 @@ test('running clusters are found and taken over without a restart, and with noth
       await dialog.getByRole('button', { name: 'Add account' }).click();
       await expect(dialog).toBeHidden();
     }
-    const panel = page
-      .locator('section')
-      .filter({ has: page.getByRole('heading', { name: 'Account that Deck uses' }) });
-    const save = async (user: string, password: string) => {
-      await panel.getByLabel('User').fill(user);
-      await panel.getByLabel('Password').fill(password);
-      await panel.getByRole('button', { name: 'Save account' }).click();
-    };
-    await save('deck', 'mistyped');
+    const panel = accountPanel(page);
+    await saveAccount(page, 'deck', 'mistyped');
     await expect(panel.getByText('DDB-AUTH')).toBeVisible();
-    await save('reader', 'Own-account-1');
+    await expect(panel.getByText('Deck still uses the account admin.')).toBeVisible();
+    await saveAccount(page, 'reader', 'Own-account-1');
     await expect(panel.getByText('DDB-NO-PRIVILEGE')).toBeVisible();
     await page.reload();
     await expect(panel.getByLabel('User')).toHaveValue('admin');
-    await save('deck', 'Own-account-1');
+    await saveAccount(page, 'deck', 'Own-account-1');
     await expect(page.getByText('Account saved.')).toBeVisible();
-    await page.reload();
     await expect(page.getByRole('row', { name: /^deck / })).toContainText('used by Deck');
   });
 });

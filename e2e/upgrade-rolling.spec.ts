@@ -71,7 +71,7 @@ test('a rolling upgrade under a steady writer and reader, paused after the first
   ).toBeVisible();
   expect(await findings(page)).toEqual([]);
   const questions = page.getByRole('group', { name: 'What Deck cannot check' });
-  await page.getByLabel('Type market-data to confirm').fill('market-data');
+  await page.getByLabel('Type “market-data” to confirm').fill('market-data');
   for (const box of await questions.getByRole('checkbox').all()) await box.check();
   await act.click();
   await page.waitForURL('**/runs/*');
@@ -116,8 +116,10 @@ test('a rolling upgrade under a steady writer and reader, paused after the first
   await keeps.check();
   await expect(back).toBeEnabled();
   await keeps.uncheck();
-  await expect(dialog.getByText('This rollback mixes metadata from different points in time')).toBeVisible();
-  await expect(dialog.getByLabel('Type market-data to confirm')).toBeVisible();
+  await expect(
+    dialog.getByText('After this rollback, the hosts will have metadata from different points in time'),
+  ).toBeVisible();
+  await expect(dialog.getByLabel('Type “market-data” to confirm')).toBeVisible();
   await expect(back).toBeDisabled();
   expect(await findingsInBothThemes(page)).toEqual([]);
   await dialog.getByRole('button', { name: 'Cancel' }).click();

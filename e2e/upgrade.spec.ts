@@ -64,7 +64,7 @@ async function metadata(host: string): Promise<{ kept: string[]; found: string[]
 
 /** Answers what Deck cannot know, types the cluster's name and begins. */
 async function begin(page: Page, to: string): Promise<void> {
-  await page.getByLabel('Type market-data to confirm').fill('market-data');
+  await page.getByLabel('Type “market-data” to confirm').fill('market-data');
   const questions = page.getByRole('group', { name: 'What Deck cannot check' });
   for (const box of await questions.getByRole('checkbox').all()) await box.check();
   await page.getByRole('button', { name: `Upgrade to ${to}` }).click();
@@ -107,7 +107,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   await check(page, id, newer, 'uploaded', 'upgrade.sh, online');
   await expect(page.getByText('V-UPG-02')).toBeVisible();
   await expect(
-    page.getByText(`does not know the compatibility level of an upgrade from ${old} to ${newer}`),
+    page.getByText(`does not know how compatible DolphinDB ${old} is with ${newer}`),
   ).toBeVisible();
   await expect(page.getByText('Deck has not backed up this cluster yet')).toBeVisible();
   const plan = page.getByRole('list', { name: 'Order' });
@@ -138,14 +138,14 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
     .getByRole('button', { name: 'Restore…' })
     .click();
   await expect(dialog.getByText('UPGRADE-OPEN')).toBeVisible();
-  await expect(dialog.getByLabel('Type market-data to confirm')).toHaveCount(0);
+  await expect(dialog.getByLabel('Type “market-data” to confirm')).toHaveCount(0);
   await page.goto(`/clusters/${id}/upgrade`);
   await ask('loadTable("dfs://kept", "t").append!(table(1..6 as k, 1..6 as v))');
   const back = dialog.getByRole('button', { name: 'Roll back', exact: true });
   await page.getByRole('button', { name: 'Roll back…' }).click();
   await expect(dialog.getByText('dfs://kept')).toBeVisible();
   await expect(back).toBeDisabled();
-  await dialog.getByLabel('Type market-data to confirm').fill('market-data');
+  await dialog.getByLabel('Type “market-data” to confirm').fill('market-data');
   await expect(back).toBeEnabled();
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await page.getByRole('button', { name: 'Finalize…' }).click();
@@ -184,7 +184,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   await expect(dialog.getByText('The whole cluster will be stopped')).toBeVisible();
   const goOn = dialog.getByRole('button', { name: 'Run remaining steps', exact: true });
   await expect(goOn).toBeDisabled();
-  await dialog.getByLabel('Type market-data to confirm').fill('market-data');
+  await dialog.getByLabel('Type “market-data” to confirm').fill('market-data');
   await expect(goOn).toBeEnabled();
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await expect(page.getByRole('button', { name: 'Replan remaining steps…' })).toBeFocused();

@@ -27,6 +27,8 @@ import { ChangeRights, Rights } from './rights-of';
 
 interface Props {
   clusterId: string;
+  /** The account that Deck uses. The list is read again when it changes. */
+  deckAccount: string;
   mayChange: boolean;
   create: Action<NewAccount, void>;
   resetPassword: Action<NewPassword, void>;
@@ -80,7 +82,7 @@ function AccountLine({ account, mayChange, onRights, onReset, onEnd }: Deeds & {
               blocked={
                 disabled &&
                 t({
-                  en: 'This account is already disabled. Set a new password to enable the account.',
+                  en: 'This account is already disabled. To enable it again, give it a new password.',
                   zh: '已停用，重设密码即可启用。',
                 })
               }
@@ -152,7 +154,7 @@ export function AccountsView(props: Props) {
   const [ending, setEnding] = useState<Ending>();
   const [entitling, setEntitling] = useState<string>();
   const { data, error, refetch } = useRead<ClusterAccounts>(
-    ['accounts', clusterId],
+    ['accounts', clusterId, props.deckAccount],
     `/api/clusters/${clusterId}/accounts`,
   );
   if (!data) return <Pending error={error} label={{ en: 'loading…', zh: '正在查询 leader…' }} />;

@@ -47,7 +47,10 @@ export function GroupForm({ clusterId, accounts, group, save, done }: Props) {
         <legend className="mb-1 font-medium">{t({ en: 'Members', zh: '成员' })}</legend>
         {offered.length === 0 ? (
           <p className="text-muted">
-            {t({ en: 'There are no accounts to choose from yet.', zh: '还没有可选的账户。' })}
+            {t({
+              en: 'There are no DolphinDB accounts that you can add to this group yet.',
+              zh: '还没有可选的账户。',
+            })}
           </p>
         ) : (
           <div className="flex max-h-60 flex-col gap-1 overflow-auto">

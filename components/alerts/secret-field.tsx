@@ -17,7 +17,10 @@ interface Props {
 /** A secret that can be typed, kept as it is stored, or removed. */
 export function SecretField({ label, help, stored, value, drop, onChange, onDrop }: Props) {
   const t = useT();
-  const kept = t({ en: 'Leave empty to keep the saved value.', zh: '留空则保留已保存的值。' });
+  const kept = t({
+    en: 'Leave this field empty to keep the current password or signing key.',
+    zh: '留空则保留已保存的值。',
+  });
   return (
     <div className="flex flex-col gap-1">
       <NewPasswordField

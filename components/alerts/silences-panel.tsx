@@ -96,7 +96,7 @@ export function SilencesPanel({ rows, end, ...choices }: Props) {
       >
         <p>
           {t({
-            en: 'Deck will send the alerts that this silence suppressed, except those that have already cleared.',
+            en: 'When you end this silence, Deck will send the alerts that were silenced, unless they have already cleared.',
             zh: '被此静默拦下且仍未恢复的告警将随即发送。',
           })}
         </p>

@@ -22,7 +22,7 @@ export function CopyFields({ hosts, copyTo, mayEdit, onChange }: Props) {
         disabled={!mayEdit}
         label={t({ en: 'Also copy to', zh: '同时复制到' })}
         help={t({
-          en: 'Deck copies manual and scheduled backups to this host. Choose a host outside the cluster.',
+          en: 'Deck copies manual and scheduled backups to the host that you choose here. Choose a host outside the cluster.',
           zh: '适用于手动和定时备份，建议选择集群之外的主机。',
         })}
         value={hostId}

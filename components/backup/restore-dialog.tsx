@@ -20,7 +20,10 @@ const parts: { part: Part; text: Text; help: Text }[] = [
   {
     part: 'configuration',
     text: { en: 'Configuration files', zh: '配置文件' },
-    help: { en: 'Restores the config files on every host.', zh: '所有主机上的配置文件恢复到备份时的状态。' },
+    help: {
+      en: 'Deck restores the config files on every host from the backup.',
+      zh: '所有主机上的配置文件恢复到备份时的状态。',
+    },
   },
 ];
 

@@ -15,7 +15,7 @@ const modes: { mode: Mode; text: Text; help: Text }[] = [
     mode: 'running',
     text: { en: 'While the cluster runs', zh: '集群运行时备份' },
     help: {
-      en: 'The cluster stays available, but each node’s files are copied at a slightly different time. If a file changes while it is being copied, Deck copies it again, unless data was only appended. The backup fails if the file keeps changing in other ways.',
+      en: 'The cluster stays available, but each node’s files are copied at a slightly different time. Data can safely be appended to a file while it is being copied. Any other change makes Deck copy the file again. The backup fails if such changes keep happening.',
       zh: '备份期间集群保持可用，但各节点文件的复制时刻略有不同。文件在复制期间发生变化时，Deck 会重新复制（仅在末尾追加数据的除外）；若文件持续变化，备份将失败。',
     },
   },
@@ -31,7 +31,7 @@ const modes: { mode: Mode; text: Text; help: Text }[] = [
     mode: 'stopped',
     text: { en: 'The cluster is already stopped', zh: '集群已停止' },
     help: {
-      en: 'The backup captures all nodes at the same point in time. The backup fails if a node is running. The cluster stays stopped afterwards.',
+      en: 'Every node must already be stopped, or the backup fails. The backup captures all nodes at the same point in time. The cluster stays stopped afterwards.',
       zh: '所有节点的备份对应同一时刻。若有节点正在运行，备份将失败。备份后集群仍保持停止。',
     },
   },

@@ -62,11 +62,11 @@ export function UnlockPanel({ unlock, ...props }: Props) {
         <p>
           {until
             ? t({
-                en: `Direct (unreviewed) changes are allowed until ${until}.`,
+                en: `Until ${until}, you can change this cluster directly, without a review.`,
                 zh: `直接变更已解锁，${until} 恢复锁定。`,
               })
             : t({
-                en: 'Deck blocks these actions: changing DolphinDB accounts, closing sessions, applying fixes to hosts, and running scripts on the Query tab with the cluster’s administrator account.',
+                en: 'Deck does not let you change DolphinDB accounts, close sessions or apply fixes to hosts. You also cannot use the cluster’s administrator account to run scripts on the Query tab.',
                 zh: 'Deck 会阻止修改账户、关闭会话、修复主机，以及以集群管理员账户执行的查询脚本。',
               })}
         </p>

@@ -63,7 +63,7 @@ export function CheckSummary({ clusterId, last, warnings, mayCheck, check }: Pro
         ) : (
           <p>
             {t({
-              en: 'Deck has not checked its compatibility with this cluster yet. An operator can run the check while the cluster is up.',
+              en: 'Deck has not yet checked whether it is compatible with this cluster. An operator can run the check while the cluster is running.',
               zh: '此集群尚未检查。集群运行时，操作员可以执行检查。',
             })}
           </p>

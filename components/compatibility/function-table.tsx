@@ -20,7 +20,10 @@ function confirmation({ listed, columns, unread }: FunctionResult): Text {
   if (columns)
     return listed
       ? { en: `${found.en}, result columns`, zh: `${found.zh}、返回列` }
-      : { en: `${found.en}. The result columns are as expected.`, zh: `${found.zh}。返回列符合预期。` };
+      : {
+          en: `${found.en}. This function returns the columns that Deck expects.`,
+          zh: `${found.zh}。返回列符合预期。`,
+        };
   if (unread === 'NO-SAMPLE')
     return {
       en: `${found.en}. Deck could not check which columns this function returns, because the function has no data to return yet.`,

@@ -81,7 +81,7 @@ export function AddButton({ usable }: { usable: boolean }) {
       blocked={
         !usable &&
         t({
-          en: 'Enter a parameter that is not set yet, and a valid value.',
+          en: 'Enter a parameter name and a valid value. You cannot add a parameter that is already set.',
           zh: '请输入尚未设置的参数及有效的值。',
         })
       }

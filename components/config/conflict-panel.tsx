@@ -52,7 +52,10 @@ export function ConflictPanel({ conflict }: { conflict: Conflict }) {
       {merged !== undefined ? (
         <details className="rounded border border-line" open>
           <summary className="px-3 py-1">
-            {t({ en: 'How the merged result differs from their version', zh: '合并结果：与对方版本的差异' })}
+            {t({
+              en: 'What your merged edits would change in the latest saved version',
+              zh: '合并结果：与对方版本的差异',
+            })}
           </summary>
           <DiffView lines={diffLines(theirs, merged)} label={t({ en: 'Merged', zh: '合并结果' })} />
         </details>

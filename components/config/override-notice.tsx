@@ -26,7 +26,7 @@ export function OverrideNotice({ overrides }: { overrides: Override[] }) {
     >
       <OverrideList overrides={overrides} />
       {t({
-        en: 'The options above override the config file. To use the file’s value, remove the option from the node’s start script or systemd unit, then restart the node with that script or unit.',
+        en: 'The command-line options listed above override the config file. To use a value from the file, remove the matching option from the node’s start script or systemd unit. Then restart the node with that script or unit.',
         zh: '实际生效的是以上取值。如需使用文件中的取值，请从启动该节点的脚本或服务单元中删除对应选项，再用它重启节点。',
       })}
     </Notice>

@@ -35,9 +35,22 @@ export function defaultText(parameter: Parameter | undefined): Text {
   return { en, zh: known || (parameter?.defaultExpr_zh ?? en) };
 }
 
+function rangeText({ min, max, unit = '' }: Parameter): Text {
+  const suffix = unit && (/^\d/.test(unit) ? ` × ${unit}` : ` ${unit}`);
+  if (max === undefined)
+    return min === undefined
+      ? { en: '', zh: '' }
+      : { en: `at least ${min}${suffix}`, zh: `不小于 ${min}${suffix}` };
+  return min === undefined
+    ? { en: `at most ${max}${suffix}`, zh: `不大于 ${max}${suffix}` }
+    : { en: `${min} to ${max}${suffix}`, zh: `${min} 至 ${max}${suffix}` };
+}
+
 /** When a new value takes effect. */
 export const effectOf = ({ onlineEffective }: Parameter): Text =>
-  onlineEffective ? { en: 'takes effect online', zh: '可在线生效' } : { en: 'restart', zh: '重启生效' };
+  onlineEffective
+    ? { en: 'applies without a restart', zh: '可在线生效' }
+    : { en: 'needs a restart', zh: '重启生效' };
 
 interface ProblemProps {
   id: string;
@@ -76,7 +89,7 @@ export function ParameterRow({ row, others, fixed, editable, onChange, onUndo, o
   const byDefault = t(defaultText(parameter));
   const placeholder = row.differs
     ? t({ en: 'differs between nodes', zh: '各节点不同' })
-    : parameter?.type === 'bool'
+    : byDefault && (parameter?.type === 'bool' || parameter?.enum)
       ? t({ en: `default ${byDefault}`, zh: `默认 ${byDefault}` })
       : byDefault;
   const problem = parameter
@@ -134,7 +147,7 @@ export function ParameterRow({ row, others, fixed, editable, onChange, onUndo, o
         {overrides.map(({ alias, value }) => (
           <p key={alias} className="break-words text-[13px] text-attention">
             {t({
-              en: `In effect on ${alias}: ${value} (command line)`,
+              en: `In effect on ${alias}: ${value} (set in the node’s start command)`,
               zh: `${alias} 实际生效：${value}（命令行）`,
             })}
           </p>
@@ -229,12 +242,10 @@ function Description({ row, fixed }: { row: FormRow; fixed: boolean }) {
       </p>
     );
   }
-  const { min, max, deprecated = '', deprecated_zh = deprecated } = parameter;
+  const { deprecated = '', deprecated_zh = deprecated } = parameter;
   const byDefault = t(defaultText(parameter));
   const facts = [
-    min !== undefined || max !== undefined
-      ? `${min ?? ''} … ${max ?? ''} ${parameter.unit ?? ''}`.trim()
-      : '',
+    t(rangeText(parameter)),
     byDefault ? t({ en: `default ${byDefault}`, zh: `默认 ${byDefault}` }) : '',
     parameter.since ? t({ en: `since ${parameter.since}`, zh: `${parameter.since} 起` }) : '',
     t({ en: deprecated, zh: deprecated_zh }),

@@ -96,7 +96,7 @@ function ReviewDialog({ row, offered, rows, accept, onClose }: ReviewProps) {
         ) : (
           <p>
             {t({
-              en: 'Someone may be intercepting the connection. On the node’s host, go to the home directory of the controller or agent and run the command below. Accept the new certificate only if its fingerprint matches the output.',
+              en: 'Someone may be intercepting the connection. On the node’s host, run the command below in the -home directory of that host’s controller or agent. Accept the new certificate only if its fingerprint matches the command’s output.',
               zh: '连接可能被劫持。请在控制节点或代理节点的主目录下执行以下命令，指纹一致后再接受：',
             })}
             <code className="mt-1 block">openssl x509 -noout -fingerprint -sha256 -in keys/server.crt</code>
@@ -133,7 +133,7 @@ export function CertificatesPanel({ rows, mayAccept, accept }: Props) {
       {rows.length === 0 ? (
         <p className="p-4 text-muted">
           {t({
-            en: 'No node serves HTTPS. To encrypt Deck’s logins to a cluster, set enableHTTPS for that cluster’s controllers and agents.',
+            en: 'HTTPS is not enabled on any node. To encrypt the passwords that Deck sends to a cluster, turn on enableHTTPS for that cluster’s controllers and agents.',
             zh: '暂无节点启用 HTTPS。如需加密 Deck 的登录，请为集群的控制节点和代理节点设置 enableHTTPS。',
           })}
         </p>

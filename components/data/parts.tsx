@@ -19,7 +19,7 @@ export function Figure({ shown, meanwhile = '—' }: { shown: Shown; meanwhile?:
 }
 
 const withoutSizes: Text = {
-  en: 'These nodes did not report their data, so the sizes shown exclude their replicas',
+  en: 'These nodes did not report which replicas they store, so the sizes shown exclude those replicas',
   zh: '以下节点未返回数据信息，所示占用空间不含这些节点上的副本',
 };
 

@@ -55,7 +55,7 @@ export function HostKeys({ ids, hosts, actions, done }: Props) {
       {keys.some((k) => k.pinned) ? (
         <Notice kind="warning" title={t({ en: 'A pinned key has changed', zh: '已固定的密钥发生了变更' })}>
           {t({
-            en: 'Either the host was reinstalled, or someone is intercepting the connection. Find the cause before you accept the key.',
+            en: 'Either the host was reinstalled, or someone is intercepting the connection. Find out why the SSH host key changed before you accept the new key.',
             zh: '可能是主机重装，也可能存在中间人。请先查明原因再接受。',
           })}
         </Notice>

@@ -45,7 +45,7 @@ export function Findings({ data, onAgain }: Props) {
                 zh: '可在任务页继续执行。用同一授权许可再次更换会跳过已完成的部分，也可恢复下方保留的文件。',
               })
             : t({
-                en: 'You cannot resume this run because another run has since changed the cluster. Apply the same licence again, or restore one of the saved licence files below.',
+                en: 'You cannot resume this run because another run has since changed the cluster. Start again with the licence that this run was installing, or restore one of the saved licence files below.',
                 zh: '此后已有其他任务更改了集群，无法继续执行。请用同一授权许可再次更换，或恢复下方保留的文件。',
               })}
         </Notice>

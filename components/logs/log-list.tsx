@@ -184,7 +184,7 @@ export function LogList(props: Props) {
         <div className="absolute inset-x-0 bottom-10 flex justify-center">
           <Button kind="primary" onClick={stick.resume}>
             {t({
-              en: `Paused · ${stick.missed} new · go to the end`,
+              en: `Scrolling paused · New lines: ${stick.missed} · Go to the end`,
               zh: `已暂停 · ${stick.missed} 条新日志 · 回到末尾`,
             })}
           </Button>

@@ -132,7 +132,7 @@ export function TargetForm({
             label={t({ en: 'Secret key', zh: 'Secret Key' })}
             help={
               row?.location.kind === 's3'
-                ? t({ en: 'Leave empty to keep the saved key.', zh: '留空则保留已保存的密钥。' })
+                ? t({ en: 'Leave empty to keep the current secret key.', zh: '留空则保留已保存的密钥。' })
                 : undefined
             }
             {...field('secretKey')}

@@ -123,7 +123,7 @@ function ScanNotice({ name, found, unreadable }: ScanResult & { name: string }) 
           zh: '如需恢复，请打开某个集群的“备份 → 异地副本”。',
         }
       : {
-          en: 'If you expected to find backup copies, check the target’s prefix or directory.',
+          en: 'If you expected to find backup copies, check the prefix or directory that you entered for this off-site storage.',
           zh: '如果此处应有副本，请检查前缀或目录。',
         };
   return (

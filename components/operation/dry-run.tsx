@@ -23,7 +23,7 @@ export function DryRun<I>({ request, look }: Props<I>) {
     <div className="flex flex-col gap-3">
       <div>
         <Button small busy={busy} onClick={() => run(request)}>
-          {t({ en: 'Compare with the hosts', zh: '与主机现状比对' })}
+          {t({ en: 'Dry run', zh: '试运行' })}
         </Button>
       </div>
       <ErrorNotice error={error} />

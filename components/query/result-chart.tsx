@@ -222,7 +222,7 @@ export default function ResultChart({ clusterId, shellId, ranAt, settings, onCha
       <Choices chart={chart} points={points} settings={settings} onChange={onChange} />
       <Plot
         label={t({
-          en: `Chart of ${names} over ${chart.x || rowWord}. The values are in the table below.`,
+          en: `Chart of ${names} plotted against ${chart.x || rowWord}. The values are in the table below.`,
           zh: `${names} 随 ${chart.x || rowWord} 变化的图表，数值见下方表格`,
         })}
         height={height}

@@ -69,7 +69,7 @@ export function ProblemPanel({ kind, total, problems, checkedAt, onRepair }: Pro
                 <span className="text-muted">
                   {at > 0
                     ? t({
-                        en: 'Use this repair only if the repair above does not help. ',
+                        en: 'Try the repair method listed above first. Use this one only if the problem remains. ',
                         zh: '仅在上一种方式无效时使用。',
                       })
                     : null}

@@ -69,7 +69,7 @@ export function ProblemTable({
               {keep ? (
                 <strong>
                   {t({
-                    en: `If you repair this chunk, Deck uses the replica on ${keep} as the correct copy.`,
+                    en: `If you repair this chunk, Deck treats the replica on ${keep} as the correct one.`,
                     zh: `以 ${keep} 上的副本为准。`,
                   })}
                 </strong>

@@ -32,7 +32,7 @@ export function CutOff({
     <Notice
       kind="warning"
       title={t({
-        en: 'This run did not finish. The cluster may be down, or the run’s change may be only partly applied.',
+        en: 'This run did not finish. The cluster may be down or only partly changed.',
         zh: '此任务未完成。集群可能已停止，或变更只完成了一部分。',
       })}
       action={

@@ -15,7 +15,7 @@ const byHost = {
     zh: 'Deck 会先完成当前主机上的操作。',
   },
   safer: {
-    en: 'Cancelling now leaves the work on the current host unfinished. It is safer to let Deck finish that work first:',
+    en: 'If you cancel now, Deck stops partway through its work on a host. It is safer to let Deck finish on that host first:',
     zh: '立即取消会使当前主机上的操作中途停止。更稳妥的做法是先让 Deck 完成该主机上的操作：',
   },
 } satisfies Record<string, Text>;

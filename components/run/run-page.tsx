@@ -68,7 +68,7 @@ export function RunPage({ initial, mayOperate, deeds, next, otherwise }: Props) 
         {link === 'lost' && active ? (
           <Notice kind="warning">
             {t({
-              en: 'Connection to Deck lost; this page may be out of date. Reconnecting…',
+              en: 'The connection to Deck was lost, so this page may be out of date. Reconnecting…',
               zh: '与 Deck 的连接已断开，以下内容可能不是最新。正在重连…',
             })}
           </Notice>

@@ -84,7 +84,7 @@ export function SyslogForm({ saved, save, test }: Props) {
                   label={t({ en: 'Client key (PEM)', zh: '客户端私钥（PEM）' })}
                   help={
                     saved?.clientCert
-                      ? t({ en: 'Leave empty to keep the saved key.', zh: '留空则保留已保存的私钥。' })
+                      ? t({ en: 'Leave empty to keep the saved client key.', zh: '留空则保留已保存的私钥。' })
                       : undefined
                   }
                   {...pem}

@@ -24,7 +24,7 @@ export function ChangePanel({ nodeChange, findings, onDiscard, onReview }: Props
       // In sight also from the end of a long table.
       className={findings.length === 0 ? 'sticky top-0 z-20' : undefined}
       title={t({
-        en: `This change: ${[moves > 0 && `${moves} to move`, added > 0 && `${added} to add`, removed > 0 && `${removed} to remove`].filter(Boolean).join(', ')}`,
+        en: `Nodes in this change: ${[moves > 0 && `${moves} to move`, added > 0 && `${added} to add`, removed > 0 && `${removed} to remove`].filter(Boolean).join(', ')}`,
         zh: `本次变更：${[moves > 0 && `迁移 ${moves} 个`, added > 0 && `添加 ${added} 个`, removed > 0 && `移除 ${removed} 个`].filter(Boolean).join('，')}`,
       })}
       actions={

@@ -71,7 +71,7 @@ export function migrationsOf(view: SetupView): Migration[] {
       ...oneForOne,
       title: { en: 'Retire a server', zh: '替换待下线的服务器' },
       about: {
-        en: 'All of the server’s nodes move to a new host with their data. The nodes keep their names and directory paths.',
+        en: 'All nodes on the old server move to a new server with their data. The nodes keep their names and directory paths.',
         zh: '该服务器上的全部节点连同数据迁移到新主机，名称和路径不变。',
       },
       nodeChange: ([to], from) => retired(spec, from, to),

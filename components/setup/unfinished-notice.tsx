@@ -55,7 +55,7 @@ export function UnfinishedNotice({ clusterId, half, mayEdit, onAgain }: Props) {
     >
       {half.takesBack
         ? t({
-            en: `Deck was interrupted while reverting this change to the cluster’s nodes: ${en}. The change may be partly applied. ${next.en}`,
+            en: `Deck was interrupted while reverting a change to the cluster’s nodes (${en}). Part of that change may still be in effect. ${next.en}`,
             zh: `撤回节点变更（${zh}）的过程中断，变更可能部分生效。${next.zh}`,
           })
         : t({
@@ -82,7 +82,7 @@ function HalfControllers({ clusterId, half, mayEdit }: Omit<Props, 'onAgain'>) {
       }
     >
       {t({
-        en: 'A switch between one controller and several (high availability) was interrupted, so the cluster may be down. Resume the switch, or go back to one controller. The original controller still has its metadata.',
+        en: 'Deck was interrupted while enabling or disabling high availability, so the cluster may be down. Resume the run, or go back to a single controller. The original controller still has its metadata.',
         zh: '单控制节点与高可用之间的切换中断，集群可能已停止。可继续执行，或回退到原控制节点，其元数据保持完整。',
       })}
     </Notice>

@@ -23,7 +23,7 @@ export function LosingDialog({ losing, ...rest }: Props) {
     >
       <p>
         {t({
-          en: 'With the new settings, these users are signed out and their API tokens are revoked permanently:',
+          en: 'If you save the new settings, Deck will sign out these users and permanently revoke their API tokens:',
           zh: '按新的设置，以下用户将退出登录，其 API 令牌将被永久吊销：',
         })}
       </p>

@@ -35,7 +35,7 @@ function Estimate({ databases, destination, neededBytes, freeBytes }: BackupRevi
                 <Td>{formatBytes(copyBytes)}</Td>
                 <Td>
                   {t({
-                    en: `Writes to each batch of partitions are blocked for about ${batch}`,
+                    en: `Partitions are backed up in batches. Writes to a batch are blocked for about ${batch}`,
                     zh: `每批分区的写入阻塞约 ${batch}`,
                   })}
                   <br />
@@ -45,7 +45,7 @@ function Estimate({ databases, destination, neededBytes, freeBytes }: BackupRevi
                         zh: `上次备份使整个数据库的写入阻塞了 ${final}`,
                       })
                     : t({
-                        en: `Writes to the whole database are blocked once, for about ${final}`,
+                        en: `Writes to the whole database are blocked for a single period of about ${final}`,
                         zh: `整个数据库的写入阻塞一次，约 ${final}`,
                       })}
                 </Td>

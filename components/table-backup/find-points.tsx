@@ -24,7 +24,7 @@ function Result({ added, known, unreadable, more }: FoundPoints) {
     <Notice kind={added > 0 && unreadable.length === 0 && !more ? 'ok' : 'warning'}>
       <p>
         {t({
-          en: `Restore points added: ${added}. Already listed: ${known}.`,
+          en: `Restore points added to Deck: ${added}. Restore points that Deck already had: ${known}.`,
           zh: `新增 ${added} 个恢复点，另有 ${known} 个已在列表中。`,
         })}
       </p>

@@ -13,7 +13,7 @@ import { type PinPoint, PointActions } from './point-actions';
 const reasons: Record<KeepReason, Text> = {
   pinned: { en: 'pinned', zh: '已锁定' },
   latest: { en: 'newest', zh: '最新' },
-  drilled: { en: 'newest restore point that passed a drill', zh: '最近通过演练' },
+  drilled: { en: 'newest restore point that passed a drill (test restore)', zh: '最近通过演练' },
   recent: { en: 'under 24 hours old', zh: '不足 24 小时' },
   daily: { en: 'daily', zh: '每日' },
   weekly: { en: 'weekly', zh: '每周' },

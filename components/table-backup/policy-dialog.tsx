@@ -56,6 +56,11 @@ const defaults = ({ nodes, directory }: PolicyChoices, timeZone: string): Policy
   offsiteTargetId: '',
 });
 
+const includeSettingsLabel = {
+  en: 'Include users, permissions and function views (stored functions)',
+  zh: '同时备份用户、权限和函数视图',
+};
+
 export default function PolicyDialog({ clusterId, row, choices, save, onClose }: Props) {
   const t = useT();
   const zone = useZone();
@@ -98,7 +103,7 @@ export default function PolicyDialog({ clusterId, row, choices, save, onClose }:
           checked={policy.includeSettings}
           onChange={(includeSettings) => set({ includeSettings })}
         >
-          {t({ en: 'Include users, permissions and function views', zh: '同时备份用户、权限和函数视图' })}
+          {t(includeSettingsLabel)}
         </CheckboxField>
         <div className="grid grid-cols-3 gap-x-4 gap-y-3">
           <SelectField required label={t({ en: 'Data node', zh: '数据节点' })} {...text('nodeAlias')}>

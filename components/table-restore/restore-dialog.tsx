@@ -107,7 +107,10 @@ function Fields({
         </div>
       </div>
       <CheckboxField small checked={draft.keepReplaced} onChange={(keepReplaced) => set({ keepReplaced })}>
-        {t({ en: 'Keep replaced data as a separate table', zh: '将被替换的数据另存为一张表' })}
+        {t({
+          en: 'Save the data that the restore overwrites in a separate table',
+          zh: '将被替换的数据另存为一张表',
+        })}
       </CheckboxField>
       {choices.hasSettings ? (
         <CheckboxField
@@ -116,7 +119,7 @@ function Fields({
           onChange={(includeSettings) => set({ includeSettings })}
         >
           {t({
-            en: 'Add missing users, permissions and function views',
+            en: 'Add missing users, permissions and function views (stored functions)',
             zh: '添加缺少的用户、权限和函数视图',
           })}
         </CheckboxField>

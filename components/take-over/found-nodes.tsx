@@ -17,9 +17,9 @@ const heads = [
 ];
 
 function startWords(by: StartedBy | undefined): Text {
-  if (!by) return { en: 'the cluster', zh: '集群' };
+  if (!by) return { en: 'its agent', zh: '代理节点' };
   if (by === 'script') return { en: 'start script', zh: '启动脚本' };
-  if (by === 'command') return { en: 'command', zh: '命令行' };
+  if (by === 'command') return { en: 'shell command', zh: '命令行' };
   return 'unit' in by ? { en: by.unit, zh: by.unit } : { en: 'Docker Compose', zh: 'Docker Compose' };
 }
 

@@ -17,7 +17,7 @@ export function TypedWordField({ word, onChange, ...rest }: Props) {
   const t = useT();
   return (
     <TextField
-      label={t({ en: `Type ${word} to confirm`, zh: `输入 ${word} 以确认` })}
+      label={t({ en: `Type “${word}” to confirm`, zh: `输入“${word}”以确认` })}
       onChange={(event) => onChange(event.target.value)}
       autoComplete="off"
       mono

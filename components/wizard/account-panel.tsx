@@ -107,7 +107,7 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
     <Notice
       kind="warning"
       title={t({
-        en: `Deck will not send the stored password of ${consoleUser} to ${addresses.join(', ')} until these addresses are confirmed.`,
+        en: `Deck will not send the stored password of the DolphinDB account ${consoleUser} to ${addresses.join(', ')} until you retype the password or an administrator confirms these addresses.`,
         zh: `在以下地址得到确认之前，Deck 不会向其发送已保存的 ${consoleUser} 密码：${addresses.join('、')}。`,
       })}
       action={
@@ -120,7 +120,7 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
     >
       {confirm
         ? t({
-            en: 'These node addresses are new to Deck. Confirm them if they belong to this cluster.',
+            en: 'Deck has not sent the stored password to these node addresses before. Confirm the addresses only if they belong to this cluster.',
             zh: '这些是新地址。如其上的节点确属本集群，请确认。',
           })
         : t({

@@ -125,7 +125,7 @@ export function DownloadForm({ cluster, packages, hosts, save, ...forPackages }:
             help={t(
               inContainers
                 ? {
-                    en: 'This directory holds compose.yaml, config files, data and logs. Containers use the same path.',
+                    en: 'This directory on the host holds compose.yaml, config files, data and logs. It has the same path inside the containers.',
                     zh: 'compose.yaml、配置、数据和日志均位于该目录，容器内路径与主机一致。',
                   }
                 : {

@@ -130,7 +130,7 @@ function SettingRow({ row, qualified, choice, onChange, onRemove }: RowProps) {
         choice.range,
         choice.default ? `${t({ en: 'default', zh: '默认' })} ${choice.default}` : '',
         choice.online
-          ? t({ en: 'takes effect online', zh: '可在线生效' })
+          ? t({ en: 'applies without a restart', zh: '可在线生效' })
           : t({ en: 'needs a restart', zh: '重启生效' }),
       ]
     : [];

@@ -187,7 +187,7 @@ export function ScheduledTable({ jobs, now }: { jobs: ScheduledJob[]; now: numbe
               <Outcome job={job.last} now={now} />
             ) : (
               <span className="text-muted">
-                {t({ en: 'has not run since the node started', zh: '节点启动后尚未运行' })}
+                {t({ en: 'this job has not run since the node started', zh: '节点启动后尚未运行' })}
               </span>
             )}
           </Td>

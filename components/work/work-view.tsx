@@ -88,7 +88,7 @@ export function WorkView({ clusterId, end, mayEnd }: Props) {
       {data.slowMissed.length > 0 ? (
         <p className="text-muted">
           {t({
-            en: `Cannot read slow queries from ${data.slowMissed.join(', ')}. The node is busy, or perfMonitoring is off.`,
+            en: `Deck cannot read the list of slow queries from ${data.slowMissed.join(', ')}. This happens when a node is busy or its perfMonitoring parameter is off.`,
             zh: `无法读取 ${data.slowMissed.join('、')} 的慢查询：节点繁忙，或未启用 perfMonitoring。`,
           })}
         </p>

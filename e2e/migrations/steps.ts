@@ -37,10 +37,10 @@ export async function choose(page: Page, button: string, hosts: string[], replac
 /** Accepts all that the open review asks, and begins its run. */
 export async function accept(page: Page, verb = 'Apply this change'): Promise<void> {
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('Compare with the hosts');
+  await expect(dialog).toContainText('Dry run');
   const questions = dialog.getByRole('group', { name: 'What Deck cannot check' }).getByRole('checkbox');
   for (const box of await questions.or(dialog.getByLabel('I understand')).all()) await box.check();
-  for (const word of await dialog.getByLabel(`Type ${NAME} to confirm`).all()) await word.fill(NAME);
+  for (const word of await dialog.getByLabel(`Type “${NAME}” to confirm`).all()) await word.fill(NAME);
   await dialog.getByRole('button', { name: verb, exact: true }).click();
   await page.waitForURL('**/runs/*');
 }

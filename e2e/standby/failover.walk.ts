@@ -71,7 +71,7 @@ test('a rolling upgrade survives a paused, a killed and a cut-off Deck, and an o
     await page.getByLabel('New package').selectOption({ label: `${newer} (uploaded)` });
     await page.getByRole('radio', { name: 'Rolling, host by host' }).check();
     await page.getByRole('button', { name: 'Check', exact: true }).click();
-    await page.getByLabel('Type market-data to confirm').fill('market-data');
+    await page.getByLabel('Type “market-data” to confirm').fill('market-data');
     const questions = page.getByRole('group', { name: 'What Deck cannot check' });
     for (const box of await questions.getByRole('checkbox').all()) await box.check();
     await page.getByRole('button', { name: `Upgrade to ${newer}` }).click();

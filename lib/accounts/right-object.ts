@@ -14,7 +14,7 @@ export function objectOf({ how, right, object }: Pick<RightChange, 'how' | 'righ
       en: `You can deny ${right} only for all databases at once.`,
       zh: `${right} 只能对全部数据库禁止。`,
       remedy: {
-        en: 'To deny the permission on all databases, enter *. To remove a permission that was granted on a database prefix, revoke it instead.',
+        en: 'To deny the permission on all databases, enter *. If you only want to undo an earlier grant on a database prefix, revoke that grant instead.',
         zh: '如需禁止该权限，请填写 *（全部数据库）。如需去掉按数据库名前缀授予的权限，请改用撤销。',
       },
     });

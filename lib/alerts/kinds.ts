@@ -183,7 +183,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
       zh: '配置在 Deck 之外被修改：Deck 保存的配置与主机上的配置文件或控制节点 Raft 组中的配置不再一致。',
     },
     remedy: {
-      en: 'Open the cluster’s configuration. For each difference, accept the change made outside Deck, restore Deck’s stored value, or ignore the difference.',
+      en: 'Open the cluster’s configuration. For each setting that differs, you can save the cluster’s value in Deck, write Deck’s value back to the cluster, or ignore the difference.',
       zh: '请打开集群的配置页，对每处差异选择采纳、恢复或忽略。',
     },
     standard: standard('warning', 60, 60),
@@ -204,7 +204,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'backup-missing': {
     name: { en: 'Scheduled backup missing', zh: '定时备份缺失' },
     explanation: {
-      en: 'A scheduled backup failed, could not start or is overdue. This rule sets how many backup intervals may pass without a successful backup. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
+      en: 'A scheduled backup failed, could not start or is overdue. In this rule, you set how long the cluster may go without a successful backup, as a multiple of the time between scheduled backups. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
       zh: '最近一次定时备份失败、到期的备份无法开始，或连续多个备份周期没有成功的定时备份（周期数由本规则设定）。定时备份成功或关闭定时备份后，告警解除。',
     },
     remedy: {

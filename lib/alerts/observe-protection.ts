@@ -53,12 +53,12 @@ export function observeProtection(
       );
     case 'table-backup-overdue':
       return aboutDatabases(late('backupDueAt'), ({ en, zh }) => ({
-        en: `The scheduled backup is overdue for ${en}.`,
+        en: `These databases are overdue for their scheduled backup: ${en}.`,
         zh: `定时备份已逾期：${zh}。`,
       }));
     case 'restore-drill-overdue':
       return aboutDatabases(late('drillDueAt'), ({ en, zh }) => ({
-        en: `The scheduled restore drill is overdue for ${en}.`,
+        en: `These databases are overdue for their scheduled restore drill (test restore): ${en}.`,
         zh: `恢复演练已逾期：${zh}。`,
       }));
     default:

@@ -91,7 +91,7 @@ test('a database is overdue six hours after its scheduled time, until it has a r
   const id = await policy({ cron: '0 2 * * *' });
   expect(await alertsAfter(7)).toEqual([]);
   await point(id, ['dfs://a']);
-  expect(await alertsAfter(2)).toEqual(['The scheduled backup is overdue for dfs://b.']);
+  expect(await alertsAfter(2)).toEqual(['These databases are overdue for their scheduled backup: dfs://b.']);
   expect(await protectionMetricsText(now)).toMatch(/^deck_table_backup_overdue\{.*dfs:\/\/b"\} 1$/m);
   await point(id, ['dfs://a', 'dfs://b']);
   expect(await alertsAfter()).toEqual([]);
@@ -121,7 +121,7 @@ test('drills alert when they fail or are overdue, until one passes', async () =>
   await drill('failed');
   expect(await alertsAfter(14 * 24)).toEqual([
     'The last restore drill (test restore) for the backup policy nightly failed.',
-    'The scheduled restore drill is overdue for dfs://a, dfs://b.',
+    'These databases are overdue for their scheduled restore drill (test restore): dfs://a, dfs://b.',
   ]);
   await drill('passed');
   expect(await alertsAfter()).toEqual([]);

@@ -24,7 +24,10 @@ const reused = () =>
   new AppError('IDEMPOTENCY-KEY-REUSED', {
     en: 'This idempotency key was already used for a different request.',
     zh: '该幂等键已用于另一个不同的请求。',
-    remedy: { en: 'Use a new key for each new request.', zh: '每个新请求请使用新的幂等键。' },
+    remedy: {
+      en: 'Use a different idempotency key for each new request.',
+      zh: '每个新请求请使用新的幂等键。',
+    },
   });
 
 interface Keyed {

@@ -52,7 +52,7 @@ const sentences = {
   'change.started': { en: '“{title}” started as requested', zh: '“{title}”已按申请开始执行' },
   'change.unlock': { en: 'Unlock direct changes to {name}', zh: '解锁对 {name} 的直接变更' },
   'change.void': {
-    en: 'The request for “{title}” became invalid because the steps of the operation changed',
+    en: 'The change request “{title}” became invalid because its planned steps changed',
     zh: '“{title}”的申请因执行计划变化而失效',
   },
   'change.withdrawn': { en: 'Withdraw “{title}”', zh: '撤回“{title}”' },
@@ -82,7 +82,7 @@ const sentences = {
   'config.apply': { en: 'Apply configuration revision {revision}', zh: '应用配置修订 {revision}' },
   'config.discard': { en: 'Discard configuration revision {revision}', zh: '放弃配置修订 {revision}' },
   'config.drift-adopt': {
-    en: 'Adopt an external configuration change as revision {revision}',
+    en: 'Save a configuration change made outside Deck as revision {revision}',
     zh: '将外部改动的配置保存为修订 {revision}',
   },
   'config.drift-ignore': { en: 'Ignore configuration drift', zh: '忽略配置漂移' },
@@ -102,7 +102,10 @@ const sentences = {
     en: 'Update Deck’s stored password for {account} on {name}',
     zh: '录入 {account} 在 {name} 上的新密码',
   },
-  'login.retry': { en: 'Retry the login of {account} on {name}', zh: '重试 {account} 在 {name} 上的登录' },
+  'login.retry': {
+    en: 'Try again to log in to {name} as {account}',
+    zh: '重试 {account} 在 {name} 上的登录',
+  },
   'deck.failover': { en: '{name} became the active Deck server', zh: '{name} 成为主 Deck' },
   'deck.restore': { en: 'Restore Deck from a backup', zh: '从备份恢复 Deck' },
   'deck.rotate-key': { en: 'Rotate Deck’s encryption key', zh: '轮换 Deck 的加密密钥' },
@@ -142,7 +145,7 @@ const sentences = {
   'offsite-target.update': { en: 'Change off-site target {name}', zh: '修改异地存储目标 {name}' },
   'package.delete': { en: 'Delete package {name}', zh: '删除安装包 {name}' },
   'package.register-download': {
-    en: 'Add package {name} as a download link',
+    en: 'Add package {name} by entering its download URL',
     zh: '登记供下载的安装包 {name}',
   },
   'package.register-image': { en: 'Add image {name}', zh: '登记镜像 {name}' },
@@ -171,7 +174,10 @@ const sentences = {
   'setting.metrics-token': { en: 'Create a new token for /metrics', zh: '生成新的 /metrics 令牌' },
   'setting.status': { en: 'Change the status polling interval', zh: '修改集群状态刷新间隔' },
   'upgrade.begin': { en: 'Upgrade {name} from {from} to {to}', zh: '将 {name} 从 {from} 升级到 {to}' },
-  'upgrade.end': { en: 'Close the upgrade of {name} without rollback', zh: '强制结束 {name} 的升级' },
+  'upgrade.end': {
+    en: 'Close the unfinished upgrade of {name} without rolling it back',
+    zh: '强制结束 {name} 的升级',
+  },
   'upgrade.ended': { en: 'The upgrade of {name} was closed', zh: '{name} 的升级已结束' },
   'upgrade.finalized': { en: 'Finalize the upgrade of {name} to {to}', zh: '确认 {name} 已升级到 {to}' },
   'upgrade.roll-back': { en: 'Roll back the upgrade of {name}', zh: '回退 {name} 的升级' },
@@ -189,7 +195,7 @@ const sentences = {
   'user.update': { en: 'Change user {name}', zh: '修改用户 {name}' },
   'work.close-session': { en: 'Close a session of {user} on {node}', zh: '关闭 {user} 在 {node} 上的会话' },
   'work.stop-job': { en: 'Stop job {job} of {user} on {node}', zh: '终止 {user} 在 {node} 上的作业 {job}' },
-  'work.stop-query': { en: 'Stop a query of {user} on {node}', zh: '终止 {user} 在 {node} 上的查询' },
+  'work.stop-query': { en: 'Stop {user}’s query on {node}', zh: '终止 {user} 在 {node} 上的查询' },
 } satisfies Record<string, Text>;
 
 /** What can be in the audit, in the form `host.create`; remedies are named by the finding that offers them. */

@@ -29,7 +29,7 @@ export function requireSetupToken(given: unknown): void {
     en: 'The set-up token is not correct.',
     zh: '初始化令牌不正确。',
     remedy: {
-      en: 'Copy the token from Deck’s latest start-up output. Deck prints a new token at every start.',
+      en: 'Copy the set-up token that Deck printed when it last started. Deck prints a new token at every start.',
       zh: '请从最近一次的启动输出中复制。Deck 每次启动都会生成新的令牌。',
     },
   });

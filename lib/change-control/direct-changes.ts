@@ -16,10 +16,10 @@ async function beforeChange(clusterId: string): Promise<void> {
   const rules = await rulesOf(clusterId);
   if (rules.unlockedUntil || !locksDirectChanges(rules)) return;
   throw new AppError('CHANGE-LOCKED', {
-    en: 'Deck blocked this action because it would change the cluster immediately, without a review. Such actions are not allowed during a change freeze, or when changes need a second user’s approval.',
+    en: 'Deck blocked this action because it would change the cluster immediately. Immediate changes skip the review step, so they are not allowed during a change freeze or when changes need a second user’s approval.',
     zh: '该操作会不经审核立即修改集群，已被 Deck 阻止。集群处于变更冻结期或启用了双人审批时，不允许此类操作。',
     remedy: {
-      en: 'An administrator can allow such changes for one hour: open the cluster’s Runs tab, choose “Change control”, and click “Unlock for one hour”.',
+      en: 'An administrator can allow immediate changes to the cluster for one hour: open the cluster’s Runs tab, choose “Change control”, and click “Unlock for one hour”.',
       zh: '管理员可以在集群的“任务 → 变更管控”中将直接变更解锁一小时。',
     },
   });

@@ -29,7 +29,7 @@ export const approvalNeeded = (): AppError =>
     en: 'A second user must approve changes to this cluster.',
     zh: '该集群的变更需要另一位用户审批。',
     remedy: {
-      en: 'Submit the operation again, this time as a request for approval.',
+      en: 'Start the operation again and click “Request approval”.',
       zh: '请重新发起操作以提交审批。',
     },
   });

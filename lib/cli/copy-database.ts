@@ -34,7 +34,7 @@ export async function copyDatabase({ flags, locale }: Invocation): Promise<numbe
       zh: `找不到 ${name} 的文件，请在“安装包”页重新上传。`,
     })),
     {
-      en: `Start Deck with the same DECK_DATABASE_URL. Every Deck server that uses this database needs a copy of the key file ${keyFileOf(dataDir)}.`,
+      en: `Start Deck with the DECK_DATABASE_URL value that you used for this command. Every Deck server that uses this database needs a copy of the key file ${keyFileOf(dataDir)}.`,
       zh: `请使用相同的 DECK_DATABASE_URL 启动 Deck。每个 Deck 都需要密钥文件 ${keyFileOf(dataDir)} 的副本。`,
     },
   ];

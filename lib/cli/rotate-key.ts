@@ -17,21 +17,21 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
   });
   const notes = [
     {
-      en: `Secrets encrypted with the new key: ${values}. All users are signed out.`,
+      en: `Number of secrets encrypted with the new key: ${values}. All users have been signed out.`,
       zh: `已用新密钥重新加密 ${values} 项机密信息，所有用户需重新登录。`,
     },
     ...unreadable.map((location) => ({
-      en: `The old key could not decrypt some values in ${location}, so those values were not re-encrypted.`,
+      en: `Some secrets in ${location} could not be decrypted with the old encryption key, so they were not re-encrypted with the new key.`,
       zh: `${location} 中无法解密的内容保持原样。`,
     })),
     {
-      en: `Earlier backups, including ${backup}, still use the old key. Take a new backup. If the old key was exposed, also delete the earlier backups.`,
+      en: `Earlier backups of Deck, including ${backup}, still use the old encryption key. Take a new backup. If the old key was leaked, also delete the earlier backups.`,
       zh: `此前的备份（包括 ${backup}）仍使用旧密钥。请重新备份；如旧密钥已泄露，请删除这些旧备份。`,
     },
     ...(retried > 0
       ? [
           {
-            en: `Deck had stopped using ${retried} of its saved logins because they were rejected. The next time Deck starts, it will retry each of them once.`,
+            en: `The next time Deck starts, it will make one more attempt with each saved login that was rejected earlier (${retried} in total). Deck had stopped using those logins.`,
             zh: `下次启动时，Deck 会对 ${retried} 个曾被拒绝的登录各重试一次。`,
           },
         ]

@@ -89,7 +89,9 @@ describe('backup and restore', () => {
     expect(deck('restore b.zip --data data')).toEqual(ends(1, '--force'));
     expect(deck('restore cut.zip --data data --force')).toEqual(ends(1, 'is damaged'));
     expect(deck('restore changed.zip --data data --force --lang zh')).toEqual(ends(1, '已损坏'));
-    expect(deck('restore keyless.zip --data data --force')).toEqual(ends(1, 'needs the key'));
+    expect(deck('restore keyless.zip --data data --force')).toEqual(
+      ends(1, 'does not hold this backup’s encryption key'),
+    );
     expect(readFileSync(`${data}/deck.db`, 'utf8')).toBe('a damaged database');
 
     expect(deck('restore b.zip --data data --force').status).toBe(0);

@@ -25,7 +25,7 @@ export function unconfirmed(
 }
 
 const whereConfirmed: Text = {
-  en: 'Enter the password again under “Account that Deck uses”, or ask an administrator to approve the node addresses in that panel. The panel is on the Accounts tab, or in step 4 of the wizard if the cluster is not deployed yet.',
+  en: 'Enter the DolphinDB password again in the “Account that Deck uses” panel. Or ask an administrator to confirm there that the new node addresses belong to this cluster. The panel is on the Accounts tab, or in step 4 of the wizard if the cluster is not deployed yet.',
   zh: '请在“Deck 使用的账户”中重新输入密码，或由管理员在该处确认这些地址。该面板位于“账户”页；集群尚未部署时位于向导第 4 步。',
 };
 
@@ -36,7 +36,7 @@ export function notConfirmed(
   remedy = whereConfirmed,
 ): AppError {
   return new AppError('CLUSTER-ACCOUNT-ADDRESS', {
-    en: `Deck did not send the stored password of ${consoleUser} to ${addresses.join(', ')}. Deck sends this password only to approved node addresses. An administrator can approve an address, or you can approve it by entering the password again.`,
+    en: `Deck did not send the stored password of ${consoleUser} to ${addresses.join(', ')}. Deck sends this password only to node addresses that have been confirmed. An administrator can confirm an address, or you can confirm it by entering the password again.`,
     zh: `Deck 未将已保存的 ${consoleUser} 的密码发送到 ${addresses.join('、')}，因为密码只会发送到经过确认的节点地址。可由管理员确认地址，或由您重新输入密码来确认。`,
     remedy,
   });

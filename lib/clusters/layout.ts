@@ -52,10 +52,10 @@ function hostIdOf(hosts: { id: string; address: string }[], address: string): st
   const found = hosts.find((host) => host.address === address);
   if (found) return found.id;
   throw new AppError('PLAN-HOST-MISSING', {
-    en: `The cluster has nodes at ${address}, which is not among its hosts.`,
+    en: `The cluster has nodes on the host ${address}, but that host has not been added to the cluster in Deck.`,
     zh: `集群使用了 ${address}，但该主机不在集群的主机列表中。`,
     remedy: {
-      en: 'Add that host to the cluster, or move its nodes to another host.',
+      en: 'Add the host with that address to the cluster, or move its nodes to another host.',
       zh: '请添加该主机，或将其节点移到其他主机。',
     },
   });

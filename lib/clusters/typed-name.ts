@@ -3,13 +3,13 @@ import type { Text } from '@/lib/text';
 
 /** What to do where consent is missing that no page has asked for. */
 export const reviewAgain = {
-  en: 'If the dialog gives you no way to confirm, close it and open it again. The operation has changed since you opened the dialog.',
+  en: 'If the dialog has no field or checkbox for your confirmation, the operation has changed since you opened the dialog. In that case, close the dialog and open it again.',
   zh: '若对话框中没有用于确认的输入框，说明打开对话框后操作内容已有变化。请关闭对话框后重新打开。',
 };
 
 /** Returns what to do before something that must not happen by a slip of the hand. */
 export const typeName = (name: string): Text => ({
-  en: `Type the cluster's name, ${name}, to confirm.`,
+  en: `To confirm, type the cluster name “${name}”.`,
   zh: `请输入集群名称 ${name} 以确认。`,
 });
 

@@ -57,7 +57,7 @@ function needsBackupKey(keyFile: string, backupKey: Buffer | undefined, mark: st
   if (fits(backupKey) && !(process.env.DECK_KEY_FILE && existsSync(keyFile))) return true;
   if (process.env.DECK_NEW_KEY === '1') return false;
   throw new AppError('SECRET-KEY-OTHER', {
-    en: `This backup needs the key it was made with, but ${keyFile} is missing or holds a different key. Put the backup’s encryption key file at that path, or set DECK_KEY_FILE to the file’s path. Then restore again. Nothing was changed.`,
+    en: `Nothing was changed, because ${keyFile} is missing or does not hold this backup’s encryption key. Put the correct key file at that path, or set DECK_KEY_FILE to the path of the correct file. Then restore the backup again.`,
     zh: `此备份需要创建时所用的密钥，但 ${keyFile} 不存在或不是该密钥。请将密钥放到该位置或设置 DECK_KEY_FILE 后重新恢复。未做任何更改。`,
   });
 }

@@ -66,7 +66,7 @@ async function currentKey(sql: PlainSql, file: string): Promise<Buffer> {
 
 const unreadableError = (locations: string[]) =>
   new AppError('SECRET-UNREADABLE', {
-    en: `The current key cannot decrypt some values in ${locations.join(', ')}. Nothing was changed. If those values were encrypted with a lost key, use --force to skip them.`,
+    en: `The current encryption key cannot decrypt some secrets in ${locations.join(', ')}. Nothing was changed. If those secrets were encrypted with a key that you have lost, use --force to skip them.`,
     zh: `当前密钥无法解密 ${locations.join('、')} 中的部分内容，未做任何更改。如果它们由已丢失的密钥加密，可加 --force 跳过。`,
   });
 

@@ -115,7 +115,7 @@ export const configSignatures: Signature[] = [
       zh: 'cluster.cfg 中某行只针对一个节点，却使用了占位符 <ALIAS>。该占位符只能用于针对多个节点的配置行。',
     },
     {
-      en: 'In that line of cluster.cfg, replace the placeholder <ALIAS> with the node’s name. If the line is meant for several nodes, keep <ALIAS> and change the node name at the start of the line to a pattern, such as node%.',
+      en: 'Find the line in cluster.cfg that uses <ALIAS> for a single node, and replace <ALIAS> with that node’s name. If the line should apply to several nodes, keep <ALIAS> and start the line with a pattern, such as node%, instead of one node’s name.',
       zh: '请将 cluster.cfg 该行中的 <ALIAS> 替换为节点别名。若该行要用于多个节点，请保留 <ALIAS>，并将行首的节点别名改为通配形式，例如 node%。',
     },
   ),

@@ -66,7 +66,7 @@ export const runtimeSignatures: Signature[] = [
     /\[[^\]]{0,40}plugin[^\]]{0,40}\].{0,3}Out of memory/i,
     { en: 'A plugin ran out of memory.', zh: '插件内存不足。' },
     {
-      en: 'Load less data at once through the plugin, or raise maxMemSize. If the error recurs, report it to the plugin’s author.',
+      en: 'Load data through the plugin in smaller batches, or raise maxMemSize. If the error recurs, report it to the plugin’s author.',
       zh: '请减少插件单次加载的数据量，或调大 maxMemSize；若反复出现，请反馈给插件开发者。',
     },
   ),

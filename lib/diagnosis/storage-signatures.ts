@@ -60,11 +60,11 @@ export const storageSignatures: Signature[] = [
     'startup',
     /Can't recognize function:? (\w+::\w+)|^(?:CodeUnmarshall::start|Failed to unmarshall the job).*Can't recognize function:? (\w+)/,
     {
-      en: 'A scheduled job or function view needs a plugin or module that is not loaded: $1.',
+      en: 'A scheduled job or stored function (function view) refers to $1, which belongs to a plugin or module that is not loaded.',
       zh: '定时作业或函数视图依赖未加载的插件或模块：$1。',
     },
     {
-      en: 'Add the missing plugin or module to preloadModules. The error can also mean that an update of the plugin or module renamed a function. In that case, reinstall the previous version so that the node can start. Then delete the scheduled job or function view that uses the function’s old name.',
+      en: 'Add the missing plugin or module to preloadModules. If an update of the plugin or module renamed the function, reinstall the previous version so that the node can start. Then delete the scheduled job or stored function that uses the old name.',
       zh: '请将缺少的插件或模块加入 preloadModules。若是插件或模块更新后函数改了名，请先装回旧版本使节点能够启动，再删除使用旧函数名的定时作业或函数视图。',
     },
   ),
@@ -73,11 +73,11 @@ export const storageSignatures: Signature[] = [
     'startup',
     /Not allowed to overwrite existing functions\/procedures \[(.*?)\] by system users/,
     {
-      en: 'A function view has the same name as a function in a preloaded module: $1.',
+      en: 'A stored function (function view) has the same name as a function in a preloaded module: $1.',
       zh: '函数视图与预加载模块中的函数重名：$1。',
     },
     {
-      en: 'Remove the module from preloadModules, start the node, and drop the function view that has the conflicting name.',
+      en: 'Remove the module from preloadModules and start the node. Then remove the conflicting stored function with dropFunctionView.',
       zh: '请从 preloadModules 中移除该模块，启动节点后删除该视图。',
     },
   ),
@@ -86,11 +86,11 @@ export const storageSignatures: Signature[] = [
     'startup',
     /^Failed to recognize shared variable (\w+)/,
     {
-      en: 'A scheduled job or function view uses a shared table that does not exist at startup: $1.',
+      en: 'A scheduled job or stored function (function view) uses the shared table $1, which does not exist when the node starts.',
       zh: '定时作业或函数视图使用了启动时不存在的共享表：$1。',
     },
     {
-      en: 'If a scheduled job uses the shared table, create the table in the startup script (startup.dos). If a function view uses the table, upgrade DolphinDB to at least 2.00.11.1 or 1.30.23.1, or contact DolphinDB support.',
+      en: 'If a scheduled job uses the shared table, create the table in the startup script (startup.dos). If a stored function uses it, upgrade DolphinDB to at least 2.00.11.1 or 1.30.23.1, or contact DolphinDB support.',
       zh: '若是定时作业使用该共享表，请在启动脚本 startup.dos 中创建该表。若是函数视图使用该表，请升级到 2.00.11.1 或 1.30.23.1 及以上版本，或联系 DolphinDB 技术支持。',
     },
   ),
@@ -99,11 +99,11 @@ export const storageSignatures: Signature[] = [
     'startup',
     /^Failed to unmarshall the job \[|^(?:CodeUnmarshall::start readObjectAndDependency exception: )?Failed to deserialize (?:\w+ statement|sql query object)/,
     {
-      en: 'A stored scheduled job or function view cannot be loaded: its file is damaged, or it uses a shared table that does not exist.',
+      en: 'The node cannot load a scheduled job or stored function (function view). Either its file is damaged, or it uses a shared table that does not exist.',
       zh: '无法加载已保存的定时作业或函数视图：文件已损坏，或使用了不存在的共享表。',
     },
     {
-      en: 'If a shared table is missing, create it in startup.dos. If the file of scheduled jobs is damaged, move jobEditlog.meta and jobCheckPoint.* out of the sysmgmt directory and schedule all jobs again. If a function view is damaged, contact DolphinDB support.',
+      en: 'If a shared table is missing, create it in startup.dos. If the file of scheduled jobs is damaged, move jobEditlog.meta and jobCheckPoint.* out of the sysmgmt directory and schedule all jobs again. If a stored function is damaged, contact DolphinDB support.',
       zh: '请先在 startup.dos 中创建其使用的共享表。若定时作业文件损坏，请移走 sysmgmt 下的 jobEditlog.meta 和 jobCheckPoint.*，启动后重新提交所有定时作业。若是函数视图，请联系 DolphinDB 技术支持。',
     },
   ),
@@ -150,7 +150,7 @@ export const wrapperSignatures: Signature[] = [
     /Failed to start DFSMaster with the error message:? (.*?)\.?$/,
     { en: 'The controller could not start: $1.', zh: '控制节点无法启动：$1。' },
     {
-      en: 'Fix the cause given in the error message. Do not move the controller’s raft and dfsMeta directories: there is no sign that they are damaged.',
+      en: 'Fix the cause given in the error message. There is no sign that the controller’s raft and dfsMeta directories are damaged, so leave them where they are.',
       zh: '请按上述原因处理。请勿移动 raft 和 dfsMeta 目录：没有迹象表明其已损坏。',
     },
   ),

@@ -2,50 +2,50 @@
 import type { Text } from '@/lib/text';
 
 export const fromConfig: Text = {
-  en: 'Without this function, Deck reads the setting with getConfig instead.',
+  en: 'If this DolphinDB function is unavailable, Deck reads the setting with getConfig instead.',
   zh: '改用 getConfig 读取该值。',
 };
 export const byRestart: Text = {
-  en: 'Without this function, a changed setting takes effect only after a restart.',
+  en: 'If this DolphinDB function is unavailable, a changed setting takes effect only after a restart.',
   zh: '该参数在重启后生效。',
 };
 export const ownSetter: Text = {
-  en: 'Without this function, Deck changes each setting with its own function, such as setMaxMemSize.',
+  en: 'If this DolphinDB function is unavailable, Deck calls a separate function for each setting, such as setMaxMemSize for maxMemSize.',
   zh: '改用各参数专用的设置函数。',
 };
 export const overSsh: Text = {
-  en: 'Without this function, Deck reads the log over SSH.',
+  en: 'If this DolphinDB function is unavailable, Deck reads the node’s log over SSH.',
   zh: '改为通过 SSH 读取日志。',
 };
 export const noCatalogs: Text = {
-  en: 'Without this function, Deck cannot show catalog permissions.',
+  en: 'If this DolphinDB function is unavailable, Deck cannot show catalog permissions.',
   zh: '缺少此函数时，Deck 无法显示 catalog 权限。',
 };
 export const identityOverSsh: Text = {
-  en: 'Without this function, Deck verifies the node’s identity over SSH.',
+  en: 'If this DolphinDB function is unavailable, Deck verifies the node’s identity over SSH instead.',
   zh: '改为通过 SSH 确认节点身份。',
 };
 export const stateFromLeader: Text = {
-  en: 'Without this function, Deck gets the node’s state from the leader controller.',
+  en: 'If this DolphinDB function is unavailable, Deck gets the node’s state from the leader controller.',
   zh: '以 leader 的节点列表为准。',
 };
 export const editNodeList: Text = {
-  en: 'Without this function, Deck removes a node by deleting it from the cluster’s node list. The node still appears as stopped until the controllers restart.',
+  en: 'If this DolphinDB function is unavailable, Deck removes a node by deleting it from the cluster’s node list. The node still appears as stopped until the controllers restart.',
   zh: '缺少此函数时，Deck 移除节点的方式是将其从集群的节点列表中删除。控制节点重启前，该节点仍显示为已停止。',
 };
 export const readAtStart: Text = {
-  en: 'Without this function, nodes read saved settings only when they start.',
+  en: 'If this DolphinDB function is unavailable, nodes read changes to their config files only when they start.',
   zh: '节点在启动时读取已保存的配置。',
 };
 export const progressPerTable: Text = {
-  en: 'Without this function, Deck shows the progress of a restore per table, not per partition.',
+  en: 'If this DolphinDB function is unavailable, Deck shows the progress of a restore per table, not per partition.',
   zh: '恢复进度改为按表显示。',
 };
 export const noSlowQueries: Text = {
-  en: 'Without this function, Deck cannot list slow queries.',
+  en: 'If this DolphinDB function is unavailable, Deck cannot list slow queries.',
   zh: '不显示慢查询。',
 };
 export const noSubscriptions: Text = {
-  en: 'Without this function, Deck cannot check for stream subscriptions before an upgrade.',
+  en: 'If this DolphinDB function is unavailable, Deck cannot check for stream subscriptions before an upgrade.',
   zh: '升级前无法统计流订阅。',
 };

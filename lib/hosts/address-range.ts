@@ -69,7 +69,7 @@ export function requireAddress(text: string): string {
     zh: `“${show(text)}”不是有效的主机名或 IP 地址：${problem.zh}。`,
     ...(/^\d+$/.test(text) && {
       remedy: {
-        en: 'Write a port as 10.0.0.5:2222 and a range as 10.0.0.5-7.',
+        en: 'To specify a port, write 10.0.0.5:2222. To specify a range of addresses, write 10.0.0.5-7.',
         zh: '端口请写作 10.0.0.5:2222，范围请写作 10.0.0.5-7。',
       },
     }),

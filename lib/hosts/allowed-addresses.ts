@@ -27,7 +27,7 @@ export function requireAllowedAddress(
   const locations = outside(credential.addresses, hosts.map(locationOf));
   if (locations.length === 0) return;
   throw new AppError('CREDENTIAL-ADDRESS', {
-    en: `The credential ${credential.name} is not allowed to be used for ${locations.join(', ')}.`,
+    en: `The allowed addresses of the credential ${credential.name} do not include ${locations.join(', ')}.`,
     zh: `凭据 ${credential.name} 不允许用于 ${locations.join('、')}。`,
     remedy: {
       en: 'Ask an administrator to add the host’s address to the credential’s allowed addresses in Settings, or enter a new credential of your own.',
@@ -47,7 +47,7 @@ export async function chooseCredential(
   const { id, name } = credential;
   if (!mayChoose(credential, actor)) {
     throw new AppError('CREDENTIAL-PRIVATE', {
-      en: `The credential ${name} belongs to another operator.`,
+      en: `You cannot use the credential ${name}, because it belongs to another operator.`,
       zh: `${name} 由其他操作员录入，仅供其本人添加主机时使用。`,
     });
   }

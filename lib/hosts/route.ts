@@ -22,7 +22,7 @@ export async function routeTo(tx: Pick<Tx, 'host'>, id: string): Promise<Host[]>
 export function requireAdministrator({ role }: Pick<Actor, 'role'>): void {
   if (role === 'administrator') return;
   throw new AppError('HOST-WAY', {
-    en: 'Only administrators can change how Deck connects to a host and its node ports.',
+    en: 'Only administrators can change how Deck connects to a host and to the nodes on that host.',
     zh: '只有管理员可以设置 Deck 连接主机及其节点端口的方式。',
   });
 }

@@ -16,6 +16,6 @@ test('a port that another cluster’s node holds is not called that of a process
     detail: { seen: expect.stringContaining('process 7') },
   });
   expect(taken.text.en).toContain('Another DolphinDB node answers at');
-  expect(taken.detail.remedy?.en).toContain('Stop that node before you start this cluster');
+  expect(taken.detail.remedy?.en).toContain('Before you start this cluster, stop the conflicting node');
   expect((await at(1)).detail.remedy?.en).toContain('Stop the process that uses the port');
 });

@@ -80,7 +80,7 @@ export function wrongArchitecture(address: string, machine: string, wanted: stri
 export function spaceMissing(address: string, dir: string, freeBytes: number, needBytes: number): AppError {
   const mb = (bytes: number) => `${Math.ceil(bytes / 1e6)} MB`;
   return new AppError('DEPLOY-NO-SPACE', {
-    en: `${address} has ${mb(freeBytes)} free for ${dir}, but uploading and unpacking the package needs ${mb(needBytes)}.`,
+    en: `The disk that holds ${dir} on ${address} has only ${mb(freeBytes)} free. Deck needs ${mb(needBytes)} to upload and unpack the package.`,
     zh: `${address} 上 ${dir} 所在磁盘剩余 ${mb(freeBytes)}，传输并解压安装包需要 ${mb(needBytes)}。`,
     seen: `free ${freeBytes} bytes, needed ${needBytes} bytes`,
     remedy: {

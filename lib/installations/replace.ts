@@ -24,7 +24,7 @@ export function otherPackage(
   wanted: PackageArgs,
 ): AppError {
   return new AppError('DEPLOY-OTHER-PACKAGE', {
-    en: `${found.fileName} is already installed in ${dir} on ${address}, but the plan deploys ${wanted.fileName}.`,
+    en: `${found.fileName} is already installed in ${dir} on ${address}, but you chose to deploy ${wanted.fileName}.`,
     zh: `${address} 上的 ${dir} 已在使用 ${found.fileName}，而计划要部署 ${wanted.fileName}。`,
     seen: `${found.fileName}, SHA-256 ${found.sha256}`,
     remedy: {

@@ -106,7 +106,7 @@ function memory(
           zh: `授权许可允许每个节点使用 ${limit} GB 内存，建议值为此上限的 85%`,
         }
       : {
-          en: `${host} has ${gb} GB of memory. Controllers and the agent take ${taken} GB. The suggested memory limit splits 85% of the remaining memory across ${counted(count, 'node')}`,
+          en: `${host} has ${gb} GB of memory. Controllers and the agent take ${taken} GB. The suggested memory limit is 85% of the remaining memory, divided by ${counted(count, 'node')}`,
           zh: `${host} 的内存 ${gb} GB，扣除控制节点和代理节点 ${taken} GB，由 ${count} 个节点均分后取 85%`,
         };
   const suggestions: Suggestion[] = [
@@ -142,7 +142,7 @@ function controllerMemory(spec: ClusterSpec, facts: readonly HostFacts[]): Sugge
   const [value, gb] = [rounded(tightest.share), rounded(tightest.gb)];
   const { host, count } = tightest;
   const reason = {
-    en: `The suggested value keeps ${count === 1 ? 'the controller' : `the ${count} controllers`} on ${host} within half of the host’s ${gb} GB of memory`,
+    en: `With the suggested maxMemSize, ${count === 1 ? 'the controller' : `the ${count} controllers`} on ${host} will use no more than half of the host’s ${gb} GB of memory`,
     zh: `${host} 的内存 ${gb} GB，${count} 个控制节点合计不超过一半`,
   };
   return value > 0 ? [{ file: 'controller.cfg', name: 'maxMemSize', value: String(value), reason }] : [];

@@ -45,7 +45,7 @@ function* controllerSiteFindings(agent: OwnCfg, controllers: readonly Site[]): I
   if (!entry) {
     yield finding.error('V-AGT-01', {
       ...locationIn(location),
-      en: 'controllerSite is missing, so the agent cannot find its controller',
+      en: 'The agent’s config file has no controllerSite parameter, so the agent cannot find its controller',
       zh: '缺少 controllerSite，代理节点无法找到控制节点',
     });
     return;

@@ -75,7 +75,7 @@ function* stopFaults({ role, words, grace }: Service, report: Report): Iterable<
   }
   if (role === 'agent' && !/\btrap\b/.test(words)) {
     yield report('V-CMP-05', 'warning', {
-      en: 'data nodes are killed when this container stops, because they do not receive the stop signal. Stop the data nodes first',
+      en: 'stopping this container kills its data nodes, because the stop signal is not passed on to them. Stop the data nodes before you stop the container',
       zh: '停止该容器时，数据节点收不到停止信号而被强制结束；请先在集群中停止数据节点',
     });
   }
@@ -105,7 +105,7 @@ function* sharedFolders({ file, services }: Project): Iterable<Finding> {
     const location = { file, line: first.line };
     yield finding.warning('V-CMP-07', {
       ...locationIn(location),
-      en: `The services ${en} share the directory ${folder}, so you cannot move or restore one node’s files separately`,
+      en: `The Compose services ${en} share the directory ${folder}. Each service runs a node, so you cannot move or restore one node’s files separately`,
       zh: `${zh} 共用目录 ${folder}，无法单独迁移或恢复`,
     });
   }

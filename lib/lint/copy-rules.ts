@@ -91,7 +91,7 @@ function withoutFile(node: Process): Finding {
   const site = siteOf(node);
   return finding.info('V-FIL-13', {
     ...locationIn(node),
-    en: `No ${name} with localSite ${site} was found`,
+    en: `Deck found no ${name} file that sets localSite to ${site}`,
     zh: `未找到 localSite 为 ${site} 的 ${name}`,
     ...aboutNode(node),
   });

@@ -113,7 +113,7 @@ function* names(tree: ConfigFile[], { files = {} }: Files): Iterable<Finding> {
     if (file)
       yield finding.info('V-FIL-19', {
         ...inFile(file),
-        en: `Deck checked this file as ${USUAL[file.kind]}, based on its content. The file has a non-standard name, so DolphinDB reads it only if you pass that name in the node’s start command`,
+        en: `This file’s content looks like ${USUAL[file.kind]}, so Deck checked it against the rules for that file type. The file has a non-standard name, so DolphinDB reads it only if you pass that name in the node’s start command`,
         zh: `Deck 已根据内容将此文件按 ${USUAL[file.kind]} 检查。由于文件名不是标准名称，须在节点的启动命令中指定该文件名，DolphinDB 才会读取`,
       });
     else if (dirs.has(dirOf(path)))

@@ -7,7 +7,7 @@ import type { Text } from '@/lib/text';
 export const LIMITS = { nodes: 20_000, lines: 100_000, lineLength: 65_536, wildcards: 500 };
 
 const tooMany = (most: number, en: string, zh: string): Text => ({
-  en: `The file has more than ${most} ${en}, so nothing was checked`,
+  en: `The file is too large to check: it has more than ${most} ${en}`,
   zh: `文件中的${zh}超过 ${most}，未做任何检查`,
 });
 

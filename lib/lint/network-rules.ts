@@ -83,7 +83,7 @@ function* publicName(value: string, location: SourceLocation, https: boolean): I
   if (ip === undefined) return;
   yield finding.error('V-NET-03', {
     ...locationIn(location),
-    en: `With enableHTTPS, publicName must be a domain name, not ${ip}`,
+    en: `When enableHTTPS is on, publicName must be a domain name, not the IP address ${ip}`,
     zh: `启用 enableHTTPS 后 publicName 必须为域名，当前为 ${ip}`,
   });
 }

@@ -69,7 +69,7 @@ const CHECKS: Check[] = [
     severity: 'warning',
     name: 'maxLogSize',
     good: atLeast(100),
-    en: (value) => `maxLogSize=${value} MB is below the minimum of 100`,
+    en: (value) => `maxLogSize is ${value} MB, which is below the minimum of 100 MB`,
     zh: (value) => `maxLogSize=${value} MB 小于最小值 100`,
   },
   {
@@ -114,7 +114,7 @@ const CHECKS: Check[] = [
       (numberOf(value) ?? 0) <= 0 ||
       (numberOf(value) ?? 0) >= 100,
     en: (value) =>
-      `datanodeRestartInterval is ${value}. In DolphinDB versions before 2.00.9.4, the value must be the restart delay in seconds plus 100`,
+      `datanodeRestartInterval is ${value}. Before DolphinDB 2.00.9.4, you must add 100 to the restart delay in seconds. For example, enter 130 for a delay of 30 s`,
     zh: (value) => `datanodeRestartInterval 当前为 ${value}。在 2.00.9.4 之前的版本中，须设为 100 加等待秒数`,
   },
 ];

@@ -61,7 +61,7 @@ function* groupFindings(
   if (unknown.length > 0) {
     const names = some(unknown);
     yield report({
-      en: `Raft group ${show(id)} lists ${names.en}, but cluster.nodes has no such data node`,
+      en: `Raft group ${show(id)} has members that cluster.nodes does not list as data nodes: ${names.en}`,
       zh: `组 ${show(id)} 中的 ${names.zh} 不是 cluster.nodes 中的数据节点`,
     });
   }
@@ -123,7 +123,7 @@ function clusterName(model: Model): Finding[] {
     .map((own) =>
       finding[severity]('V-STR-04', {
         ...locationIn(locationOf(own, 'clusterName')),
-        en: 'In 3.00.5 and later, streaming HA needs clusterName in controller.cfg',
+        en: 'In DolphinDB 3.00.5 and later, you must set clusterName in controller.cfg to use high availability for streaming',
         zh: '自 3.00.5 起，启用流数据高可用须在 controller.cfg 中设置 clusterName',
       }),
     );

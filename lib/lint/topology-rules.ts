@@ -40,7 +40,7 @@ function* agentsOfHosts({ processes, rows, nodesFile }: Model): Iterable<Finding
     const names = some(nodes.filter(isWorker).map(({ alias }) => alias));
     yield finding.error('V-TOP-09', {
       ...locationIn(worker),
-      en: `${worker.host} has no agent to start ${names.en}`,
+      en: `${names.en} cannot be started, because the host ${worker.host} has no agent`,
       zh: `${worker.host} 上没有代理节点，无法启动 ${names.zh}`,
       host: worker.host,
     });

@@ -39,7 +39,7 @@ export function searchSlow(address: string, seconds: number): AppError {
     en: `The log search on ${address} did not finish within ${seconds} s.`,
     zh: `${address} 未能在 ${seconds} 秒内完成日志检索。`,
     remedy: {
-      en: 'To search less of the log, use “Go to time” first. Deck then searches only the lines before the time you choose.',
+      en: 'To shorten the search, first choose a time with “Go to time”. Deck then searches only the log lines before that time.',
       zh: '请先跳转到某一时间，再检索该时间之前的日志。',
     },
   });

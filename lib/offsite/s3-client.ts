@@ -61,7 +61,7 @@ const denied = (seen: string): AppError =>
 
 export const unreachable = (seen: string): AppError =>
   new AppError('OFFSITE-UNREACHABLE', {
-    en: 'The off-site target did not respond properly.',
+    en: 'The off-site storage did not respond, or it returned an unexpected response.',
     zh: '异地存储目标未正常响应。',
     seen,
     remedy: {

@@ -7,7 +7,7 @@ import { type Transfer, transfer } from './transfer';
 
 export const notVerified = (files: PointFile[]): AppError =>
   new AppError('OFFSITE-VERIFY', {
-    en: 'The off-site target did not return the data that Deck wrote to it.',
+    en: 'Files that Deck wrote to the off-site target were missing or damaged when Deck checked them.',
     zh: '从异地存储目标读回的数据与 Deck 写入的不一致。',
     seen: files
       .slice(0, 10)

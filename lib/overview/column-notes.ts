@@ -19,7 +19,10 @@ const descriptions: Record<ColumnId, Text> = {
   maxLast10QueryTime: { en: 'longest duration of the last 10 queries', zh: '最近 10 个查询的最长耗时' },
   medLast100QueryTime: { en: 'median duration of the last 100 queries', zh: '最近 100 个查询耗时的中位数' },
   maxLast100QueryTime: { en: 'longest duration of the last 100 queries', zh: '最近 100 个查询的最长耗时' },
-  maxRunningQueryTime: { en: 'duration so far of the longest running query', zh: '正在执行的查询的最长耗时' },
+  maxRunningQueryTime: {
+    en: 'how long the oldest query still in progress has been running',
+    zh: '正在执行的查询的最长耗时',
+  },
   runningJobs: { en: 'jobs that are running', zh: '正在执行的作业数' },
   queuedJobs: { en: 'jobs that are waiting', zh: '排队的作业数' },
   runningTasks: { en: 'tasks that are running', zh: '正在执行的子任务数' },

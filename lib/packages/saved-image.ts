@@ -64,7 +64,7 @@ function noImage(seen: string): AppError {
     zh: '该文件不是 docker save 导出的镜像。',
     seen: seen.slice(0, 300),
     remedy: {
-      en: 'Save the image by name: docker save -o dolphindb.tar dolphindb/dolphindb:v3.00.5',
+      en: 'Export the image with docker save, giving its name and tag. For example: docker save -o dolphindb.tar dolphindb/dolphindb:v3.00.5',
       zh: '请按名称导出：docker save -o dolphindb.tar dolphindb/dolphindb:v3.00.5',
     },
   });

@@ -19,7 +19,7 @@ export const replicaAlertKind = {
     zh: '部分 chunk 的副本缺失、版本落后、损坏或状态停滞，且 DolphinDB 未在自动修复。若某个 chunk 已无完好副本，则为严重告警。',
   },
   remedy: {
-    en: 'On the cluster’s Data tab, open Replicas to see the damaged replicas and the ways to repair them. Try the first repair option listed.',
+    en: 'On the cluster’s Data tab, open Replicas to see the damaged replicas and their repair options. Try the first option listed.',
     zh: '请打开集群“数据”页的“副本”，先尝试其中的第一种修复方式。',
   },
   // Long enough for the next check to contradict one that met a starting node.

@@ -64,7 +64,7 @@ export const repairTexts: Record<RepairKind, { name: Text; effect: Text }> = {
   report: {
     name: { en: 'Resend the chunk lists', zh: '重新汇报' },
     effect: {
-      en: 'The data nodes send their lists of chunks to the leader controller again. This deletes nothing.',
+      en: 'This repair makes the data nodes resend their lists of chunks to the leader controller. Nothing is deleted.',
       zh: '数据节点将重新向 leader 汇报 chunk 信息，不会删除任何数据。',
     },
   },
@@ -92,7 +92,7 @@ export const repairTexts: Record<RepairKind, { name: Text; effect: Text }> = {
   'lower-version': {
     name: { en: 'Discard the latest writes', zh: '放弃最后的写入' },
     effect: {
-      en: 'The leader controller lowers the chunk’s recorded version to match the newest replica. Writes made after that version are lost.',
+      en: 'The leader controller lowers the version number that it records for the chunk to match the newest replica. Any writes that this replica does not contain are lost.',
       zh: 'leader 将回退到最新副本的版本，该版本之后的写入将丢失。',
     },
   },

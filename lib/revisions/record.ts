@@ -22,7 +22,7 @@ export async function keepSpecInStep(
   if (!next)
     return [
       {
-        en: 'Deck did not update its record of the cluster’s nodes. Either the config files cannot be parsed, or they refer to a host outside this cluster',
+        en: 'Deck did not update its list of the cluster’s nodes, because the config files cannot be parsed or they name a host outside this cluster',
         zh: 'Deck 的节点列表未更新：配置文件无法解析，或引用了集群之外的主机',
       },
     ];
@@ -35,7 +35,7 @@ export async function keepSpecInStep(
     ? []
     : [
         {
-          en: 'Some lines in the config files cannot be shown in Deck’s forms. Deck has saved those lines as they are',
+          en: 'Deck’s forms cannot show some lines of the config files. Those lines have still been saved, exactly as written',
           zh: '配置文件中的部分行无法在 Deck 的表单中显示，但已原样保存',
         },
       ];

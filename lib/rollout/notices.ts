@@ -14,7 +14,7 @@ const notice = (applies: boolean, rule: string, message: Text): Finding[] =>
 function restartNotice({ restart, restartUnknown }: OperateFacts): Finding[] {
   if (restartUnknown)
     return notice(true, 'OPERATE-INTERVAL', {
-      en: 'Deck could not read datanodeRestartInterval. If that parameter is set, the leader controller may restart stopped nodes.',
+      en: 'Deck could not read the datanodeRestartInterval parameter. If it is set, the leader controller may automatically restart the nodes that you stop.',
       zh: '无法读取 datanodeRestartInterval。如已设置，leader 可能自动重启已停止的节点。',
     });
   if (!restart || restart.seconds <= 0) return [];
@@ -25,7 +25,7 @@ function restartNotice({ restart, restartUnknown }: OperateFacts): Finding[] {
       zh: `节点停止 ${seconds} 秒后，集群会自动重新启动它，即使是您主动停止的节点。维护期间请将 datanodeRestartInterval 设为 0。`,
     }),
     ...notice(level !== 'OFFLINE', 'OPERATE-INTERVAL', {
-      en: `This cluster restarts a crashed node after ${seconds} s (datanodeRestartInterval). A node that is stopped through the leader controller stays stopped. Any other exit counts as a crash.`,
+      en: `If you stop a node through the leader controller, it stays stopped. If a node stops in any other way, this cluster treats that as a crash and restarts the node after ${seconds} s (datanodeRestartInterval).`,
       zh: `datanodeRestartInterval 已生效（${seconds} 秒，级别 CRASH）：通过 leader 停止的节点不会被自动启动，以其他方式退出的节点会被重新启动。`,
     }),
   ];

@@ -33,7 +33,7 @@ export function loneRefusal(away: { alias: string }[], lone: { count: number; ex
   const some = lone.examples.slice(0, 3).join(', ');
   const [only, ...more] = away;
   return finding.error('OPERATE-LAST-REPLICA', {
-    en: `${lone.count === 1 ? '1 chunk has' : `${lone.count} chunks have`} no online replica except on ${namesOf(away)}. Clients cannot read or write that data during this operation. Affected chunks include ${some}.`,
+    en: `${lone.count === 1 ? '1 chunk has' : `${lone.count} chunks have`} online replicas only on ${namesOf(away)}. Clients cannot read or write that data during this operation. Affected chunks include ${some}.`,
     zh: `${lone.count} 个 chunk 仅在 ${namesOf(away)} 上有在线副本（例如 ${some}）。操作期间这些数据无法读写。`,
     accept: 'word',
     ...(only && more.length === 0 && { alias: only.alias }),

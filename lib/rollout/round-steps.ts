@@ -23,7 +23,7 @@ const dataNodes = (nodes: NodeArgs[]) => nodes.filter(({ role }) => role === 'da
 
 function leadsHere(view: LeaderView, leader: string, old: NodeArgs[]): AppError {
   return new AppError('ROLLING-LEADER', {
-    en: `The leader controller is now ${leader}, which runs on this host. Deck upgrades the leader’s host last, so it must first upgrade these nodes on other hosts: ${namesOf(old)}.`,
+    en: `Deck must upgrade ${namesOf(old)} before it upgrades this host. This host now runs the leader controller, ${leader}, and the leader’s host is always upgraded last.`,
     zh: `该主机上的 ${leader} 现为 leader，而 ${namesOf(old)} 仍为旧版本。leader 所在主机应最后升级。`,
     seen: view.controllers
       .map(({ alias, reachable }) => `${alias ?? ''}: ${reachable ? 'up' : 'down'}`)

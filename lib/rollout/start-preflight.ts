@@ -35,7 +35,7 @@ function userFindings(
     ];
   return [
     finding.warning('LAUNCH-OTHER-USER', {
-      en: `${node.alias} will run as user ${login.user} on ${node.address}. This differs from the host ${record.address}, where DolphinDB runs as user ${user}.`,
+      en: `${node.alias} will run as user ${login.user} on ${node.address}, but DolphinDB runs as a different user (${user}) on ${record.address}.`,
       zh: `${node.alias} 将在 ${node.address} 上以用户 ${login.user} 运行，而 ${record.address} 上的 DolphinDB 以 ${user} 运行。`,
       ...about(node),
       remedy,
@@ -68,7 +68,7 @@ function limitFindings(
     ...about(node),
     seen: above.map((name) => `${name}: ${limits[name]?.[1]} > ${allowed[name]?.[1]}`).join('\n'),
     remedy: {
-      en: `Raise the hard limits of ${login.user} in /etc/security/limits.conf, or give the host a credential with sudo.`,
+      en: `Raise the hard resource limits of user ${login.user} in /etc/security/limits.conf. Alternatively, give the host an SSH credential in Deck that can use sudo.`,
       zh: `请在 /etc/security/limits.conf 中调高 ${login.user} 的硬限制，或为该主机配置具有 sudo 权限的凭据。`,
     },
   };

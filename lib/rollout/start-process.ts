@@ -37,7 +37,7 @@ export async function startUnlessRunning(ctx: HostContext, node: NodeArgs, role:
   const running = findNode(await processesOf(ctx, node), role, node.alias);
   if (running)
     return ctx.log({
-      en: `${node.alias} is already running as process ${running.pid}; waiting until it is ready`,
+      en: `${node.alias} is already running as process ${running.pid}, so Deck only waits for it to be ready`,
       zh: `${node.alias} 已在运行（进程 ${running.pid}），正在等待就绪`,
     });
   const [owner] = await portOwners(ctx, [node.port]);

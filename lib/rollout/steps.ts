@@ -49,7 +49,7 @@ export function checkStage(
   context: ClusterContext,
   rest: Omit<CheckOperationArgs, keyof ControllersArgs>,
 ): PlanStage {
-  const title = { en: 'Check that it is safe to proceed', zh: '确认当前可以执行' };
+  const title = { en: 'Check that the operation is safe to run now', zh: '确认当前可以执行' };
   const args: CheckOperationArgs = { ...knownOf(context), ...rest };
   return clusterStage('check-operation', title, args, MINUTE, 'check');
 }

@@ -27,7 +27,10 @@ const codes: Record<StopCause, string> = {
 };
 const sentences = {
   cancel: { en: 'The run was cancelled.', zh: '任务已取消。' },
-  shutdown: { en: 'Deck was stopped while the step was running.', zh: '步骤执行期间 Deck 被停止。' },
+  shutdown: {
+    en: 'Deck was shut down while this step of the run was in progress.',
+    zh: '步骤执行期间 Deck 被停止。',
+  },
   deadline: { en: 'The step timed out.', zh: '步骤未在时限内完成。' },
 };
 

@@ -34,7 +34,7 @@ type Context = Omit<ActionContext, 'step'>;
 
 function wentDown(aliases: string[]): AppError {
   return new AppError('RUN-NODE-LOST', {
-    en: `${aliases.join(', ')} went down unexpectedly, so Deck stopped this run.`,
+    en: `${aliases.join(', ')} went down unexpectedly, so Deck stopped the operation that was running.`,
     zh: `${aliases.join('、')} 在本任务执行期间意外停止，不在计划之内。Deck 已中止该任务。`,
     remedy: {
       en: 'Use the Overview and Logs tabs to find out why the nodes stopped. Start the nodes, then resume the run. If you cannot resume the run, repeat the operation. If the run was an upgrade, continue it on the Upgrade tab.',

@@ -53,7 +53,7 @@ export function unreadable(cause?: unknown): AppError {
     zh: '无法用当前密钥文件解密已保存的机密信息。',
     cause,
     remedy: {
-      en: 'Restore the original key file, which Deck used to encrypt its stored secrets, or enter the secret again.',
+      en: 'Restore the key file that Deck originally used to encrypt its stored secrets. Alternatively, enter the affected password or other secret again.',
       zh: '请恢复 Deck 加密机密信息时所用的原密钥文件，或重新录入该机密信息。',
     },
   });

@@ -30,7 +30,7 @@ export function connectionError(address: string, thrown: unknown): AppError {
       zh: `Deck 不信任 ${address} 的证书。`,
       seen,
       remedy: {
-        en: 'Paste the certificates of your root CA and any intermediate CA into the CA certificate field.',
+        en: 'In the “CA certificate” field, paste your root CA certificate and any intermediate certificates.',
         zh: '请将根 CA 及中间 CA 的证书粘贴到“CA 证书”中。',
       },
     });

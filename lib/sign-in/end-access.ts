@@ -13,7 +13,10 @@ const reasons = {
     zh: '不属于任何已分配角色的用户组',
   },
   rejected: { en: 'The provider rejected the refresh token', zh: '身份提供方拒绝了刷新令牌' },
-  'provider-off': { en: 'The sign-in method was turned off or replaced', zh: '该登录方式已关闭或被替换' },
+  'provider-off': {
+    en: 'This user’s sign-in method was turned off or replaced',
+    zh: '该登录方式已关闭或被替换',
+  },
   unconfirmed: {
     en: 'The user must sign in again so that Deck can check their group membership',
     zh: '需重新登录以确认所属用户组',

@@ -82,7 +82,7 @@ export function validateLdap(config: WithSecret<LdapConfig>): void {
 /** Throws SIGN-IN-SETTINGS for the first setting that cannot work. */
 export function validateOidc(config: WithSecret<OidcConfig>): void {
   check(isSafeUrl(config.issuer), {
-    en: 'The issuer must be an https:// address without a user name or password.',
+    en: 'In the “Issuer” field, enter your identity provider’s URL. The URL must start with https:// and must not contain a user name or password.',
     zh: 'Issuer 必须是 https:// 地址，且不含用户名和密码。',
   });
   check(config.clientId && config.secret, {

@@ -37,7 +37,7 @@ function requireSameKey({ keyMark }: LeaseView): void {
   const keys = [keyFile(), `${keyFile()}.next`].map(readKey);
   if (keys.some((key) => key && markOf(key) === keyMark)) return;
   throw new AppError('SECRET-KEY-OTHER', {
-    en: `The key file ${keyFile()} is missing or does not match Deck’s own database. Copy the key file from the other Deck server, then start this Deck again.`,
+    en: `The encryption key file ${keyFile()} is missing, or does not match the database that the active and standby Deck servers share. Copy the key file from the other server to this one, then start Deck again.`,
     zh: `密钥文件 ${keyFile()} 不存在，或与 Deck 自身的数据库不匹配。请从另一台 Deck 服务器复制密钥文件，然后重新启动本 Deck。`,
   });
 }

@@ -22,7 +22,7 @@ function errorOf(notice: Notice): { code: string; text: Text; remedy: Text } {
   return {
     code: 'DECK-STANDBY',
     text: {
-      en: `This Deck is a standby. The active Deck is ${name}.`,
+      en: `This Deck server is on standby. The active server is ${name}.`,
       zh: `当前是备用 Deck，主 Deck 是 ${name}。`,
     },
     remedy: {

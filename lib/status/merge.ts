@@ -150,7 +150,7 @@ function takenAddresses({ calls }: Observed): Text[] {
   };
   return [
     {
-      en: `${first.en}${others.en} Nodes from outside this cluster are using its ports. Deck does not read from or change those nodes. Stop them or choose different ports before you start this cluster.`,
+      en: `${first.en}${others.en} Nodes that do not belong to this cluster are using this cluster’s ports. Deck does not read from or change those nodes. Before you start this cluster, stop those nodes or choose different ports.`,
       zh: `${first.zh}${others.zh}本集群的端口被不属于本集群的节点占用，Deck 不会读取或修改这些节点。启动本集群之前，请先停止这些节点，或更换端口。`,
     },
   ];

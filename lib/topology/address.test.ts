@@ -18,7 +18,7 @@ test.each([
 test.each([
   ['172.16.300.4', '300 is greater than 255'],
   ['172.16..4', 'two dots in a row'],
-  ['172.16.0.4.', 'ends with a dot'],
+  ['172.16.0.4.', 'end with a dot'],
   ['172.16.4', '4 numbers, not 3'],
   ['172.16.0.4.22', '4 numbers, not 5'],
   ['172.16.0.4172.16.0.5', '4 numbers, not 7'],

@@ -74,7 +74,10 @@ export function addressProblem(text: string): Text | undefined {
   if (character) return character;
   const parts = text.split('.');
   if (parts.includes(''))
-    return { en: 'it starts or ends with a dot, or has two dots in a row', zh: '句点前或句点后缺少内容' };
+    return {
+      en: 'an address cannot start or end with a dot, or contain two dots in a row',
+      zh: '句点前或句点后缺少内容',
+    };
   if (/^(\d+\.)*\d+-\d+(\.\d+)*$/.test(text))
     return { en: 'it is a range, not one address', zh: '这是地址范围，不是单个地址' };
   const numbers = parts.filter(isNumber).length;

@@ -115,7 +115,7 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
     zh: `该修订中 ${aliases.join('、')} 的地址、类型或所属组与现在不同，同一次变更无法先移除再添加同名节点。`,
     seen: rows.join('\n'),
     remedy: {
-      en: 'In Nodes Setup, remove the nodes whose address, role or group has changed. Then revert the configuration.',
+      en: 'On the “Nodes Setup” page, remove the nodes whose address, role or group has changed since the revision that you chose. Then revert to that revision.',
       zh: '请先在“节点管理”中移除地址、类型或所属组有变化的节点，再恢复该修订。',
     },
   });
@@ -123,7 +123,7 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
 
 function foreignError(): AppError {
   return new AppError('CONFIG-OTHER-NODES', {
-    en: 'Deck cannot revert to this configuration revision, because the running cluster’s node list differs from Deck’s records.',
+    en: 'Deck cannot revert to this configuration revision, because the running cluster’s node list differs from the node list stored in Deck.',
     zh: '集群自身的节点列表与 Deck 的记录不一致，因此无法恢复该修订。',
     remedy: {
       en: 'Open Config → Drift and resolve the differences in the node list. Then retry the revert.',
@@ -138,7 +138,7 @@ function hostError(gone: string[], add: NewNode[]): AppError {
     en: `The configuration revision that you chose puts nodes ${nodes.join(', ')} on hosts that are no longer on the Hosts page: ${gone.join(', ')}.`,
     zh: `该修订中 ${nodes.join('、')} 所在的主机 ${gone.join('、')} 已不在主机列表中。`,
     remedy: {
-      en: 'Add and check the host on the Hosts page, then revert the configuration.',
+      en: 'On the Hosts page, add each missing host and run the checks on it. Then revert to the configuration revision that you chose.',
       zh: '请先在“主机”中添加并检查该主机，再恢复该修订。',
     },
   });

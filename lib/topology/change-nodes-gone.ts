@@ -27,7 +27,7 @@ export function goneFindings(
         ...about,
         rule: 'SETUP-HOST-UNSEEN',
         message: {
-          en: `Deck cannot confirm that ${host} is permanently lost. The host is not responding, and no leader controller can report the state of ${names.en}`,
+          en: `${host} is not responding, but its nodes may still be running. There is no leader controller to report the state of ${names.en}, so Deck cannot confirm that the host is permanently lost`,
           zh: `${host} 对 Deck 无响应，且没有 leader 可确认 ${names.zh} 是否仍在运行，无法认定主机已失效`,
         },
       };
@@ -57,7 +57,7 @@ export function goneFindings(
       accept: 'read' as const,
       rule: 'SETUP-HOST-GONE',
       message: {
-        en: `Deck will not change anything on ${host}, so its config files will still point to this cluster. If that host comes back online, do not start the removed nodes: ${names.en}`,
+        en: `Deck will not change anything on ${host}, so the config files there will still point to this cluster. If that host comes back online, do not start the removed nodes: ${names.en}`,
         zh: `Deck 不会改动 ${host} 上的任何内容，因此该主机的配置文件仍指向本集群。若该主机恢复，请勿启动已移除的节点：${names.zh}`,
       },
       why: {

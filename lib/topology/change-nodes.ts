@@ -123,11 +123,11 @@ function otherControllers({ add, remove, ha }: NodeChange): Text {
   const left = remove.join(', ');
   return ha
     ? {
-        en: `The new controllers ${names} replace ${left} and form a Raft group. They start with no metadata and rebuild it from the data nodes.`,
+        en: `The new controllers (${names}) form a Raft group that replaces the current controller (${left}). The new controllers rebuild the cluster’s metadata from the data nodes.`,
         zh: `${names} 组成 Raft 组，取代 ${left}。新控制节点初始没有元数据，将从数据节点恢复。`,
       }
     : {
-        en: `The cluster returns to its original controller, ${names}, which still has its files and metadata. Deck removes the other controllers: ${left}.`,
+        en: `The cluster will use its original controller, ${names}, again. That controller still has its files and metadata. Deck removes the other controllers: ${left}.`,
         zh: `恢复由 ${names} 单独管理集群，其配置文件和元数据保持原样；${left} 退出。`,
       };
 }

@@ -82,7 +82,7 @@ function* nodeProblems(node: NodeSpec, path: string, addresses: Set<string>): It
   }
   if (!Number.isInteger(node.port) || node.port < 1 || node.port > 65535) {
     yield report(`${path}.port`, {
-      en: `not a port: ${node.port} (1 to 65535)`,
+      en: `the port must be a whole number from 1 to 65535, not ${node.port}`,
       zh: `不是合法的端口：${node.port}（1 到 65535）`,
     });
   }
@@ -94,7 +94,7 @@ function* ownProblems(node: NodeSpec, path: string): Iterable<SpecProblem> {
     return yield* recordProblems(node.settings ?? {}, path, RENDERED[node.role]);
   if (Object.keys(node.settings ?? {}).length === 0) return;
   yield report(path, {
-    en: 'data and compute nodes have no config file of their own: use nodeSettings',
+    en: 'data and compute nodes have no config file of their own: put their settings in the nodeSettings field',
     zh: '数据节点和计算节点没有自己的配置文件，请使用 nodeSettings',
   });
 }
@@ -147,6 +147,6 @@ const notName = (path: string, value: string) =>
   report(path, { en: `not a parameter name: ${show(value)}`, zh: `不是合法的参数名：${show(value)}` });
 const notValue = (path: string, value: string) =>
   report(path, {
-    en: `not a valid value: ${show(value)} (one line, not empty, no control characters, no leading or trailing spaces)`,
+    en: `not a valid value: ${show(value)} (a value must be a single non-empty line, with no control characters and no leading or trailing spaces)`,
     zh: `不是合法的单行取值：${show(value)}（不能为空，不能含控制字符，首尾不能有空格）`,
   });

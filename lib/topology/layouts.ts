@@ -39,7 +39,7 @@ const usual: Usual[] = [
   {
     title: { en: 'Several controllers on few servers', zh: '少量服务器上的多控制节点' },
     about: {
-      en: 'Survives a controller crash, but not a server failure. Needs a licence for high availability.',
+      en: 'The cluster keeps running if a controller crashes, but not if a whole server fails. You need a licence that allows high availability.',
       zh: '可应对进程故障，不能应对服务器故障。需要支持高可用的授权许可。',
     },
     ...{ hosts: [1, 2], ha: true },

@@ -25,7 +25,10 @@ export interface UnparsedLine {
 /** Returns the character or quoting that most likely keeps a text from being parsed, as a clause. */
 export function causeIn(text: string): Text | undefined {
   if (hasUndecodable(text))
-    return { en: 'it has bytes that are neither UTF-8 nor GBK', zh: '含有既非 UTF-8 也非 GBK 的字节' };
+    return {
+      en: 'the text contains bytes that are not valid in UTF-8 or GBK encoding',
+      zh: '含有既非 UTF-8 也非 GBK 的字节',
+    };
   const lookalike = lookalikeIn(text);
   if (lookalike) return { en: `it has ${lookalike.en}`, zh: `含有${lookalike.zh}` };
   return /^["']/.test(text) ? { en: 'it is in quotes', zh: '带有引号' } : undefined;

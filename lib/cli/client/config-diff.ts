@@ -8,8 +8,11 @@ import { EXIT } from './failure';
 
 const states = {
   edited: { en: 'edited here', zh: '本地已修改' },
-  outdated: { en: 'changed in the cluster since the last pull', zh: '上次拉取后集群中已变更' },
-  conflict: { en: 'changed both here and in the cluster', zh: '本地和集群中均已修改' },
+  outdated: {
+    en: 'changed in the cluster since you last ran deck config pull',
+    zh: '上次拉取后集群中已变更',
+  },
+  conflict: { en: 'changed both locally and in the cluster', zh: '本地和集群中均已修改' },
   missing: { en: 'missing here', zh: '本地缺失' },
   extra: { en: 'does not exist in the cluster', zh: '集群中没有此文件' },
 } satisfies Record<string, Text>;

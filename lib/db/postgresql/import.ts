@@ -83,7 +83,7 @@ async function copyTable(
   const { count } = source.prepare(`SELECT count(*) AS count FROM "${table}"`).get() as { count: number };
   if (stored.rows === count && stored.sum === sent.sum) return count;
   throw new AppError('DATABASE-COPY-DIFFERS', {
-    en: `The copy of the table ${table} differs from the source. Nothing was changed.`,
+    en: `The PostgreSQL copy of the table ${table} differs from the original in Deck’s data directory. Nothing was changed.`,
     zh: `表 ${table} 的副本与源数据不一致，未做任何更改。`,
     seen: `${count} → ${stored.rows} rows`,
   });

@@ -81,7 +81,10 @@ function blockedPort({ to, port, result, behind }: Reach, group: Reach[], seenFi
 function causeOf(to: string, firewalls: string[], ownedByOther: boolean): Text {
   const names = firewalls.join(', ');
   if (names)
-    return { en: `the firewall on ${to} (${names}) blocks it`, zh: `被 ${to} 的防火墙（${names}）拦截` };
+    return {
+      en: `the firewall on ${to} (${names}) blocks the port`,
+      zh: `被 ${to} 的防火墙（${names}）拦截`,
+    };
   if (ownedByOther)
     return {
       en: 'the process on that port listens only on another IP address',

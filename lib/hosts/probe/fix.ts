@@ -50,7 +50,7 @@ async function requireWritable(conn: HostConnection, dir: string, user: string):
   const closed = (await conn.exec(command, { timeoutMs: 10_000 })).stdout.trim();
   if (!closed) return;
   throw new AppError('HOST-FIX-FAILED', {
-    en: `${dir} was created, but ${user} cannot access ${closed}.`,
+    en: `Deck created ${dir}, but user ${user} cannot write to it because of the permissions on ${closed}.`,
     zh: `已创建 ${dir}，但用户 ${user} 无权进入 ${closed}。`,
     remedy: {
       en: `Choose another directory, or run as root: chmod o+x ${closed}`,

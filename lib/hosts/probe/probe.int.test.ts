@@ -102,7 +102,7 @@ describe('remedies', () => {
     await onHost(0, 'mkdir -m 700 /opt/deck-closed');
     afterTest(0, 'rm -r /opt/deck-closed');
     await expect(applyFix(ddb, 'create-install-dir', { installDir: '/opt/deck-closed/ddb' })).rejects.toThrow(
-      'ddb cannot access /opt/deck-closed.',
+      'user ddb cannot write to it because of the permissions on /opt/deck-closed.',
     );
   });
 

@@ -27,7 +27,7 @@ export function notInheritedFindings(node: NodeArgs, pid: number, output: string
       ...about(node),
       seen: names.join(', '),
       remedy: {
-        en: 'Before you continue, set the listed environment variables for the node’s agent and restart the agent.',
+        en: 'Before you continue, add the listed variables to the environment of the agent that starts this node. Then restart the agent.',
         zh: '继续之前，请为该节点的代理节点设置所列环境变量，并重启代理节点。',
       },
       accept: 'read',

@@ -80,7 +80,7 @@ export async function startFromRecord(
   const options = { ...briefly(ctx, `start ${node.alias}`), root: as !== 'login', stdin };
   const { stdout } = await ctx.conn.exec(as === 'systemd' ? throughSystemd(command) : command, options);
   ctx.log({
-    en: `started ${script ?? node.alias} with the saved environment, resource limits and umask of node ${template.record.alias}`,
+    en: `started ${script ?? node.alias} with the environment variables, resource limits and umask that Deck recorded for node ${template.record.alias}`,
     zh: `已按 ${template.record.alias} 记录的环境变量、资源限制和 umask 启动 ${script ?? node.alias}`,
   });
   const lost = [
@@ -91,7 +91,7 @@ export async function startFromRecord(
   if (lost)
     ctx.log(
       {
-        en: `Deck could not apply these saved resource limits or environment variables: ${lost}`,
+        en: `Deck could not apply these resource limits or environment variables from the node’s saved start settings: ${lost}`,
         zh: `以下各项无法按记录设置：${lost}`,
       },
       'err',

@@ -16,7 +16,10 @@ export function unitNeedsRoot(node: NodeArgs, unit: string): Finding {
     en: `${node.alias} runs under the systemd unit ${unit} on ${node.address}. Only root can control that unit, and the host’s credential cannot use sudo.`,
     zh: `${node.address} 上的 ${node.alias} 由 ${unit} 管理。只有 root 能控制该服务，而该主机的凭据没有 sudo 权限。`,
     ...about(node),
-    remedy: { en: 'Give the host a credential with sudo.', zh: '请为该主机配置具有 sudo 权限的凭据。' },
+    remedy: {
+      en: 'In Deck, give the host an SSH credential that can use sudo.',
+      zh: '请为该主机配置具有 sudo 权限的凭据。',
+    },
   });
 }
 
@@ -78,7 +81,7 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
         zh: `由于 stopasgroup=true，停止它会同时停止 ${namesIn(hit)}。`,
       },
       {
-        en: 'When you stop or restart this node, also select the other nodes that supervisord would stop with it.',
+        en: 'supervisord cannot stop this node without stopping other nodes. Select those nodes too when you stop or restart this one.',
         zh: '停止或重启该节点时，请同时选中会被 supervisord 一并停止的其他节点。',
       },
     );
@@ -142,7 +145,7 @@ export function stopNotes(node: NodeArgs, { unit, supervision }: Inspection): Fi
         zh: `${address} 上的 systemd 服务 ${unit.unit} 除 ${alias} 外还运行着其他进程。Deck 只停止 ${alias}，不停止整个服务。此后 systemd 不会在 ${alias} 崩溃时自动将其拉起；如需恢复自动拉起，请重启整个服务。`,
       }
     : {
-        en: `Deck stops ${alias} directly with SIGTERM, so no other process is affected. Deck bypasses the ExecStop and KillMode settings of the systemd unit ${unit.unit}, but does not change the unit file.`,
+        en: `Deck sends SIGTERM only to ${alias}, so no other process is stopped. Deck ignores the ExecStop and KillMode settings of the systemd unit ${unit.unit}. The unit file is not changed.`,
         zh: `Deck 使用 SIGTERM 停止 ${alias}，并跳过 ${unit.unit} 的 ExecStop 和 KillMode，因此不影响其他进程。单元文件不会被修改。`,
       };
   return [finding.info('LAUNCH-UNIT', { ...text, ...about(node) })];

@@ -57,7 +57,7 @@ async function stopInUnit(ctx: HostContext, node: NodeArgs, process: ServerProce
   }
   await override(ctx, unit, stopOverride(unit));
   ctx.log({
-    en: `Deck temporarily changes the systemd unit ${unit.unit}, so that systemd does not kill or restart any process while ${node.alias} shuts down (KillMode=process, no ExecStop, no Restart)`,
+    en: `Deck temporarily changes the systemd unit ${unit.unit} so that systemd does not kill or restart any process while ${node.alias} shuts down. The change sets KillMode=process and disables ExecStop and Restart`,
     zh: `Deck 临时调整 systemd 服务 ${unit.unit}，避免 systemd 在 ${node.alias} 关闭期间终止或重启任何进程（KillMode=process，停用 ExecStop 和 Restart）`,
   });
   if (stopsUnit && loop) await stopUnit(ctx, unit, true);

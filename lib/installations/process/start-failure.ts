@@ -68,7 +68,10 @@ const failures: Record<Failure, { code: string; text: Text }> = {
   gone: { code: 'START-EXITED', text: { en: 'its process exited', zh: '进程已退出' } },
   silent: {
     code: 'START-SILENT',
-    text: { en: 'its process is running but was not ready in time', zh: '进程在运行，但未在规定时间内就绪' },
+    text: {
+      en: 'the node’s process is running, but the node did not become ready in time',
+      zh: '进程在运行，但未在规定时间内就绪',
+    },
   },
   'not-started': {
     code: 'START-NO-PROCESS',
@@ -77,7 +80,7 @@ const failures: Record<Failure, { code: string; text: Text }> = {
 };
 
 const generalRemedy: Text = {
-  en: 'Check the node’s log, fix the cause and resume.',
+  en: 'Check the node’s log and fix the problem that prevented the node from starting. Then resume the run.',
   zh: '请查看节点日志，排除原因后继续执行。',
 };
 

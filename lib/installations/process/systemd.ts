@@ -10,7 +10,7 @@ export function needsRoot(address: string, seen: string | undefined): AppError {
     zh: `${address} 上的系统服务只能由 root 修改，而该主机的凭据没有 sudo 权限。`,
     ...(seen && { seen }),
     remedy: {
-      en: 'Give the host a credential with sudo, or ask the host’s administrator to make the change.',
+      en: 'In Deck, give the host an SSH credential that can use sudo. Alternatively, ask the host’s administrator to make the change.',
       zh: '请为该主机配置具有 sudo 权限的凭据，或由主机管理员执行。',
     },
   });

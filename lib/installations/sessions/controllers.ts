@@ -54,7 +54,7 @@ function controllerDown(node: NodeArgs, view: LeaderView, running: boolean, seen
     zh: `${node.address} 上的 ${node.alias} ${running ? '在运行但无响应' : '未在运行'}：${all} 个控制节点中有 ${up} 个应答${leader ? `，leader 为 ${leader}` : '，当前没有 leader'}。此任务要求全部控制节点在线。`,
     seen,
     remedy: {
-      en: 'Fix the problem that keeps the controller from responding. Then, if you were deploying a cluster, deploy again. If you were upgrading, choose “Replan remaining steps”, which also starts the controller. Otherwise, start the cluster and resume the run.',
+      en: 'First find out why the controller is not responding and fix the cause. To continue a deployment, deploy again. To continue an upgrade, choose “Replan remaining steps”, which also starts the controller. To continue any other run, start the cluster and resume the run.',
       zh: '请先排除原因。首次部署请重新部署；升级请选择重新规划剩余步骤，届时会启动该控制节点；其他情况请先启动集群，再继续执行此任务。',
     },
   });

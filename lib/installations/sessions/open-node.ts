@@ -55,7 +55,7 @@ function stranger(node: NodeArgs, found: Said, cluster: string | undefined): Ddb
     ...text,
     seen: `getNodeAlias(): ${found.alias}, getHomeDir(): ${found.home ?? '?'}; ${node.alias}: ${node.dir}`,
     remedy: {
-      en: `A different DolphinDB node is using the port of ${node.alias}. Deck will not query or change that node. Stop that node before you start this cluster, or give ${node.alias} another port.`,
+      en: `A different DolphinDB node is using the port of ${node.alias}. Deck will not query or change the conflicting node. Before you start this cluster, stop the conflicting node or give ${node.alias} another port.`,
       zh: `另一个 DolphinDB 节点占用了 ${node.alias} 的端口，Deck 不会查询或修改它。请先停止占用端口的节点再启动本集群，或为 ${node.alias} 更换端口。`,
     },
   });

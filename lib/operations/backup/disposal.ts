@@ -23,7 +23,7 @@ export async function neededBy(id: string): Promise<Finding[]> {
   const { fromVersion, toVersion } = upgrade;
   return [
     finding.error('BACKUP-NEEDED', {
-      en: `You can still roll back the upgrade from ${fromVersion} to ${toVersion}, because it is not finalized. A rollback would need this backup.`,
+      en: `This backup is needed to roll back the upgrade from ${fromVersion} to ${toVersion}. That upgrade is not finalized yet.`,
       zh: `从 ${fromVersion} 到 ${toVersion} 的升级尚未确认完成，回退需要该备份。`,
       remedy: {
         en: 'Before you delete this backup, either finalize the upgrade to make it permanent, or roll the upgrade back.',

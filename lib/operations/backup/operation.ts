@@ -31,7 +31,7 @@ interface TakeFacts extends Pick<BackupOptions, 'version' | 'settings'> {
 }
 
 const noCopy = finding.warning('BACKUP-NO-COPY', {
-  en: 'Deck is set to copy each backup to another host, but that host has been removed from Deck. This backup will not be copied.',
+  en: 'This backup will not be copied to another host, because the host chosen for backup copies has been removed from Deck.',
   zh: '存放副本的主机已从 Deck 移除，本次不会复制。',
   remedy: { en: 'Choose another host under “Schedule and location”.', zh: '请在“定时与位置”中另选主机。' },
 });

@@ -57,7 +57,7 @@ export const recordBackup: Action<RecordBackupArgs> = {
     const found = checked.flat();
     if (found.length === 0)
       return ctx.log({
-        en: 'no host was backed up, so there is no backup to record',
+        en: 'no host was backed up, so nothing was added to the list of backups',
         zh: '没有主机完成备份，无可登记',
       });
     await backupStore().record({ ...backup, runId: ctx.runId, places: found });

@@ -76,7 +76,7 @@ async function putBack(ctx: HostContext, args: RestoreBackupArgs, item: Manifest
   if (state !== 'same' && (item.present || changed.length > 0))
     throw copyFailed(ctx.conn.address, item.path, changed.slice(0, 20).join('\n'));
   ctx.log({
-    en: `${item.key}: restored ${item.path} and moved the replaced files to ${aside}`,
+    en: `${item.key}: restored ${item.path} from the backup and moved its previous contents to ${aside}`,
     zh: `${item.key}：${item.path}；被替换的文件已移至 ${aside}`,
   });
 }

@@ -98,13 +98,13 @@ function validate(it: It): Finding[] {
   const metadata = input.what.includes('metadata');
   const size = formatBytes(facts.backup.sizeBytes);
   const away = finding.warning('RESTORE-AWAY', {
-    en: `The cluster is unavailable while Deck stops it, backs up its current state, restores up to ${size} and restarts it.`,
+    en: `The cluster is unavailable during the restore. Deck stops the cluster, backs up its current state, restores up to ${size} of files and starts the cluster again.`,
     zh: `期间无法读写：将依次停止集群、备份当前状态、恢复（最多 ${size}）并重新启动。`,
     accept: 'word',
     remedy: typeName(cluster.name),
   });
   const drift = finding.info('RESTORE-DRIFT', {
-    en: 'The restore undoes configuration changes made after the backup. Deck will list them on the Config tab under Drift, where you can apply them again.',
+    en: 'The restore undoes configuration changes made after the backup. Deck will list the undone changes on the Config tab under Drift, where you can apply them again.',
     zh: '恢复会撤销备份之后的配置修改。这些修改将列在“配置 → 配置漂移”中，您可在那里重新应用。',
   });
   const damaged = finding.error('BACKUP-DAMAGED', {

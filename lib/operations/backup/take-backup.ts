@@ -195,7 +195,7 @@ export const takeBackup = hostAction<TakeBackupArgs>({
       ctx.log(
         present
           ? {
-              en: `${key}: backed up ${entries.length} entries from ${path}`,
+              en: `${key}: backed up ${counted(entries.length, 'file or directory', 'files and directories')} from ${path}`,
               zh: `${key}：${path} 的 ${entries.length} 项`,
             }
           : {

@@ -62,7 +62,7 @@ export async function reviewAdoption(asked: Asked): Promise<AdoptReview> {
 
 function movedOn(): AppError {
   return new AppError('CONFIG-DRIFT-MOVED', {
-    en: 'The config file changed again after you reviewed it, so Deck did not update its stored copy of the file.',
+    en: 'The cluster’s config file has changed since you reviewed it, so the copy stored in Deck was not updated.',
     zh: '配置文件在审阅之后又被修改，未采纳任何内容。',
     remedy: { en: 'Review the drift again.', zh: '请重新查看。' },
   });

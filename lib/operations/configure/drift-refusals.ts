@@ -19,7 +19,7 @@ function rowsElsewhere({ hosts }: ClusterSpec, documents: Documents): { host: st
 }
 
 const removeOrAdd = {
-  en: 'Some nodes are on a host that Deck does not manage for this cluster. If a node change in Deck was interrupted, resume or revert it in Nodes Setup. If another tool added the nodes, you can remove them with that tool. To keep them instead, stop them, then add them in Nodes Setup with the same aliases and ports.',
+  en: 'Some nodes are on a host that has not been added to this cluster in Deck. If a node change in Deck was interrupted, resume or revert that change in Nodes Setup. If another tool added the nodes, you can remove them with that tool. If you want to keep the nodes, stop them and then add them in Nodes Setup with the same aliases and ports.',
   zh: '部分节点所在的主机未在 Deck 中加入该集群。若是 Deck 中的节点变更中断所致，请在“节点管理”中继续或撤回该变更。若这些节点由其他工具添加，请用该工具将其移除；或先停止这些节点，再在“节点管理”中以相同的别名和端口重新添加。',
 };
 
@@ -32,7 +32,7 @@ export function noDrift(
   const unread = asked.filter(({ source, problem }) => source === 'stored' && problem);
   if (unread.length > 0) return unreadable(unread);
   return new AppError('CONFIG-NO-DRIFT', {
-    en: 'The cluster’s configuration now matches Deck’s copy, so there is nothing to resolve.',
+    en: 'The cluster’s config files now match the copies stored in Deck, so there are no differences to resolve.',
     zh: '集群当前的配置已与 Deck 保存的一致，无需处理。',
   });
 }
@@ -76,7 +76,7 @@ export function adoptRefusal(spec: ClusterSpec, stored: Documents, after: Docume
   const elsewhere = rowsElsewhere(spec, after);
   if (elsewhere.length === 0)
     return new AppError('CONFIG-DRIFT-UNREADABLE', {
-      en: 'Deck cannot save the cluster’s current config files as its own copy, because it cannot parse the node list in them.',
+      en: 'Deck cannot update its stored copy of the config files, because it cannot parse the node list in the cluster’s current files.',
       zh: 'Deck 无法解析这些配置文件中的节点列表，因此无法采纳。',
       seen: textOf(after, 'cluster.nodes'),
       remedy: {
@@ -86,7 +86,7 @@ export function adoptRefusal(spec: ClusterSpec, stored: Documents, after: Docume
     });
   const hosts = [...new Set(elsewhere.map(({ host }) => host))];
   return new AppError('CONFIG-DRIFT-HOST', {
-    en: `The cluster’s node list contains hosts that you have not added to this cluster in Deck: ${hosts.join(', ')}. Deck cannot accept this list, because it would be unable to monitor or remove the nodes on those hosts.`,
+    en: `The cluster’s node list includes nodes on ${hosts.join(', ')}, but Deck does not manage those hosts as part of this cluster. Deck cannot accept the list, because it could not monitor or remove those nodes.`,
     zh: `集群的节点列表包含尚未在 Deck 中加入该集群的主机：${hosts.join('、')}。Deck 无法监控或移除这些主机上的节点，因此不能采纳该列表。`,
     seen: elsewhere.map(({ raw }) => raw).join('\n'),
     remedy: removeOrAdd,

@@ -24,7 +24,7 @@ export async function editConflict(
     .map(({ name, before, after }) => `${name}: now ${shown(name, before)}, wanted ${shown(name, after)}`);
   const text = by
     ? {
-        en: `${key} (${where}) was changed by ${by.author} in revision ${by.revision} after your review. Deck did not write your change to that file.`,
+        en: `Deck did not write your change to ${key} (${where}). After you reviewed your change, ${by.author} edited the same file in revision ${by.revision}.`,
         zh: `${key}（${where}）在审阅之后被 ${by.author} 通过修订 ${by.revision} 修改，未写入。`,
       }
     : {
@@ -35,7 +35,7 @@ export async function editConflict(
     ...text,
     ...(seen.length > 0 ? { seen: seen.join('\n') } : {}),
     remedy: {
-      en: 'Review your change again. Deck will merge your edits into the latest version of the file, unless the edits conflict.',
+      en: 'Review your edits again. Deck will merge them into the latest version of the config file, unless they conflict with the changes made outside Deck.',
       zh: '请重新审阅此次修改，Deck 会合并不冲突的部分。',
     },
   });

@@ -12,7 +12,7 @@ import type { DocumentChange } from './plan';
 export function overriddenFindings(overridden: readonly Override[] = []): Finding[] {
   return overridden.map(({ alias, name, value }) =>
     finding.warning('CONFIG-OVERRIDDEN', {
-      en: `The change to ${name} will not take effect on ${alias}, even after a restart, because the node’s start command has -${name} ${show(value)}.`,
+      en: `The change to ${name} will not take effect on ${alias}, even after a restart. The node’s start command overrides the parameter with the option -${name} ${show(value)}.`,
       zh: `对 ${name} 的修改在 ${alias} 上不会生效，重启后也不会：其启动命令带有 -${name} ${show(value)}。`,
       alias,
       remedy: {
@@ -34,7 +34,7 @@ export function lossyLines({ key, text }: DocumentChange): Finding[] {
         file: key,
         line: number,
         remedy: {
-          en: 'Retype or remove the line that is not UTF-8 before you apply your change.',
+          en: 'Before you apply your change, delete the line that is not valid UTF-8, or type it again in Deck’s editor.',
           zh: '请在本次修改中重新输入或删除该行。',
         },
       }),

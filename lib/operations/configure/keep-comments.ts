@@ -69,7 +69,7 @@ async function saveCopies(ctx: ActionContext, args: ControllersArgs): Promise<Co
       const where = `${copy.host}:${copy.path}`;
       ctx.log(
         {
-          en: `${where}: DolphinDB removes comments when it saves this config file, and Deck could not copy the file first. ${text.en}`,
+          en: `Deck could not back up the config file ${where} to preserve its comments. DolphinDB removes the comments when it saves the file. ${text.en}`,
           zh: `${where}：无法保留注释。${text.zh}`,
         },
         'err',
@@ -127,7 +127,7 @@ async function notices(args: ControllersArgs): Promise<Finding[]> {
   if (commented.length === 0) return [];
   return [
     finding.info('CONFIG-COMMENTS', {
-      en: 'DolphinDB rewrites these config files without their comments. Deck first copies each file to .deck-comments in the same directory, and restores the comments afterwards.',
+      en: 'DolphinDB removes the comments when it rewrites these config files. Deck first saves a copy of each file in a subdirectory named .deck-comments, next to the file. Deck restores the comments afterwards.',
       zh: 'DolphinDB 重写以下文件时会丢弃注释。Deck 会先将其复制到同目录下的 .deck-comments，保存后再恢复注释。',
       seen: commented.map(({ host, path }) => `${host}:${path}`).join('\n'),
     }),

@@ -105,7 +105,7 @@ async function restore(node: OnlineNode, set: Setter, previous: Setting): Promis
     if (!isDdbError(error)) throw error;
   }
   return {
-    en: `Deck could not confirm that the previous value was restored. Restart ${node.alias} to reload the value from its configuration.`,
+    en: `Deck could not confirm that the parameter is back at its previous value. Restart ${node.alias} so that the node reloads the parameter from its configuration.`,
     zh: `无法确认已恢复原值。请重启 ${node.alias}，使其回到配置文件中的值。`,
   };
 }

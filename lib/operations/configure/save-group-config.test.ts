@@ -95,7 +95,7 @@ describe('saving through the leader', () => {
     faults = [{ call: 'saveClusterNodesConfigs', when: 'before', error: lost }];
     await saveGroupConfig.apply(ctx, args);
     expect(group).toEqual(WANTED);
-    expect(said.join()).toContain('controller2 h:1 reports that the file was not saved');
+    expect(said.join()).toContain('controller2 h:1 reports that cluster.cfg was not saved');
   });
 
   test('that nobody can confirm ends as unknown, and a resume finds it done', async () => {

@@ -47,7 +47,7 @@ async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): 
   const why = isDdbError(cause) ? cause.code : 'error';
   ctx.log(
     {
-      en: `no response from the leader controller (${why}); asking the current leader whether the change was saved`,
+      en: `the leader controller did not respond (${why}), so Deck is checking whether the change was saved`,
       zh: `leader 应答丢失（${why}），正在向当前 leader 确认结果`,
     },
     'err',
@@ -65,7 +65,7 @@ async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): 
     if (standing === 'target') ctx.log(savedBy(document.key, by));
     else {
       ctx.log({
-        en: `${document.key}: ${by} reports that the file was not saved; saving again`,
+        en: `${by} reports that ${document.key} was not saved, so Deck is trying to save it again`,
         zh: `${document.key}：${by} 确认未保存，将重新保存`,
       });
     }

@@ -82,7 +82,7 @@ export const setOnlineAction: Action<SetOnlineArgs> = {
             stored
               ? { en: `${alias}: ${set}, in effect`, zh: `${alias}：${set}，已生效` }
               : {
-                  en: `${alias}: ${set}, in effect until the node restarts`,
+                  en: `${alias} now uses ${set}, but only until the node restarts`,
                   zh: `${alias}：${set}，已生效，节点重启后恢复原值`,
                 },
           );
@@ -92,7 +92,7 @@ export const setOnlineAction: Action<SetOnlineArgs> = {
       if (!stored || !isDdbError(error, 'DDB-UNREACHABLE')) throw error;
       ctx.log(
         {
-          en: `${alias} is not responding. It will read the saved values when it starts`,
+          en: `${alias} is not responding, so it will get the new settings from its config file the next time it starts`,
           zh: `${alias} 未应答，启动时将读取已保存的值`,
         },
         'err',

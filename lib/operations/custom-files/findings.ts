@@ -52,7 +52,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
     ...about(
       'closed',
       finding.error('SETUP-FILES-CLOSED', {
-        en: `The configuration refers to files that Deck has no permission to create on ${host}`,
+        en: `The cluster’s configuration refers to files that Deck must copy to ${host}, but Deck has no permission to create them there`,
         zh: `配置中引用了以下文件，但 Deck 无权在 ${host} 上创建`,
         remedy: {
           en: 'Do one of the following: copy the listed files to the new host yourself, make their directories writable for the SSH user, or allow that user to use sudo.',
@@ -63,7 +63,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
     ...about(
       'leftOut',
       finding.warning('SETUP-FILES-LEFT', {
-        en: `Deck will not copy the listed paths to ${host}. It skips anything that is unreadable or larger than ${limit}. It also skips directories that contain node data, another DolphinDB installation or too many files`,
+        en: `Deck will not copy the listed paths to ${host}. Each one is unreadable, is larger than ${limit}, or is a directory that contains node data, another DolphinDB installation or too many files`,
         zh: `以下内容不会复制到 ${host}：其中含有节点数据或另一套安装、超过 ${limit}、文件过多或无法读取`,
         accept: 'read',
         remedy: {
@@ -75,7 +75,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
     ...about(
       'kept',
       finding.warning('SETUP-FILES-DIFFER', {
-        en: `These files already exist on ${host} with different content. Deck will not overwrite them, so nodes added or moved to that host will use the existing files`,
+        en: `These files already exist on ${host}, but differ from the files that Deck would copy there. Deck will not overwrite them, so nodes added or moved to that host will use the existing files`,
         zh: `${host} 上已存在以下文件且内容不同。Deck 不会替换，迁入或新增的节点将使用这些文件`,
         accept: 'read',
       }),

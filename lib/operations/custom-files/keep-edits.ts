@@ -73,7 +73,7 @@ async function requireMergeable(ctx: HostContext, args: SaveEditsArgs, saved: Sa
   const next = await bytesAt(ctx, `${newPathsOf(args.dir).server}/${INIT_SCRIPT}`);
   if (!edited || !next || mergeEdit(INIT_SCRIPT, { base, edited, next }) !== undefined) return;
   throw new AppError('UPGRADE-EDIT-CONFLICT', {
-    en: `Your edits to ${path} on ${ctx.conn.address} conflict with version ${args.to} of that file. No node has been stopped.`,
+    en: `Your edits to ${path} on ${ctx.conn.address} conflict with the new version of that file in DolphinDB ${args.to}. No node has been stopped.`,
     zh: `${ctx.conn.address} 上对 ${path} 的修改与 ${args.to} 版本的该文件冲突。尚未停止任何节点。`,
     seen: `${newPathsOf(args.dir).server}/${INIT_SCRIPT}`,
     remedy: {
@@ -134,7 +134,7 @@ export const saveEdits = hostAction<SaveEditsArgs>({
             zh: `已修改的文件：${edited.join('、') || '无'}`,
           }
         : {
-            en: `Deck does not have the original ${from} package, so it cannot tell which DolphinDB files you edited. Any edits will not be merged into the new version. The current files are saved in ${copy}`,
+            en: `Deck does not have the original ${from} package, so it cannot tell which DolphinDB files you edited. Deck will not carry your edits over to the new version. A copy of the old version’s files is in ${copy}`,
             zh: `Deck 没有 ${from} 的原始安装包可供比对，无法将您对 DolphinDB 自带文件的修改合并到新版本。现有文件已保存到 ${copy}`,
           },
     );
@@ -155,7 +155,7 @@ async function applyOne(ctx: HostContext, at: InstalledAt, saved: Saved, path: s
   const content = merged ?? (saved.compared && path !== INIT_SCRIPT ? edited : undefined);
   if (content === undefined)
     return ctx.log({
-      en: `${file}: replaced by the new version; the previous file is ${copy}`,
+      en: `replaced ${file} with the new version and saved the previous file as ${copy}`,
       zh: `${file}：已替换为新版本，原文件保存在 ${copy}`,
     });
   // From here on the file no longer counts as one of the package.

@@ -83,17 +83,19 @@ async function checkAll(ctx: ActionContext, args: CheckHostArgs): Promise<Text> 
   await checkPorts(remote, args);
   const offset = (facts.clockOffsetMs / 1000).toFixed(1);
   const megabytes = Math.floor(facts.freeBytes / 1e6);
+  const dirs = args.dirs.join(', ');
   return inOneLine([
-    `${args.dirs.join(', ')}`,
-    unpacked ? { en: 'already unpacked by Deck', zh: '已由 Deck 解压' } : { en: 'available', zh: '可用' },
-    { en: `${megabytes} MB free`, zh: `剩余空间 ${megabytes} MB` },
-    { en: 'required ports are free or already used by this cluster', zh: '端口可用或由本集群占用' },
+    unpacked
+      ? { en: `the package is already unpacked in ${dirs}`, zh: `安装包已解压到 ${dirs}` }
+      : { en: `DolphinDB can be installed in ${dirs}`, zh: `可以安装到 ${dirs}` },
+    { en: `the disk has ${megabytes} MB free`, zh: `剩余空间 ${megabytes} MB` },
+    { en: 'no other program uses the node ports', zh: '节点端口未被其他程序占用' },
     Math.abs(facts.clockOffsetMs) > CLOCK_NOTE_MS
       ? {
-          en: `clock is off by ${offset} s: synchronise the hosts’ clocks`,
+          en: `the clock is off by ${offset} s: synchronise the hosts’ clocks`,
           zh: `时钟偏差 ${offset} 秒，请同步各主机时钟`,
         }
-      : { en: 'clock in sync', zh: '时钟正常' },
+      : { en: 'the clock is in sync', zh: '时钟正常' },
   ]);
 }
 

@@ -1,12 +1,33 @@
 import 'server-only';
 import type { Actor } from '@/lib/audit/write';
-import { consoleAccount } from '@/lib/clusters/console-account';
+import { consoleAccount, hasPublishedPassword } from '@/lib/clusters/console-account';
+import { rejectedLogins } from '@/lib/clusters/rejected-logins';
 import type { UpdateDraftInput } from '@/lib/clusters/schemas';
 import { db } from '@/lib/db/client';
-import { toAppError } from '@/lib/errors';
+import { AppError, toAppError } from '@/lib/errors';
 import { testClusterAccount } from '@/lib/installations/sessions/fix-login';
+import type { Text } from '@/lib/text';
 
 const REJECTED = ['DDB-AUTH', 'DDB-NO-PRIVILEGE'];
+
+const notSaved = (user: string): Text => ({
+  en: `Nothing was saved, and Deck still uses the account ${user}. Enter the name and current password of a DolphinDB administrator.`,
+  zh: `未保存任何内容，Deck 仍使用账户 ${user}。请填写一个 DolphinDB 管理员的用户名及其当前密码。`,
+});
+
+/** Deck can warn of the default password, and replace it, only on the account that it uses. */
+async function requireOwnPassword(id: string, user: string): Promise<void> {
+  if (!(await hasPublishedPassword(id))) return;
+  if ((await rejectedLogins(id)).some(({ kind }) => kind === 'dolphindb')) return;
+  throw new AppError('ACCOUNT-DEFAULT-PASSWORD', {
+    en: `You cannot switch to another account while ${user} still has the default password.`,
+    zh: `${user} 仍在使用默认密码，暂时不能改用其他账户。`,
+    remedy: {
+      en: 'Click “Set a new password…” in the warning at the top of the cluster’s pages, then try again.',
+      zh: '请先在集群页面顶部的警告中点击“设置新密码…”，然后重试。',
+    },
+  });
+}
 
 /** Tests an account before it replaces that of a deployed cluster, because Deck may hold the only copy of the old password. */
 export async function testNewAccount(input: UpdateDraftInput, actor: Actor): Promise<void> {
@@ -14,12 +35,15 @@ export async function testNewAccount(input: UpdateDraftInput, actor: Actor): Pro
   if (!password) return;
   const { deployedAt, consoleUser } = await db().cluster.findUniqueOrThrow({ where: { id } });
   if (!deployedAt) return;
+  const user = input.consoleUser ?? consoleUser;
+  if (user !== consoleUser) await requireOwnPassword(id, consoleUser);
   try {
-    await testClusterAccount(id, { user: input.consoleUser ?? consoleUser, password }, actor);
+    await testClusterAccount(id, { user, password }, actor);
   } catch (error) {
-    if (REJECTED.includes(toAppError(error).code)) throw error;
+    const { code, text, detail } = toAppError(error);
+    if (REJECTED.includes(code))
+      throw new AppError(code, { ...text, ...detail, remedy: notSaved(consoleUser) });
     // A stopped cluster cannot test it. Without a readable stored password, there is nothing to lose.
-    const stored = await consoleAccount(id, []).catch(() => undefined);
-    if (stored) throw error;
+    if (await consoleAccount(id, []).catch(() => undefined)) throw error;
   }
 }

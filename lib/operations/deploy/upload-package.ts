@@ -13,7 +13,7 @@ import { pipeHostToHost } from '@/lib/ssh/host-to-host-copy';
 
 function changedPackage(fileName: string, expected: string, seen: string): AppError {
   return new AppError('DEPLOY-PACKAGE-CHANGED', {
-    en: `The stored package ${fileName} differs from the package that was selected when this run was planned.`,
+    en: `The package ${fileName} stored in Deck has changed since you selected it for this operation.`,
     zh: `已存储的安装包 ${fileName} 与计划中的不一致。`,
     seen: `expected ${expected}, seen ${seen}`,
     remedy: {

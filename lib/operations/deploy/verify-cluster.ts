@@ -54,7 +54,7 @@ async function requireLicence(
     const found = await hashOf(await hostOf(ctx, hostId), path);
     if (found === licenceSha256) continue;
     throw new AppError('VERIFY-LICENCE', {
-      en: `${path} on ${address} is not the licence that was deployed.`,
+      en: `${path} on ${address} differs from the licence file that Deck installed during this deployment.`,
       zh: `${address} 上的 ${path} 与所部署的授权许可不一致。`,
       seen: found ?? 'no file',
       remedy: { en: 'Deploy again.', zh: '请重新部署。' },

@@ -38,7 +38,7 @@ function groupOwns(address: string, path: string, now: string, planned: string):
         ? `not on the host: ${added.slice(0, 10).join(' | ')}`
         : 'the file on the host has lines that are not in the plan',
     remedy: {
-      en: 'Edit the configuration on the cluster’s Config tab, not in the deployment wizard. If the deployment is not finished yet, first undo your edit in the wizard and finish deploying.',
+      en: 'If the deployment is not finished, undo your configuration changes in the deployment wizard and finish deploying. Once the cluster is deployed, make the changes on its Config tab.',
       zh: '请在该集群的“配置”页中修改，不要在部署向导中修改。若部署尚未完成，请先在向导中撤销修改并完成部署。',
     },
   });

@@ -4,7 +4,7 @@ import type { LicencePrediction } from './predict';
 import type { ClusterLicences } from './view';
 
 const reason = {
-  en: 'This node uses the licence built into its container image. To use a licence file on the host instead, the node’s container must be restarted.',
+  en: 'This node uses the licence built into its container image. The node can switch to a licence file on the host only when its container restarts.',
   zh: '该节点使用容器镜像自带的授权许可。要改用主机上的授权许可文件，须重启该节点的容器。',
 };
 

@@ -17,7 +17,7 @@ function refused(text: Text, seen: string): AppError {
     ...text,
     seen,
     remedy: {
-      en: 'Nothing was replaced. Ask DolphinDB support to check the licence file, then try again.',
+      en: 'No licence file was replaced. Ask DolphinDB support to check the new licence file, then try again.',
       zh: '尚未替换任何文件。请与 DolphinDB 官方确认该文件后重新更换。',
     },
   });
@@ -51,7 +51,7 @@ function compare({ node, terms, online }: InspectLicenceArgs, found: LoadedLicen
   if (!sameTerms(found, terms))
     throw refused(
       {
-        en: `Deck and node ${node.alias} both read the new licence file, but they found different licence terms in it.`,
+        en: `Node ${node.alias} read the new licence file, but the licence terms it reported are not the ones Deck expected.`,
         zh: `${node.alias} 读到的授权内容与预期不同。`,
       },
       seen,
@@ -89,7 +89,7 @@ export const inspectLicence = hostAction<InspectLicenceArgs>({
       const found = await readBy(args, path, ctx);
       compare(args, found);
       ctx.log({
-        en: `${args.node.alias} read the new licence: customer ${found.client}, type ${found.authorization}, valid until ${found.expiration}`,
+        en: `${args.node.alias} read the new licence: issued to ${found.client}, licence type ${found.authorization}, valid until ${found.expiration}`,
         zh: `${args.node.alias} 读取到：${found.client}，${found.authorization}，有效期至 ${found.expiration}`,
       });
     } finally {

@@ -7,7 +7,10 @@ const online = new Set(['commercial', 'free', 'community']);
 
 const limits: { of: (terms: LicenceTerms) => number | null; what: Text }[] = [
   { of: ({ maxNodes }) => maxNodes, what: { en: 'nodes', zh: '节点数' } },
-  { of: ({ maxMemoryPerNodeGb }) => maxMemoryPerNodeGb, what: { en: 'memory per node', zh: '每节点内存' } },
+  {
+    of: ({ maxMemoryPerNodeGb }) => maxMemoryPerNodeGb,
+    what: { en: 'memory per node (GB)', zh: '每节点内存（GB）' },
+  },
   { of: ({ maxCoresPerNode }) => maxCoresPerNode, what: { en: 'cores per node', zh: '每节点核数' } },
 ];
 
@@ -33,7 +36,7 @@ export function onlineObstacles(loaded: LicenceTerms, candidate: LicenceTerms): 
     const [before, after] = [of(loaded), of(candidate)];
     if (limitOf(after) < limitOf(before))
       found.push({
-        en: `The new licence lowers the limit on ${what.en}: ${before ?? '∞'} → ${after}`,
+        en: `The new licence lowers the limit on ${what.en} from ${before ?? '∞'} to ${after}`,
         zh: `${what.zh}变小：${before ?? '∞'} → ${after}`,
       });
   }

@@ -92,7 +92,7 @@ function lastStages({ context, licence, terms, ways }: LicencePlanInput): PlanSt
   };
   const record: Args.RecordLicenceArgs = { clusterId, licenceId: licence.id };
   const read = { en: 'Verify the licence on every node and host', zh: '从各节点和主机读回授权许可' };
-  const keep = { en: 'Record the new licence as the cluster’s licence', zh: '登记为集群的授权许可' };
+  const keep = { en: 'Save the new licence in Deck’s record of the cluster', zh: '登记为集群的授权许可' };
   return [
     clusterStage('verify-licences', read, verify, 3 * MINUTE),
     clusterStage('record-licence', keep, record, MINUTE),

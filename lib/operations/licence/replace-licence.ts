@@ -25,7 +25,7 @@ function notThere(path: string, seen: string | undefined): AppError {
     zh: `写入后 ${path} 与新的授权许可不一致。`,
     seen: seen ?? 'no file',
     remedy: {
-      en: 'Check whether another program writes to this file, then resume.',
+      en: 'Check whether another program writes to this file, then resume the run.',
       zh: '请确认是否有其他程序写入该文件，然后继续执行。',
     },
   });

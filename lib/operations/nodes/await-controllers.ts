@@ -58,23 +58,30 @@ export async function behindWith(
   args: ChangingArgs,
   aliases: readonly string[],
 ): Promise<string[]> {
-  let behind: { alias: string; missing: string[] }[] = [];
+  let behind: { alias: string; missing: readonly string[]; failure?: string }[] = [];
   await poll(ctx, Math.min(patienceOf(ctx), performance.now() + KNOWN_MS), async () => {
     const answers = await Promise.all(
-      taking(args).map(async (node) => ({
-        alias: node.alias,
-        missing: await unknownTo(node, aliases).catch((error: unknown) => [toAppError(error).code]),
-      })),
+      taking(args).map((node) =>
+        unknownTo(node, aliases).then(
+          (missing) => ({ alias: node.alias, missing }),
+          (error: unknown) => ({ alias: node.alias, missing: aliases, failure: toAppError(error).code }),
+        ),
+      ),
     );
-    behind = answers.filter(({ missing }) => missing.length > 0);
+    behind = answers.filter((answer) => answer.missing.length > 0 || 'failure' in answer);
     return behind.length === 0 ? true : undefined;
   });
-  for (const { alias, missing } of behind)
+  for (const { alias, missing, failure } of behind)
     ctx.log(
-      {
-        en: `controller ${alias} does not list ${missing.join(', ')} as part of the cluster yet. Deck marks the controller as needing a restart`,
-        zh: `${alias} 尚未列出 ${missing.join('、')}，已标记为需要重启`,
-      },
+      failure
+        ? {
+            en: `Deck could not read the node list of controller ${alias} (${failure}), so it will show that this controller needs a restart`,
+            zh: `无法读取 ${alias} 的节点列表（${failure}），已标记为需要重启`,
+          }
+        : {
+            en: `controller ${alias} does not have ${missing.join(', ')} in its node list yet, so Deck will show that this controller needs a restart`,
+            zh: `${alias} 尚未列出 ${missing.join('、')}，已标记为需要重启`,
+          },
       'err',
     );
   return behind.map(({ alias }) => alias);

@@ -96,7 +96,7 @@ const unreached = (move: CarryNodeArgs) =>
 
 const doubtful = (alias: string) =>
   finding.error('MOVE-LAST-COPY', {
-    en: `The data that ${alias} left on its old host may be the only copy, because the move was not verified or the node has since been removed from the cluster. I confirm that I no longer need this data.`,
+    en: `The data that ${alias} left on its old host may be the only copy. Either the node’s move to its new host was not verified, or the node has since been removed from the cluster. I confirm that I no longer need this data.`,
     zh: `${alias} 在迁移后已被移出集群，或迁移未通过核对，因此原主机上的数据可能是仅存的一份。我确认不再需要原主机上的数据。`,
     accept: 'answer',
     alias,
@@ -137,7 +137,7 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
     if (moves.length === 0)
       return [
         finding.error('SETUP-NOTHING', {
-          en: 'There is no node move to finalize. No moved node has data waiting to be deleted from its old host.',
+          en: 'There is nothing to finalize. Finalizing deletes the data that moved nodes left on their old hosts, and no such data is waiting to be deleted.',
           zh: '没有待确认的迁移。',
         }),
       ];

@@ -29,7 +29,7 @@ export function controllerFindings(
   return controllersOf(cluster).flatMap(({ alias, address }, at) => {
     if (controllers[at]?.reachable || nodeChange.remove.includes(alias) || gone.includes(address)) return [];
     return finding.error('SETUP-CONTROLLER-DOWN', {
-      en: `Controller ${alias} is not responding, so it would not receive the new node list. If it later became the Raft leader, the new nodes would drop out of the cluster. Start the controller first: choose Start on the Overview tab`,
+      en: `Controller ${alias} is not responding, so it would not receive the new node list. If this controller later became the Raft leader, the cluster would lose the new nodes. Start the controller first: click Start on the Overview tab`,
       zh: `${alias} 无响应。它会保留旧的节点列表，一旦成为 leader，新节点就会丢失。请先在集群概览页执行“启动”`,
       alias,
       host: address,

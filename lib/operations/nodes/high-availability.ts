@@ -104,7 +104,7 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
     ...(old
       ? [
           finding.error('SETUP-HA-VERSION', {
-            en: `DolphinDB ${version} does not support switching to high availability. First upgrade to version 2.00.13.5 or later (for 2.x), or 3.00.1.4 or later (for 3.x). Version 2.00.12.8 and later 2.00.12.x patches also work`,
+            en: `DolphinDB ${version} does not support switching to high availability. First upgrade to one of these versions: 2.00.12.8 or a later 2.00.12 patch; 2.00.13.5 or a later 2.x version; 3.00.1.4 or a later 3.x version`,
             zh: `${version} 版本不支持此变更。请先升级到 2.00.13.5 及以上（2.x）或 3.00.1.4 及以上（3.x）；2.00.12.8 起的 2.00.12 补丁版本也可以`,
             seen: version,
           }),
@@ -113,7 +113,7 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
     ...(version === undefined
       ? [
           finding.warning('SETUP-HA-VERSION', {
-            en: 'I confirm that the servers run one of these versions: 2.00.13.5 or later (for 2.x), 3.00.1.4 or later (for 3.x), or 2.00.12.8 or later (for 2.00.12.x).',
+            en: 'I confirm that the servers run one of these DolphinDB versions: 2.00.12.8 or a later 2.00.12 patch; 2.00.13.5 or a later 2.x version; 3.00.1.4 or a later 3.x version.',
             zh: '我确认服务器版本为 2.00.13.5 及以上（2.x）、3.00.1.4 及以上（3.x），或 2.00.12.8 起的 2.00.12 补丁版本。',
             accept: 'answer',
           }),
@@ -145,7 +145,7 @@ function goingBack({ written }: NonNullable<HaFacts['back']>): Finding[] {
   const names = written.map(({ database }) => database).join(', ');
   return [
     finding.error('SETUP-HA-WRITTEN', {
-      en: 'Data has been written to these databases since high availability was enabled. Switching back to a single controller restores the metadata from before that time, so the newer data will be lost or unreadable',
+      en: 'Data has been written to these databases since high availability was enabled. That data will be lost or unreadable if you switch back to a single controller, because the switch restores the original controller’s old metadata',
       zh: '以下数据库在启用高可用后有写入。恢复为单控制节点时，元数据会回到启用高可用之前的状态，此后写入的数据将丢失或无法读取',
       accept: 'read',
       seen: names,
@@ -192,7 +192,7 @@ export function haConsequences({ ha }: NodeChange, rehearse = false): Text[] {
       zh: `集群将停止并启动${rehearse ? '三' : '两'}次，停机时间约为${rehearse ? '三' : '两'}次重启加一次元数据备份，通常为数分钟。`,
     },
     {
-      en: 'Deck counts databases, tables, rows and users before and after enabling high availability, and compares the counts. Deck does not change the current controller’s files or metadata.',
+      en: 'Deck checks that the numbers of databases, tables, rows and users are the same after high availability is enabled. The original controller’s files and metadata stay unchanged.',
       zh: '变更前统计数据库、表、行数和用户，变更后逐项核对。原控制节点的配置文件和元数据保持不变。',
     },
     {

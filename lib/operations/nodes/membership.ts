@@ -86,7 +86,7 @@ export async function saveRows(ctx: ActionContext, session: DdbSession, change: 
       zh: `cluster.nodes：${rows.length} 行，已从 leader 读回确认`,
     });
   throw new AppError('SETUP-NOT-SAVED', {
-    en: 'The leader controller accepted the request to change the nodes, but its node list does not show the change.',
+    en: 'The leader controller accepted the change to the cluster’s node list, but the change was missing when Deck read the list back.',
     zh: 'leader 已应答，但回读的节点列表中没有这次变更。',
     remedy: {
       en: 'Another user may be editing the node list. Check the cluster’s node list, then resume the run.',

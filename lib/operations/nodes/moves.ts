@@ -56,7 +56,7 @@ function pathFindings({ alias, from, to, paths }: Move): Finding[] {
   if (was.data !== is.data)
     return [
       finding.error('SETUP-MOVE-PATH', {
-        en: `${alias} stores its data in ${was.data}, but nodes on ${to.address} use ${is.data}. The paths must be the same on both hosts`,
+        en: `${alias} stores its data in ${was.data}, but nodes on ${to.address} store their data in ${is.data}. To move the node, both hosts must use the same path`,
         zh: `${alias} 的数据位于 ${was.data}，而 ${to.address} 上的节点使用 ${is.data}：迁移前后的路径必须一致`,
         alias,
         host: to.address,

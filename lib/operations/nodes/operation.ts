@@ -119,7 +119,7 @@ function titleOf(it: It): Text {
     .join('，');
   if (undoes !== undefined)
     return {
-      en: `Revert an unfinished node change of ${name}: ${en}`,
+      en: `Revert an unfinished change to the nodes of cluster ${name}: ${en}`,
       zh: `撤回 ${name} 未完成的节点变更：${zh}`,
     };
   if (revertOf !== undefined)

@@ -87,7 +87,7 @@ interface Return {
 
 /** The single controller leads again, with the files and the metadata that it had. */
 function returnStages({ from, to, single, since, of }: Return): PlanStage[] {
-  const title = { en: 'Restore the config files of the single controller', zh: '恢复原控制节点的配置文件' };
+  const title = { en: 'Restore the original controller’s config files', zh: '恢复原控制节点的配置文件' };
   return [
     ...heldStopStages(from),
     ...stageOf(

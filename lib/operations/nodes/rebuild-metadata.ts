@@ -19,7 +19,7 @@ import { accountsIn } from './saved-config';
 
 function accountsGone(address: string, file: string): AppError {
   return new AppError('SETUP-HA-ACCOUNTS', {
-    en: `Deck cannot copy the user accounts to the new controllers. The file of exported accounts is missing on ${address}.`,
+    en: `Deck cannot copy the user accounts to the new controllers. The accounts were exported to a file on ${address}, but that file is missing.`,
     zh: `${address} 上找不到原控制节点导出的账户文件。`,
     seen: file,
     remedy: {
@@ -74,7 +74,7 @@ export const restoreAccounts: Action<RestoreAccountsArgs> = {
     }
     await onLeader(ctx, clusterId, controllers, async (_, { alias = '' }) =>
       ctx.log({
-        en: `restored users, permissions and function views on ${alias}, and confirmed that ${account.user} can sign in`,
+        en: `restored users, permissions and stored functions (function views) on ${alias}, and confirmed that ${account.user} can sign in`,
         zh: `${alias} 已具备用户、权限和函数视图；${account.user} 可照常登录`,
       }),
     );
@@ -111,7 +111,10 @@ export const rebuildMetadata: Action<RebuildMetadataArgs> = {
     ctx.log(
       outcome === 'done'
         ? { en: 'metadata rebuilt from the data nodes', zh: '已从数据节点重建元数据' }
-        : { en: 'the leader controller already has the cluster’s metadata', zh: 'leader 已有元数据' },
+        : {
+            en: 'no rebuild needed: the leader controller already has the cluster’s metadata',
+            zh: 'leader 已有元数据',
+          },
     );
   },
 };

@@ -30,7 +30,7 @@ export const recordSetup: Action<RecordSetupArgs> = {
   async apply(ctx, args) {
     if (args.rehearsal)
       return ctx.log({
-        en: 'the nodes are unchanged, so there is nothing to record',
+        en: 'the cluster’s nodes have not changed, so Deck does not need to update its list of nodes',
         zh: '节点保持原状，无需登记',
       });
     const rows = await onLeaderAgain(ctx, args, (session) => getClusterNodesCfg(session));
@@ -48,7 +48,7 @@ export const recordSetup: Action<RecordSetupArgs> = {
     const restart = [...new Set([...args.restart, ...(await behindWith(ctx, args, added))])];
     const number = await setupStore().record({ ...args, restart, runId: ctx.runId });
     ctx.log({
-      en: `The cluster’s node list (${rows.length} entries) is as planned and was saved as configuration revision ${number}`,
+      en: `Deck checked that the cluster’s node list (${rows.length} entries) matches your changes, and saved the list as configuration revision ${number}`,
       zh: `集群的节点列表（${rows.length} 行）与计划一致，已保存为配置修订 ${number}`,
     });
   },

@@ -84,7 +84,7 @@ export async function replicaFindings(
     if (lone.count > 0)
       return [
         finding.error('SETUP-LAST-REPLICA', {
-          en: `The last good replica of ${counted(lone.count, 'chunk')} is on ${mute.join(', ')}, which you are removing. To move the data, Deck needs that node and another data node to be running`,
+          en: `You are removing ${mute.join(', ')}, where the last good replica of ${counted(lone.count, 'chunk')} is stored. Deck can move this data only while both the node that holds it and a data node that stays in the cluster are running`,
           zh: `${lone.count} 个 chunk 的最后一个完好副本位于 ${mute.join('、')}，须在该节点和另一个数据节点均运行时才能迁出`,
           seen: lone.examples.join(', '),
         }),
@@ -128,7 +128,7 @@ export const restoreReplicas: Operation<{ clusterId: string }, Finding[]> = {
         return [finding.error('SETUP-NOTHING', { en: 'No replicas are missing.', zh: '没有缺少的副本。' })];
       return [
         finding.info('SETUP-REPLICAS', {
-          en: `${counted(count, 'chunk')} will be copied to reach the replication factor. This uses disk space, and a chunk is read-only while it is being copied`,
+          en: `Deck will add the missing replicas of ${counted(count, 'chunk')}. The new replicas use disk space. A chunk is read-only while it is being copied`,
           zh: `${count} 个 chunk 将补齐到配置的副本数。需占用磁盘空间，复制期间对应 chunk 不可写入`,
         }),
         busy,

@@ -28,7 +28,7 @@ export function revertMoveFindings({ started }: WayHome): Finding[] {
       zh: '节点已在新主机上启动过。若撤回迁移，节点在新主机上启动以来写入的所有数据都将丢失',
       accept: 'read',
       remedy: {
-        en: 'If all hosts are healthy, resume the interrupted run instead of reverting it. You can move the nodes back afterwards.',
+        en: 'If all hosts are healthy, resume the interrupted move instead of reverting it. When it has finished, you can move the nodes back to their old hosts.',
         zh: '若所有主机均正常，请继续执行该变更，完成后再将节点迁回。',
       },
     }),

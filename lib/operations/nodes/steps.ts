@@ -129,7 +129,7 @@ export function saveRowsStage(change: Change): PlanStage {
     remove: removedNodes(cluster.spec, nodeChange).map(({ alias }) => alias),
     settings: settingsOf(change),
   };
-  const title = { en: 'Save the node list through the leader', zh: '通过 leader 保存节点列表' };
+  const title = { en: 'Ask the leader controller to save the node list', zh: '通过 leader 保存节点列表' };
   return clusterStage('save-rows', title, args, MINUTE, 'save');
 }
 
@@ -220,6 +220,6 @@ export function recordStep(change: Change): PlanStep {
     ...((home || (nodeChange.ha && input.rehearse)) && { rehearsal: true }),
     ...(silent.length > 0 && { gone: silent }),
   };
-  const title = { en: 'Verify the node list and record it', zh: '回读节点列表，核对并记录' };
+  const title = { en: 'Verify the node list and save it in Deck', zh: '回读节点列表，核对并记录' };
   return clusterStep('record-setup', title, args, MINUTE);
 }

@@ -159,7 +159,7 @@ export async function planRevert(
 
 function notHalf(): AppError {
   return new AppError('SETUP-NOT-HALF', {
-    en: 'This node change can no longer be reverted: either the change has finished, or another change was made after it.',
+    en: 'You can no longer revert this change to the cluster’s nodes. It has already finished, or a newer change has been made.',
     zh: '没有可撤回的节点变更：该变更已完成，或之后又有其他变更。',
     remedy: { en: 'Reload the Nodes Setup page.', zh: '请重新加载“节点管理”页面。' },
   });

@@ -105,7 +105,7 @@ export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
       if (!isAppError(error) || error.code !== 'OFFSITE-DENIED') throw error;
       ctx.log(
         {
-          en: 'The storage access key is not allowed to delete files, so expired off-site copies were not removed.',
+          en: 'Deck did not remove expired off-site copies, because its access key for the off-site storage has no permission to delete files.',
           zh: '该密钥没有删除权限，过期副本未被删除。',
         },
         'err',

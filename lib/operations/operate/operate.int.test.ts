@@ -133,7 +133,7 @@ describe('refused with its reason', () => {
     const { findings, plan } = await decided(request);
     const [refusal] = findings;
     expect(refusal).toMatchObject({ rule: 'OPERATE-LAST-REPLICA', accept: 'word' });
-    expect(refusal?.message.en).toMatch(/^6 chunks have no online replica except on/);
+    expect(refusal?.message.en).toMatch(/^6 chunks have online replicas only on/);
     expect(plan.stages[0]?.steps[0]?.args).toMatchObject({ confirmed: true });
   });
 });
@@ -155,7 +155,7 @@ test('a leader that starts nodes again is pointed out before a stop', async () =
   expect((await facts()).restart).toEqual({ seconds: 60, level: 'CRASH' });
   const { findings } = await decided({ operation: 'stop', aliases: ['datanode1'] });
   expect(findings.map(({ message }) => message.en).join()).toContain(
-    'datanodeRestartInterval is 60 s, level CRASH',
+    'treats that as a crash and restarts the node after 60 s',
   );
   await session.call('setDatanodeRestartInterval', [0]);
   session.close();

@@ -82,7 +82,7 @@ function outcomeFindings(facts: Planned): Finding[] {
     return room - Math.max(0, after - before) < (Math.max(...facts.after) - after) / 2;
   });
   const details = {
-    en: `Deck found no safe way to even out the data. The fullest node would still hold more than ${BALANCED} times as much data as the emptiest node`,
+    en: `Deck found no safe way to spread the data evenly. Even after a rebalance, the fullest node would hold more than ${BALANCED} times as much data as the emptiest node`,
     zh: `Deck 未找到能使数据均衡的安全迁移方案：数据最多的节点，数据量仍会超过最少节点的 ${BALANCED} 倍`,
     why: {
       en: 'When rebalancing, Deck never splits a partition or fills up a disk. Deck also keeps the replicas of each chunk on different hosts and in different zones.',

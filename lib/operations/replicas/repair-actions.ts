@@ -42,7 +42,7 @@ export const reportChunks: Action<RepairArgs> = {
       for (const alias of nodesOf(args)) {
         await requestReport(session, alias);
         ctx.log({
-          en: `Asked ${alias} to report its chunks to the leader controller.`,
+          en: `Deck asked ${alias} to send its list of chunks to the leader controller.`,
           zh: `已要求 ${alias} 向 leader 重新汇报 chunk 信息。`,
         });
       }

@@ -47,7 +47,7 @@ function stepsOf({ cluster, input, facts }: Case<Input, ServicesHost[]>, operati
 }
 
 const nothing: Text = {
-  en: 'Deck found no DolphinDB installation on these hosts to run as a service.',
+  en: 'These hosts have no DolphinDB installation that Deck can run as a service.',
   zh: '这些主机上没有可作为系统服务运行的安装。',
 };
 

@@ -111,11 +111,12 @@ test('after a power failure controller and agent are back without Deck', async (
   await until(async () => (await active(CONTROLLER)) === 'active', 'the controller');
   await until(async () => (await active(AGENT)) === 'active', 'the agent');
   await connect.again(addresses[0] as string);
-  // The rebooted host may have had the leader; the start is rejected until a new one is elected.
-  await until(
-    async () => (await operate('start', ['datanode1', 'computenode1'])).errors.length === 0,
-    'its nodes, started through a leader',
-  );
+  // The start is rejected until there is a leader and it sees the agent online.
+  const start = () =>
+    operate('start', ['datanode1', 'computenode1']).catch((error: Error) => {
+      if (!error.message.startsWith('OPERATE-')) throw error;
+    });
+  await until(async () => (await start())?.errors.length === 0, 'its nodes, started through a leader');
 });
 
 test('a unit file that somebody changed is noticed, and installing renews it', async () => {

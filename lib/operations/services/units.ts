@@ -17,7 +17,7 @@ async function requireSystemd(ctx: HostContext): Promise<void> {
     en: `${ctx.conn.address} does not run systemd.`,
     zh: `${ctx.conn.address} 未使用 systemd。`,
     remedy: {
-      en: 'Start controllers and agents from Deck, or with the host’s own init system.',
+      en: 'On this host, start controllers and agents from Deck, or with the init system that the host uses instead of systemd.',
       zh: '请在 Deck 中启动控制节点和代理节点，或使用该主机自身的启动机制。',
     },
   });
@@ -25,7 +25,7 @@ async function requireSystemd(ctx: HostContext): Promise<void> {
 
 function notSo(unit: string, address: string, observed: UnitState): AppError {
   return new AppError('SYSTEMD-STATE', {
-    en: `${unit} on ${address} is not in the expected state.`,
+    en: `The systemd unit ${unit} on ${address} is not in the state that this operation requires.`,
     zh: `${address} 上 systemd 显示的 ${unit} 状态与预期不符。`,
     seen: `LoadState=${observed.load} ActiveState=${observed.active} UnitFileState=${observed.file}`,
     remedy: {

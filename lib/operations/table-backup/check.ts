@@ -134,7 +134,7 @@ async function verified(ctx: ActionContext, link: NodeLink, args: DatabaseArgs):
     if (repaired) throw incomplete(args.database, describeAll(problems));
     ctx.log(describeAll(problems.slice(0, 20)).join('\n'), 'err');
     ctx.log({
-      en: 'Deck is copying the damaged or missing partitions again.',
+      en: 'Some partitions in the backup are damaged or missing, so Deck is backing them up again.',
       zh: 'Deck 正在重新复制损坏或缺失的分区。',
     });
     // From here on the working copy is no longer of one point in time.

@@ -95,7 +95,7 @@ export class DatabaseCopy {
     const total = batches.reduce((sum, { chunks }) => sum + chunks.length, 0);
     const totalBytes = batches.reduce((sum, { bytes }) => sum + bytes, 0);
     ctx.log({
-      en: `Copying ${total} of ${counted(all, 'partition')} (${formatBytes(totalBytes)}) in ${counted(batches.length, 'batch', 'batches')}.`,
+      en: `Copying ${total} of ${counted(all, 'partition')} in ${counted(batches.length, 'batch', 'batches')}. Size to copy: ${formatBytes(totalBytes)}.`,
       zh: `共 ${all} 个分区，分 ${batches.length} 批复制其中 ${total} 个（${formatBytes(totalBytes)}）。`,
     });
     let [done, doneBytes, saved] = [0, 0, performance.now()];

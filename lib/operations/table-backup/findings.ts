@@ -18,7 +18,7 @@ const some = (names: string[], separator = ', ') =>
 export function settingsObstacle(cluster: ResolvedCluster, { version }: ServerFacts): Text | undefined {
   if (!hasArrived(version, capabilities.backupSettings.since)) {
     return {
-      en: `DolphinDB ${version} cannot back up users, permissions and function views. The restore point will have only the tables.`,
+      en: `DolphinDB ${version} cannot back up users, permissions or stored functions (function views). The restore point will contain only the tables.`,
       zh: `DolphinDB ${version} 无法备份用户、权限和函数视图，恢复点将仅包含库表。`,
     };
   }
@@ -50,7 +50,7 @@ function contentFindings({ databases, missing, unsupported, down }: ServerFacts)
   return [
     databases.length === 0 &&
       finding.error('TABLE-BACKUP-EMPTY', {
-        en: 'This policy covers no table that Deck can back up.',
+        en: 'Deck cannot find any tables to back up for this backup policy.',
         zh: '该策略未包含任何可备份的表。',
         remedy: {
           en: 'Edit the policy and select existing databases.',

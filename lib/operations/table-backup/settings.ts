@@ -34,7 +34,7 @@ function fetchSettings(ctx: ActionContext, { controllers }: SettingsArgs): Promi
         zh: `${alias} 未生成用户与权限的备份文件。`,
         seen: file,
         remedy: {
-          en: 'Check the controller’s log and free disk space, then resume the run.',
+          en: 'Check the controller’s log, and make sure that its host has enough disk space. Then resume the run.',
           zh: '请检查该控制节点的日志和磁盘空间，然后继续执行该任务。',
         },
       });

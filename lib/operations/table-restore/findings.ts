@@ -21,7 +21,7 @@ function inputProblem({ input, facts }: RestoreCase): Finding | undefined {
   const { database, table, partitions, newDatabase, newTable } = input;
   if (((table || newDatabase) && !database) || ((partitions || newTable) && !table))
     return finding.error('RESTORE-SELECTION', {
-      en: 'Your selection is incomplete. Choose the database first, then the table, then any partitions. To restore a database or table under a new name, choose that database or table first.',
+      en: 'Your selection is incomplete. To select a table or enter a new database name, you must choose a database. To select partitions or enter a new table name, you must choose a table.',
       zh: '选择表或重命名数据库前，请先选择数据库；选择分区或重命名表前，请先选择表。',
     });
   if (newDatabase && (!DATABASE_NAME.test(newDatabase) || isDrillDatabase(newDatabase)))
@@ -139,7 +139,7 @@ function settingsFinding({ input, facts }: RestoreCase): Finding | undefined {
       zh: '无法恢复用户和权限。恢复点中须包含这些内容，且集群版本须为 DolphinDB 2.00.12.2、3.00.0.2 或更高。',
     });
   return finding.info('RESTORE-SETTINGS', {
-    en: 'Deck adds users who are in the backup but not in the cluster, with their backed-up permissions and passwords. This includes users who were deleted after the backup. Missing function views are added too. Existing users stay unchanged.',
+    en: 'Deck adds users who are in the backup but not in the cluster, with their backed-up permissions and passwords. This includes users who were deleted after the backup. Existing users stay unchanged. Deck also adds any missing stored functions (function views).',
     zh: 'Deck 将添加缺少的用户及其权限，密码为备份时的密码，其中包括备份后已删除的用户。缺少的函数视图也会一并添加。已有用户保持不变。',
   });
 }

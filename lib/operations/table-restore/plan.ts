@@ -70,7 +70,10 @@ function partitionStages(it: RestoreCase, { from, table, to }: Target, partition
   };
   const stage = { en: 'Restore into a temporary table and verify', zh: '恢复到临时表并校验' };
   const drop = { en: 'Drop the temporary table', zh: '删除临时表' };
-  const keep = { en: 'Keep the current partitions as a separate table', zh: '将现有分区另存为一张表' };
+  const keep = {
+    en: 'Copy the partitions that will be overwritten to a separate table',
+    zh: '将现有分区另存为一张表',
+  };
   const replace = { en: 'Overwrite the partitions and verify', zh: '覆盖分区并校验' };
   const temporary = { node: args.node, tables: [{ ...to, name: args.staging }] };
   return [

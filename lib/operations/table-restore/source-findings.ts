@@ -12,7 +12,7 @@ export const notInPoint = (what: string): Finding =>
     en: `This restore point does not contain ${what}.`,
     zh: `该恢复点不包含 ${what}。`,
     remedy: {
-      en: 'Check the name, or choose an earlier restore point.',
+      en: 'Check the name of the database, table or partition, or choose an earlier restore point.',
       zh: '请检查名称，或选择更早的恢复点。',
     },
   });

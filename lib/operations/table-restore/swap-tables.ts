@@ -26,7 +26,7 @@ function nameTaken(database: string, { name, staging }: Swap): AppError {
 
 function stagingMissing(database: string, { staging }: Swap): AppError {
   return new AppError('RESTORE-STAGING-MISSING', {
-    en: `The restored table ${database}/${staging} was dropped before Deck could rename it.`,
+    en: `Deck restored the data into the temporary table ${database}/${staging}, but that table was dropped before Deck could give it its final name.`,
     zh: `恢复的表 ${database}/${staging} 在 Deck 重命名之前已被删除。`,
     remedy: { en: 'Start the restore again from the restore point.', zh: '请从该恢复点重新发起恢复。' },
   });

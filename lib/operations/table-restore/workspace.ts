@@ -72,7 +72,7 @@ function diskFull({ node, workspace }: WorkspaceArgs, seen: string): AppError {
 
 function badCopy({ node }: WorkspaceArgs, seen: string): AppError {
   return new AppError('RESTORE-COPY', {
-    en: `The copy of the backup files on ${node.address} differs from the restore point. No table was changed.`,
+    en: `The backup files copied to ${node.address} do not match the original files in the restore point. No table was changed.`,
     zh: `${node.address} 上的备份文件副本与恢复点不一致。未改动任何表。`,
     seen,
     remedy: {

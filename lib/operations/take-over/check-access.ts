@@ -100,16 +100,16 @@ function wrongAddress(host: HostAt, nodes: Addressed[]): TakeOverFinding[] {
         zh: `节点的地址为 ${address}，仅其所在主机可以访问。`,
         ...about,
         remedy: {
-          en: `Enter ${address} in the host’s “Address for nodes” field. Because that address works only on the host itself, Deck will connect to the nodes through SSH.`,
+          en: `Enter ${address} in the host’s “Address for nodes” field. Deck will then connect through SSH and reach that address from the host itself.`,
           zh: `请将该主机的节点地址设为 ${address}，Deck 将经 SSH 访问这些节点。`,
         },
       })
     : finding.error('TAKE-ADDRESS', {
-        en: 'The host names or addresses in the cluster’s configuration differ from those on Deck’s Hosts page.',
+        en: 'The cluster’s configuration identifies its hosts by names or addresses that do not match those on Deck’s Hosts page.',
         zh: '集群配置中的主机名或地址与 Deck 主机列表中的不一致。',
         ...about,
         remedy: {
-          en: 'In each host’s “Address for nodes” field, enter the name or address that the cluster’s configuration uses. You can enter a name even if Deck’s machine cannot resolve it. This does not change the cluster or the hosts’ SSH addresses.',
+          en: 'In each host’s “Address for nodes” field, enter the host name or IP address used in the cluster’s configuration. The machine that runs Deck does not need to be able to resolve that name. Editing this field does not change the cluster or the host’s SSH address.',
           zh: '请在各主机的“节点地址”中填写集群配置所用的主机名或地址，即使 Deck 所在机器无法解析该主机名也可以填写。这不会改动集群，也不会改变主机的 SSH 地址。',
         },
       });

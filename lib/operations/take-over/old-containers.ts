@@ -72,7 +72,10 @@ async function requireRoom(ctx: ActionContext, args: CopyContainersArgs): Promis
   );
   const size = [...sizes.values()].reduce((sum, each) => sum + each, 0) * 1024;
   await requireSpace(remote, args.dir, [{ path: '.', type: 'file', mode: '644', size }]);
-  return { en: `${size} bytes to copy; the disk has enough free space`, zh: `需复制 ${size} 字节，空间充足` };
+  return {
+    en: `there is enough free disk space to copy ${size} bytes`,
+    zh: `需复制 ${size} 字节，空间充足`,
+  };
 }
 
 /** Refuses, while everything still runs, what could not be copied afterwards. Never skipped. */

@@ -38,7 +38,7 @@ function readMarker(text: string | undefined): Marker['cluster'][] {
 function replaces(names: string[]): Finding {
   const name = [...new Set(names)].join(', ');
   return finding.warning('TAKE-DECK', {
-    en: `This cluster was previously managed in Deck as ${name}. I confirm that no other Deck server still manages the cluster, and I want this server to take it over.`,
+    en: `A Deck server previously managed this cluster under the name ${name}. I confirm that no other Deck server still manages the cluster, and I want this server to take it over.`,
     zh: `该集群曾由某个 Deck 以名称 ${name} 管理。我确认该 Deck 已不再管理此集群，现由本 Deck 接替。`,
     accept: 'answer',
   });
@@ -58,7 +58,7 @@ function damagedMarkers({ installations }: FoundCluster): Finding[] {
   if (damaged.length === 0) return [];
   return [
     finding.warning('TAKE-RECORD', {
-      en: 'The file .deck.json, which records which Deck installation manages this cluster, is damaged. Another Deck may still manage the cluster. Taking over the cluster replaces the file.',
+      en: 'The file .deck.json is damaged. This file records which Deck installation manages the cluster, so another installation may still be managing it. Taking over the cluster replaces the file.',
       zh: '此处的 Deck 记录文件已损坏，无法确定是否有其他 Deck 在管理该集群。接管将覆盖该文件。',
       seen: damaged.map(({ host, at }) => `${host.name}: ${markerOf(at)}`).join('\n'),
       accept: 'read',
@@ -76,7 +76,7 @@ function heldServices({ installations }: FoundCluster): Finding[] {
       zh: `另一个 Deck 在 ${host.name} 上发起的升级或恢复没有完成，该主机的 systemd 服务仍被禁止启动节点。`,
     };
     const remedy = {
-      en: `Check that all hosts have the same version of the DolphinDB binaries. Then delete the file that blocks systemd from starting the nodes: rm ${path}`,
+      en: `Check that all hosts have the same version of the DolphinDB binaries. Then run this command to let systemd start the nodes again: rm ${path}`,
       zh: `请先确认各主机的 DolphinDB 程序版本一致，然后删除阻止 systemd 启动节点的文件：rm ${path}`,
     };
     return [finding.error('TAKE-HELD', { ...message, host: host.address, remedy })];

@@ -72,7 +72,7 @@ export function misfits({ host, at, members }: NamedInstallation): Finding[] {
     zh: `Deck 无法确定安装目录 ${at.programs} 对应的配置文件和日志文件的位置。`,
   };
   const remedy = {
-    en: 'Start the controller and agent with the same -home directory, and pass the options -config and -logFile to both. For the controller, also pass -nodesFile and -clusterConfig.',
+    en: 'Start the controller and the agent with the same -home directory. Start both with the -config and -logFile options. The controller also needs the -nodesFile and -clusterConfig options.',
     zh: '请以相同的 -home 启动控制节点和代理节点，并指定 -config、-logFile，控制节点还需指定 -nodesFile 和 -clusterConfig。',
   };
   const seen = at.started.map(({ args }) => args.join(' ')).join('\n');

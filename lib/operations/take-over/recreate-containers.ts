@@ -135,7 +135,7 @@ function regroupStages(context: ClusterContext, { group, spec, documents }: Rema
   });
   return [
     lending('lend', true, {
-      en: 'Temporarily assign the controllers’ old IP addresses to the host',
+      en: 'Temporarily assign the controllers’ old IP addresses to the Docker host',
       zh: '临时为主机添加原地址',
     }),
     ...startStages(context, controllers),

@@ -57,7 +57,7 @@ interface Examined {
 
 function gone(): AppError {
   return new AppError('TAKE-GONE', {
-    en: 'This cluster has changed or stopped since the last scan.',
+    en: 'This cluster has changed or stopped since Deck scanned its hosts.',
     zh: '上次扫描之后，该集群已发生变化或已停止。',
     remedy: { en: 'Scan again.', zh: '请重新扫描。' },
   });

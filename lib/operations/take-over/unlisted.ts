@@ -18,16 +18,16 @@ export function unlistedNodes(cluster: FoundCluster): Finding[] {
   if (lines.length === 0) return [];
   return [
     finding.warning('TAKE-UNLISTED', {
-      en: 'Some running data or compute nodes are not listed in the cluster’s nodes file (cluster.nodes).',
+      en: 'Some running data or compute nodes are missing from the cluster.nodes file.',
       zh: '有数据节点或计算节点正在运行，但集群的节点文件中没有这些节点。',
       seen: lines.join('\n'),
       accept: 'read',
       why: {
-        en: 'Deck does not monitor, back up or restart unlisted nodes, but an upgrade of the cluster would still replace their binaries.',
+        en: 'Deck does not monitor, back up or restart nodes that are missing from cluster.nodes. An upgrade of the cluster would still replace their binaries.',
         zh: 'Deck 不会监控、备份或重启这些节点，而升级会替换它们正在使用的程序文件。',
       },
       remedy: {
-        en: 'Add the unlisted nodes to the cluster or stop them, then scan again.',
+        en: 'Some running nodes are missing from cluster.nodes. Add them to the cluster or stop them, then scan again.',
         zh: '请将其加入集群或将其停止，然后重新扫描。',
       },
     }),
@@ -50,7 +50,7 @@ export function orphanedNodes(host: SeenHost, clusters: readonly FoundCluster[])
       host: host.name,
       seen: `${host.name}: ${aliases.join(', ')} (${at.programs})`,
       remedy: {
-        en: 'Start the agent and controller that manage these nodes, so that Deck can find their cluster. Then scan again with the controller’s host selected.',
+        en: 'Start the agent and the controller that manage the listed nodes. Then select the controller’s host and scan again, so that Deck can find the cluster that the nodes belong to.',
         zh: '请启动其代理节点和控制节点，勾选控制节点所在主机，然后重新扫描。',
       },
     });

@@ -111,7 +111,7 @@ function remade(apart: NamedInstallation[]): Finding[] {
   if (locations.length === 0) return [];
   return [
     finding.warning('TAKE-REMADE', {
-      en: 'This cluster uses paths that exist only inside its containers, so Deck will recreate the containers from the same image. Deck stops the cluster, copies its files and starts the cluster again.',
+      en: 'This cluster uses paths that exist only inside its containers. To take it over, Deck will stop the cluster and copy its files. Deck will then recreate the containers from the same image and start the cluster again.',
       zh: '该集群使用的路径仅存在于容器内部，因此 Deck 将以相同镜像重建容器：先停止集群，复制文件后再重新启动。',
       accept: 'read',
       seen: locations.join('\n'),

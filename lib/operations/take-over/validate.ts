@@ -73,7 +73,7 @@ function missingHosts(
     const about = { host: address, seen: `${address}: ${aliases.join(', ')}` };
     if (others.includes(address)) {
       const message = {
-        en: 'The cluster has nodes on hosts that are not selected.',
+        en: 'Some of the cluster’s nodes are on hosts that you have not selected.',
         zh: '集群有节点位于未勾选的主机上。',
       };
       return { ...finding.error('TAKE-HOST', { ...message, ...about }), select: [address] };
@@ -119,7 +119,7 @@ function wrongProject({ host, at, started, site }: Member): Finding[] {
   if (!at.contained || at.apart || project === at.programs || project === path.dirname(at.programs))
     return [];
   const message = {
-    en: `The container of ${site.alias} uses files from ${project ?? 'an unknown location'} on the host, but Deck expects them in ${at.programs}.`,
+    en: `The container of ${site.alias} mounts its files from ${project ?? 'an unknown location'} on the host. Deck needs those files to be in ${at.programs} on the host.`,
     zh: `${site.alias} 的容器使用的文件位于 ${project ?? '未知位置'}，而不是 ${at.programs}。`,
   };
   const remedy = {
@@ -142,7 +142,7 @@ function differences(cluster: FoundCluster, { group }: Surroundings): Finding[] 
       if (lines(own) === lines(group?.[key] ?? holds.get(key))) return [];
       const message = group
         ? {
-            en: `The file ${key} on controller ${site.alias} differs from the configuration that the cluster is running with. Deck will use the running configuration and ignore that file.`,
+            en: `The cluster’s running configuration differs from the file ${key} on controller ${site.alias}. Deck will use the running configuration and ignore the file.`,
             zh: `控制节点 ${site.alias} 上的 ${key} 与集群正在使用的配置不一致。Deck 将以正在使用的配置为准，忽略该文件。`,
           }
         : {

@@ -75,7 +75,7 @@ function stopFinding(name: string, { method, replaced }: Rest): Finding {
     return note(
       { en: 'The upgrade continues one host at a time', zh: '与之前一样逐台主机执行' },
       {
-        en: 'Deck does not stop the nodes on hosts that are already upgraded.',
+        en: 'Hosts that are already upgraded keep their nodes running.',
         zh: '已完成的主机不会再次停止。',
       },
     );

@@ -78,7 +78,7 @@ export const upgradeGuard: RunGuard = {
 
 function over(): AppError {
   return new AppError('UPGRADE-OVER', {
-    en: 'This run belongs to an upgrade that has already been finalized, rolled back, abandoned or closed.',
+    en: 'This run belongs to an upgrade that has already ended. The upgrade was finalized, rolled back, abandoned, or closed without a rollback.',
     zh: '该任务所属的升级已结束（已确认完成、已回退或已强制结束）。',
     remedy: {
       en: 'You can no longer resume this run. To change the DolphinDB version, start a new upgrade on the Upgrade tab.',
@@ -89,7 +89,7 @@ function over(): AppError {
 
 function startRollbackAgain(): AppError {
   return new AppError('ROLLBACK-ANEW', {
-    en: 'This rollback was interrupted while some nodes were still running, so clients may have written more data. Deck must check again whether rolling back would lose data.',
+    en: 'This rollback was interrupted while some nodes were still running, so clients may have written data since then. Deck must check again whether rolling back would lose data.',
     zh: '回退中断时仍有节点在运行，客户端可能又写入了数据。Deck 须重新检查回退是否会丢失数据。',
     remedy: {
       en: 'Click “Roll back…” on the Upgrade tab to start the rollback again. Deck will first check whether the rollback would lose newly written data.',

@@ -39,14 +39,14 @@ type Input = z.infer<typeof Input>;
 const said = {
   none: {
     en: 'The leader controller reports no writes since the upgrade started. Deck checks again just before it stops the nodes. Before you roll back, stop all clients that write data.',
-    zh: 'leader 确认自升级开始前以来没有新数据写入。停机前会再次检查，请先停止写入。',
+    zh: 'leader 确认自升级开始以来没有新数据写入。停机前会再次检查，请先停止写入。',
   },
   written: {
     en: 'Data has been written since the upgrade started. A rollback loses everything written after the pre-upgrade backup.',
-    zh: '自升级开始前以来有新数据写入。回退会丢失备份之后写入的数据。',
+    zh: '自升级开始以来有新数据写入。回退会丢失备份之后写入的数据。',
   },
   asked: {
-    en: 'No data has been written since the upgrade started. The leader controller confirmed this before the nodes were stopped, and no node has been started since.',
+    en: 'No data has been written since the upgrade started. The leader controller confirmed this before the nodes were stopped, and all nodes have stayed stopped.',
     zh: '停止节点之前，leader 确认没有新数据写入；此后未启动过任何节点。',
   },
   unknown: {
@@ -58,7 +58,7 @@ const said = {
     zh: '尚未替换任何程序：无需恢复，也不会丢失数据。仅以旧版本启动未运行的节点。',
   },
   'never-started': {
-    en: 'No node has been started on the new version. If a pre-upgrade backup exists, Deck checks that no data has been written since that backup before it rolls back.',
+    en: 'No node has been started on the new version. Before rolling back, Deck checks that no data has been written since the pre-upgrade backup, if there is one.',
     zh: '尚无节点以新版本启动过。如有升级前的备份，Deck 会先确认备份之后没有数据写入。',
   },
   kept: {
@@ -152,21 +152,26 @@ async function checkWrittenData(cluster: ResolvedCluster, input: Input): Promise
 
 const mixes = (name: string) =>
   finding.warning('UPGRADE-CONFIRM', {
-    en: 'This rollback mixes metadata from different points in time',
+    en: 'After this rollback, the hosts will have metadata from different points in time',
     zh: '将混合不同时刻的元数据',
     accept: 'word',
     why: {
-      en: 'Each host was backed up just before its own upgrade, so the backups are from different times. Hosts that were not upgraded keep their current metadata. After the rollback, Raft logs and chunk metadata will therefore be inconsistent between hosts. If most controllers have older Raft logs, the remaining controllers may lose their newer log records. Chunks written during the upgrade may be lost. Restore the metadata only if the old DolphinDB version cannot read the current metadata.',
+      en: 'Each host was backed up just before its own upgrade, so the backups are from different times. Hosts that were not upgraded keep their current metadata. After the rollback, Raft logs and chunk metadata will therefore be inconsistent between hosts. If a majority of the controllers go back to older Raft logs, the other controllers may lose their newer log entries. Chunks written during the upgrade may be lost. Restore the metadata backups only if the old DolphinDB version cannot read the current metadata.',
       zh: '每台主机都在自身升级前才备份，备份时间各不相同；尚未升级的主机则保留当前元数据。因此回退后，各主机的 Raft 日志和 chunk 元数据会不一致。若多数控制节点的 Raft 日志较旧，其余控制节点可能丢失较新的日志记录。升级期间写入的 chunk 可能丢失。仅当旧版本无法读取当前元数据时，才应恢复元数据。',
     },
     remedy: typeName(name),
   });
 
+const exportFirst = (name: string): Text => ({
+  en: `First export any new data that you need. To accept losing it, type the cluster name “${name}”.`,
+  zh: `请先导出需要保留的新数据。如接受丢失这些数据，请输入集群名称“${name}”。`,
+});
+
 function timeAway(awayMs: number | undefined): Finding {
   const told = awayMs && formatDuration(awayMs);
   const message = told
     ? {
-        en: `The cluster is unavailable during the rollback. The upgrade caused ${told} of downtime. Expect about the same for the rollback.`,
+        en: `The cluster is unavailable during the rollback. Expect about as much downtime as the upgrade caused: ${told}.`,
         zh: `期间无法读写。升级时集群停机 ${told}，回退所需时间大致相同。`,
       }
     : {
@@ -184,7 +189,7 @@ function validate({ cluster: { name }, facts: { backup, evidence, written, awayM
   const loses = evidence === 'written';
   const data: Finding = finding[loses ? 'error' : 'info']('ROLLBACK-NEW-DATA', {
     ...said[evidence],
-    ...(loses && { accept: 'word', seen: linesOf(written), remedy: typeName(name) }),
+    ...(loses && { accept: 'word', seen: linesOf(written), remedy: exportFirst(name) }),
   });
   const away = backup ? [timeAway(awayMs)] : [];
   return [data, ...(backup?.byHost && !backup.keepMetadata ? [mixes(name)] : []), ...away];

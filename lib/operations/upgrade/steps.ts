@@ -132,7 +132,7 @@ export function recordStage(
   more: Pick<RecordUpgradeArgs, 'packageId'> = {},
 ): PlanStage {
   const args: RecordUpgradeArgs = { upgradeId, state, ...more };
-  const title = { en: 'Record', zh: '登记' };
+  const title = { en: 'Record the result', zh: '登记结果' };
   const step = clusterStep('record-upgrade', title, args, MINUTE);
   if (state !== 'rolling-back') return stage('record-upgrade', title, [step], 1);
   const begun = { en: 'Start the rollback', zh: '开始回退' };

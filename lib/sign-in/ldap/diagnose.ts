@@ -60,7 +60,7 @@ async function testUser(connection: Connection, typed: string, report: TestRepor
   const applied = mappingsFor('ldap', connection.config.mappings, report.groups);
   for (const { group, role } of applied)
     report.passed.push({
-      en: `${name} gets the ${role} role from ${group}.`,
+      en: `${name} gets the ${role} role as a member of the group ${group}.`,
       zh: `${name} 通过 ${group} 获得“${roleNames[role].zh}”角色。`,
     });
   if (person.disabled)

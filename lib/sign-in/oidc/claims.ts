@@ -79,7 +79,7 @@ export async function profileOf(
       en: 'The identity provider left the user’s groups out of the ID token, because the user is in too many groups.',
       zh: '该用户所属的组过多，身份提供方未将其写入令牌。',
       remedy: {
-        en: 'Configure the provider to send only the groups that are assigned to Deck.',
+        en: 'Configure the identity provider to send only the user groups that are assigned to the Deck application.',
         zh: '请将身份提供方配置为仅发送已分配给 Deck 的用户组。',
       },
     });

@@ -24,7 +24,7 @@ async function testRedirect(provider: Provider, report: TestReport): Promise<voi
   const query = location?.startsWith(redirectUri()) ? new URL(location).searchParams : undefined;
   if (!query) {
     const text = {
-      en: `The provider did not confirm the redirect URI. Register exactly ${redirectUri()} for this client.`,
+      en: `The identity provider did not confirm Deck’s redirect URI. In the provider’s client settings for Deck, enter exactly ${redirectUri()} as the redirect URI.`,
       zh: `身份提供方未确认回调地址。请为该客户端准确登记 ${redirectUri()}。`,
       seen: `HTTP ${status}`,
     };
@@ -56,10 +56,10 @@ function testOffers(provider: Provider, { findings }: TestReport): void {
   if (!scopesOf(provider).includes('offline_access') || grants?.includes('refresh_token') === false)
     findings.push(
       finding.warning('OIDC-REFRESH', {
-        en: 'The provider might not issue a long-lived refresh token. Without that token, a user whose account is removed from the provider can keep using Deck until their session ends.',
+        en: 'The sign-in provider might not issue a long-lived refresh token, which Deck needs to recheck a user’s account. A user who is removed from the provider could then keep using Deck until their session ends.',
         zh: '身份提供方可能不会签发长期有效的刷新令牌。没有刷新令牌时，已在身份提供方被移除的用户在会话结束前仍可访问 Deck。',
         remedy: {
-          en: 'Allow the offline_access scope and the refresh token grant for this client.',
+          en: 'In the identity provider’s settings for Deck’s client, allow the offline_access scope and the refresh token grant.',
           zh: '请为该客户端开放 offline_access 和刷新令牌模式。',
         },
       }),
@@ -80,7 +80,7 @@ export async function diagnoseOidc(config: Oidc): Promise<TestReport> {
     // Providers authenticate the client before they reject the made-up code.
     await redeemCode(provider, 'deck-test', newChallenge().codeVerifier);
     report.passed.push({
-      en: 'The provider did not reject the client ID and secret.',
+      en: 'The identity provider reported no problem with the client ID or client secret.',
       zh: '身份提供方未拒绝客户端 ID 和密钥。',
     });
     await testRedirect(provider, report);

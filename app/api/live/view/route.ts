@@ -12,7 +12,7 @@ export const POST = defineRoute(
   ({ stream, aliases }) => {
     if (setVisible(stream, aliases)) return new Response(null, { status: 204 });
     throw new AppError('NOT-FOUND', {
-      en: 'This stream of live status updates has ended.',
+      en: 'The connection that sends live status updates to this page has closed.',
       zh: '该实时状态事件流已结束。',
     });
   },

@@ -24,7 +24,7 @@ async function requireOpenImage(ctx: HostContext, project: string): Promise<void
   const command = `cd ${quote(project)} && grep -qsE '[$][{]?IMAGE' ${names.join(' ')} && grep -q '^IMAGE=' .env`;
   if (await succeeds(ctx, command)) return;
   throw new AppError('UPGRADE-IMAGE-FIXED', {
-    en: `The Compose project in ${project} on ${ctx.conn.address} does not take its image name from .env.`,
+    en: `The Compose project in ${project} on ${ctx.conn.address} does not use the IMAGE variable in its .env file to select the container image.`,
     zh: `${ctx.conn.address} 上 ${project} 的项目未使用 .env 中的镜像。`,
     remedy: {
       en: 'In the Compose project’s .env file, set IMAGE to the current image. In each service of the Compose file, use “image: $IMAGE”.',

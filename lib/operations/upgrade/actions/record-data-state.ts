@@ -54,7 +54,7 @@ export const noteData: Action<NoteDataArgs> = {
       const { code } = toAppError(error);
       ctx.log(
         {
-          en: `${code}: Deck could not record the current state of the databases. If you roll back, Deck will compare files to find out whether new data was written`,
+          en: `${code}: Deck could not record what the databases contain now. If you roll back the upgrade, Deck will compare files instead to find out whether new data was written`,
           zh: `${code}：未能记录数据库的当前状态。回退时 Deck 将改为比对文件，以判断是否有新数据写入`,
         },
         'err',
@@ -65,20 +65,23 @@ export const noteData: Action<NoteDataArgs> = {
 
 const meanings: Record<RecordUpgradeArgs['state'], Text> = {
   'verify-needed': {
-    en: 'the upgrade is waiting for you to finalize it (make it permanent) or roll back',
+    en: 'you now need to either finalize the upgrade (make it permanent) or roll it back',
     zh: '升级等待确认完成或回退',
   },
   finalized: {
     en: 'the upgrade is finalized and can no longer be rolled back',
     zh: '升级已完成，不能再回退',
   },
-  'rolling-back': { en: 'the rollback is about to change files on the hosts', zh: '回退从此处开始更改主机' },
+  'rolling-back': {
+    en: 'the rollback of the upgrade is about to start changing files on the hosts',
+    zh: '回退从此处开始更改主机',
+  },
   'rolled-back': {
     en: 'the cluster is back on its previous version',
     zh: '集群已恢复到升级前的版本',
   },
   ended: {
-    en: 'the upgrade was ended without a rollback; the hosts were left unchanged',
+    en: 'the upgrade was closed without a rollback, so any changes that it made on the hosts remain',
     zh: '升级已结束，主机保持现状',
   },
 };

@@ -119,7 +119,7 @@ function backups({ lastBackup, now }: UpgradeFacts): Finding[] {
         };
   return [
     finding.info('V-UPG-05', {
-      en: `${said.en}. The upgrade backs up metadata, configuration and binaries before it replaces anything`,
+      en: `${said.en}. The upgrade makes its own backup of the metadata, configuration and binaries before it replaces anything`,
       zh: `${said.zh}；升级在替换程序前会备份元数据、配置和程序`,
     }),
   ];

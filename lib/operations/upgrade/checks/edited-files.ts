@@ -86,7 +86,7 @@ function uncompared(all: EditedFiles[]): Finding[] {
       zh: `自定义模块和交易日历中的日期会保留。现有文件将保存到各安装目录的 ${saved} 中。`,
     },
     remedy: {
-      en: `To be sure that the upgrade preserves your edits, first upload the package of version ${from}, so that Deck can compare your files with the originals.`,
+      en: `To be sure that the upgrade keeps your edits to DolphinDB’s files, first upload the package of version ${from}. Deck can then compare your files with the originals.`,
       zh: `如需确保保留修改，请先上传 ${from} 版本的安装包。`,
     },
   };
@@ -100,7 +100,7 @@ function uncompared(all: EditedFiles[]): Finding[] {
 export function editFindings(all: EditedFiles[] = []): Finding[] {
   const edited = pathsIn(all.filter(({ compared }) => compared));
   const kept = finding.info('UPGRADE-EDITS', {
-    en: 'These files were edited after DolphinDB was installed. Deck applies the edits to the new version of each file',
+    en: 'The files listed here were edited after DolphinDB was installed. During the upgrade, Deck makes the same edits in the new version of each file',
     zh: '以下文件在安装后被修改过，Deck 会将修改合并到新版本中',
     seen: listed(edited),
     why: {

@@ -35,7 +35,7 @@ const HAZARDS: Hazard[] = [
     when: (from, to) => within(from, '3.00.0', '3.00.3') && within(to, '3.00.4', '3.00.4.2'),
     severity: 'warning',
     message: {
-      en: 'On 3.00.4 releases before 3.00.4.2, nodes may fail to start if a function view or scheduled job uses a DolphinDB catalog',
+      en: 'In versions 3.00.4 and 3.00.4.1, nodes may fail to start if a scheduled job or stored function (function view) uses a DolphinDB catalog',
       zh: '若函数视图或定时作业中使用了 catalog，升级到 3.00.4.2 之前的 3.00.4 后节点可能无法启动',
     },
     remedy: { en: 'Choose 3.00.4.2 or later.', zh: '请选择 3.00.4.2 或更高版本。' },
@@ -58,7 +58,7 @@ const HAZARDS: Hazard[] = [
     when: (from, _to, set) => within(from, '3.00.0', '3.00.4.1') && set?.ha === true && !set.lanCluster,
     severity: 'warning',
     message: {
-      en: 'Before 3.00.4.1, follower controllers may not shut down safely with lanCluster=0',
+      en: 'If lanCluster is 0, follower controllers may not shut down safely in versions before 3.00.4.1',
       zh: '3.00.4.1 之前的版本在 lanCluster=0 时，follower 控制节点可能无法安全关闭',
     },
     remedy: stays,

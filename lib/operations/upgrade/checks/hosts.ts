@@ -22,7 +22,7 @@ function ownership({ clusterId }: UpgradeFacts, { host, dir, recorded }: Install
   if (recorded?.clusterId === clusterId) return [];
   return [
     finding.error('UPGRADE-NOT-OURS', {
-      en: `Deck has no record that the installation directory ${dir} on ${host} belongs to this cluster`,
+      en: `Deck’s records do not show the installation directory ${dir} on ${host} as belonging to this cluster`,
       zh: `Deck 没有 ${host} 上的 ${dir} 属于本集群的记录`,
       host,
     }),
@@ -44,12 +44,12 @@ function program({ from }: UpgradeFacts, at: InstallationFacts): Finding[] {
   if (!binarySha256 || binarySha256 === recorded.binarySha256) return [];
   return [
     finding.warning('V-UPG-01', {
-      en: `The DolphinDB executable on ${host} is not the one that Deck unpacked`,
+      en: `The DolphinDB executable on ${host} has changed since Deck installed it`,
       zh: `${host} 上的可执行文件不是 Deck 解压的版本`,
       host,
       seen: `SHA-256 ${binarySha256}`,
       why: {
-        en: 'Someone replaced the DolphinDB executable without using Deck. If you roll back this upgrade, you get the executable that is on the host now, not the one that Deck installed.',
+        en: 'Someone replaced the DolphinDB executable without using Deck. If you upgrade and then roll back, Deck restores that replacement, not the executable that Deck originally installed.',
         zh: '有人在 Deck 之外替换了 DolphinDB 可执行文件。若回退本次升级，恢复的是主机上现有的文件，而不是 Deck 当初安装的文件。',
       },
     }),
@@ -97,7 +97,7 @@ function plugins({ to, installations }: UpgradeFacts): Finding[] {
       en: `These plugins are not in the new package and will not be upgraded: ${left.join(', ')}`,
       zh: `新安装包不包含插件 ${left.join('、')}：将保持原样`,
       why: {
-        en: 'DolphinDB can reject a plugin that was built for another release. A node may fail to start if a scheduled job or function view uses such a plugin.',
+        en: 'DolphinDB can reject a plugin that was built for another release. A node may fail to start if a scheduled job or stored function (function view) uses such a plugin.',
         zh: 'DolphinDB 可能拒绝加载版本不匹配的插件。若定时作业或函数视图用到此类插件，节点可能无法启动。',
       },
       remedy: {

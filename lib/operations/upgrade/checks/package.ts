@@ -50,11 +50,11 @@ function pluginAbi({ from, to }: UpgradeFacts): Finding[] {
   if (!changes || isNewer(from.version) || !isNewer(to.version) || !buildFits(from.variant, to)) return [];
   return [
     finding.warning('V-UPG-08', {
-      en: `Your current plugins will not work with version ${to.version}, because this build uses a newer C++ binary interface (ABI=1)`,
+      en: `Plugins built for your current version will not work with ${to.version}, because the new package uses a newer C++ binary interface (ABI=1)`,
       zh: `${to.version} 的该安装包改用新的 C++ 二进制接口（ABI=1），现有插件将无法使用`,
       remedy: {
-        en: 'Before you upgrade, get an ABI=1 build of each plugin that you use. Recompile your own plugins with ABI=1.',
-        zh: '请在升级前准备好所用插件的 ABI=1 版本；自行开发的插件须以 ABI=1 重新编译。',
+        en: 'Before you upgrade, get an ABI=1 build of each plugin that the new package does not include. Recompile your own plugins with ABI=1.',
+        zh: '请在升级前为新安装包未附带的插件准备好 ABI=1 版本；自行开发的插件须以 ABI=1 重新编译。',
       },
     }),
   ];
@@ -66,11 +66,11 @@ function level({ from, to }: UpgradeFacts): Finding[] {
   if (found === null)
     return [
       finding.warning('V-UPG-02', {
-        en: `Deck does not know the compatibility level of an upgrade from ${from.version} to ${to.version}. Look it up in DolphinDB’s release notes`,
+        en: `Deck does not know how compatible DolphinDB ${from.version} is with ${to.version}. Look up the compatibility level in DolphinDB’s release notes`,
         zh: `Deck 不知道从 ${from.version} 升级到 ${to.version} 的兼容性等级，请查阅 DolphinDB 的版本说明`,
         seen,
         why: {
-          en: 'DolphinDB’s release notes give each version a compatibility level. That level determines whether you can roll back after new data has been written.',
+          en: 'The compatibility level in DolphinDB’s release notes tells you whether you can roll back an upgrade after the new version has written data.',
           zh: '该等级决定写入新数据后能否回退到旧版本。',
         },
       }),
@@ -83,7 +83,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
   const back =
     found <= 2
       ? {
-          en: 'you can roll back only until new data is written',
+          en: 'you cannot roll back the upgrade once new data has been written',
           zh: '仅在未写入新数据时可以回退',
         }
       : found <= 4

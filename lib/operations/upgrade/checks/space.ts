@@ -41,7 +41,7 @@ function backupBase(at: InstallationFacts): Finding[] {
   if (!base.writable)
     return [
       finding.error('V-UPG-06', {
-        en: `The backup directory ${base.dir} is not writable`,
+        en: `Deck cannot write to the backup directory ${base.dir}`,
         zh: `备份目录 ${base.dir} 不可写`,
         ...options,
       }),

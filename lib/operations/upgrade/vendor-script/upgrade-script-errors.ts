@@ -54,7 +54,7 @@ export function scriptFailure(address: string, end: ScriptEnd): AppError | undef
     });
   if (said('UpLoadFailure') || exitCode === WRONG_PACKAGE || (said('UpLoadSuccess') && !said('UnzipSuccess')))
     return new AppError('UPGRADE-SCRIPT-PACKAGE', {
-      en: `The DolphinDB package that upgrade.sh needs on ${address} is missing, is damaged, or is the wrong package.`,
+      en: `On ${address}, upgrade.sh cannot use the DolphinDB package. The file is missing, is damaged, or is the wrong package.`,
       zh: `${address} 上的 upgrade.sh 未找到安装包，或安装包损坏、与预期不符。`,
       seen,
       remedy: untouched,

@@ -35,6 +35,7 @@ export default async function AccountsPage({ params }: { params: Promise<{ clust
         <QueriesProvider>
           <AccountsView
             clusterId={id}
+            deckAccount={cluster.consoleUser}
             mayChange={mayChange}
             create={createAccountAction}
             resetPassword={resetAccountPasswordAction}

@@ -75,7 +75,12 @@ export default async function RequestPage({ params }: { params: Promise<{ reques
           </Panel>
         ) : null}
         {review.findings.length > 0 ? (
-          <Panel title={t({ en: 'Checks at the time of the request', zh: '申请时的检查结果' })}>
+          <Panel
+            title={t({
+              en: 'Results of the checks run when this change was requested',
+              zh: '申请时的检查结果',
+            })}
+          >
             <FindingList findings={review.findings} />
           </Panel>
         ) : null}
