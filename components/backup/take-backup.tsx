@@ -15,13 +15,13 @@ const modes: { mode: Mode; text: Text; help: Text }[] = [
     mode: 'running',
     text: { en: 'While the cluster runs', zh: '集群运行时备份' },
     help: {
-      en: 'The cluster stays available, but each node’s files are copied at a slightly different time. Data can safely be appended to a file while it is being copied. Any other change makes Deck copy the file again. The backup fails if such changes keep happening.',
+      en: 'The cluster stays available, but Deck backs up the nodes at slightly different times. If a file changes while it is being copied, Deck copies it again, unless data was only appended. The backup fails if a file has to be copied again too many times.',
       zh: '备份期间集群保持可用，但各节点文件的复制时刻略有不同。文件在复制期间发生变化时，Deck 会重新复制（仅在末尾追加数据的除外）；若文件持续变化，备份将失败。',
     },
   },
   {
     mode: 'stop',
-    text: { en: 'Stop the cluster, back up, start it again', zh: '停止集群，备份后重新启动' },
+    text: { en: 'Stop the cluster for the backup, then start it again', zh: '停止集群，备份后重新启动' },
     help: {
       en: 'The backup captures all nodes at the same point in time. The cluster is unavailable during the backup.',
       zh: '所有节点的备份对应同一时刻。备份期间集群不可用。',

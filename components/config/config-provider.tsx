@@ -61,7 +61,7 @@ export function isEditable(mayEdit: boolean, document: CurrentDocument): boolean
 }
 
 const editedMeanwhile = {
-  en: 'Deck did not load the earlier version, because you edited the configuration while it was loading. To replace your edits with the earlier version, try again.',
+  en: 'You edited the configuration while Deck was loading an earlier version of it, so Deck kept your edits. To replace them with the earlier version, try again.',
   zh: '加载较早版本期间您又修改了配置，因此 Deck 保留了这些修改。如需用该版本替换，请重试。',
 };
 

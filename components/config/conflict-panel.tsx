@@ -53,7 +53,7 @@ export function ConflictPanel({ conflict }: { conflict: Conflict }) {
         <details className="rounded border border-line" open>
           <summary className="px-3 py-1">
             {t({
-              en: 'What your merged edits would change in the latest saved version',
+              en: 'How the merged file differs from the latest saved version of the file',
               zh: '合并结果：与对方版本的差异',
             })}
           </summary>

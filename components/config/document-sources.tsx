@@ -57,7 +57,7 @@ export function DocumentSources({ documents }: { documents: CurrentDocument[] })
           title={
             troubled.some((d) => d.source === 'stored')
               ? t({
-                  en: 'Deck could not read some config files, so you cannot edit them. For each of these files, it shows the last saved copy.',
+                  en: 'Deck could not read some config files, so you cannot edit them. Files marked “last saved copy” show the content that Deck last read.',
                   zh: '部分配置文件无法读取。标为“上次保存的内容”的文件暂不能编辑，统一编辑时也会跳过。',
                 })
               : undefined

@@ -51,7 +51,7 @@ function Review() {
           <TextAreaField
             label={t({ en: 'Note', zh: '备注' })}
             help={t({
-              en: 'Why you are making this change. The note is saved in the change history.',
+              en: 'Explain why you are making this change. Your note is saved in the change history.',
               zh: '修改原因，将随修订记录保存。',
             })}
             rows={2}

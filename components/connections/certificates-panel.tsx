@@ -96,7 +96,7 @@ function ReviewDialog({ row, offered, rows, accept, onClose }: ReviewProps) {
         ) : (
           <p>
             {t({
-              en: 'Someone may be intercepting the connection. On the node’s host, run the command below in the -home directory of that host’s controller or agent. Accept the new certificate only if its fingerprint matches the command’s output.',
+              en: 'Someone may be intercepting the connection. On the node’s host, go to the home directory of the controller or agent (set by its -home option). Run the command below there. Accept the new certificate only if its fingerprint matches the command’s output.',
               zh: '连接可能被劫持。请在控制节点或代理节点的主目录下执行以下命令，指纹一致后再接受：',
             })}
             <code className="mt-1 block">openssl x509 -noout -fingerprint -sha256 -in keys/server.crt</code>

@@ -136,7 +136,7 @@ export function LogList(props: Props) {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
         tabIndex={0}
         aria-label={t({
-          en: 'Log lines. Arrow keys select a line, C copies it, Enter expands it',
+          en: 'Log lines. Use the arrow keys to select a line. Press C to copy the line, or Enter to expand it',
           zh: '日志内容；方向键选择行，C 复制，Enter 显示全部',
         })}
         aria-activedescendant={current ? `line-${current}` : undefined}

@@ -104,7 +104,7 @@ function Clocks({ logs }: { logs: NodeLog[] }) {
       {zones.size > 1 ? (
         <p>
           {t({
-            en: 'The hosts are in different time zones. Lines are in the correct order, but show each host’s local time.',
+            en: 'The hosts are in different time zones. The log lines are in the correct order, but each line shows its host’s local time.',
             zh: '主机位于不同时区：合并次序已按时区换算，显示的仍是各主机本地时间。',
           })}
         </p>

@@ -11,7 +11,7 @@ import { unitWords } from './words';
 
 const leads: Record<UnitOperation, Text> = {
   install: {
-    en: 'Deck installs a systemd service for each controller and agent, and sets it to start at boot. Running processes are not affected: systemd takes over each one at its next restart. This needs root on the host.',
+    en: 'Deck installs a systemd service for each controller and agent, and sets the services to start at boot. Running nodes are not affected. A node comes under systemd’s control the next time the node restarts. Installing the services requires root access on the host.',
     zh: '为每个控制节点和代理节点写入服务文件，并设置为开机启动。正在运行的进程不受影响，下次重启后由 systemd 接管。需要主机的 root 权限。',
   },
   enable: { en: 'Starts the services at boot.', zh: '设置服务开机启动。' },

@@ -66,7 +66,7 @@ export function SystemdPanel(props: Omit<ComponentProps<typeof ComeBack>, 'secon
     >
       <p className="max-w-4xl px-4 py-2 text-muted">
         {t({
-          en: 'With services installed, systemd starts controllers and agents at boot and after a crash. Deck uses systemctl to start and stop these services. Data and compute nodes have no services: the leader controller starts those nodes through the agents.',
+          en: 'Once you install the systemd services, controllers and agents start automatically at boot and after a crash. Deck uses systemctl to start and stop these services. Data and compute nodes have no services: the leader controller starts those nodes through the agents.',
           zh: '安装系统服务后，主机开机时以及进程意外退出后，systemd 会自动启动控制节点和代理节点；Deck 也会通过 systemctl 启停它们。数据节点和计算节点没有系统服务，由 leader 通过代理节点启动。',
         })}
       </p>

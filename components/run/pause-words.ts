@@ -11,7 +11,7 @@ const byHost = {
   cancel: { en: 'Cancel before the next host', zh: '在下一台主机前取消' },
   cancelling: { en: 'Cancelling before the next host', zh: '将在下一台主机前取消' },
   finishes: {
-    en: 'Deck first finishes its work on the current host.',
+    en: 'Deck will finish its work on the current host before stopping the run.',
     zh: 'Deck 会先完成当前主机上的操作。',
   },
   safer: {

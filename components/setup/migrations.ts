@@ -27,7 +27,7 @@ function ofControllers({ spec, claims }: SetupView): Migration {
     return {
       title: { en: 'Enable high availability', zh: '启用高可用' },
       about: {
-        en: `Several controllers share the cluster’s metadata, so the cluster keeps working if one controller fails. One of them will run on ${except[0]}, the host of the current controller.`,
+        en: `Several controllers will share the cluster’s metadata, so the cluster will keep working if one controller fails. One of these controllers will run on ${except[0]}, the host of the current controller.`,
         zh: `多个控制节点共同维护元数据，单个控制节点故障时集群仍可用。其中一个控制节点仍位于 ${except[0]}。`,
       },
       counts: [2, 4],
@@ -38,7 +38,7 @@ function ofControllers({ spec, claims }: SetupView): Migration {
     return {
       title: { en: `Spread over ${count} servers`, zh: `扩展到 ${count} 台服务器` },
       about: {
-        en: 'Each controller gets its own server, so the cluster survives the loss of one server. Nodes move with their data and keep their paths.',
+        en: 'Each controller gets its own server, so the cluster survives the loss of one server. Nodes that move take their data with them and use the same directory paths on the new server.',
         zh: '每个控制节点独占一台服务器，伪高可用集群升级为高可用集群。节点连同数据一起迁移，路径不变。',
       },
       counts: [crowded],
@@ -71,7 +71,7 @@ export function migrationsOf(view: SetupView): Migration[] {
       ...oneForOne,
       title: { en: 'Retire a server', zh: '替换待下线的服务器' },
       about: {
-        en: 'All nodes on the old server move to a new server with their data. The nodes keep their names and directory paths.',
+        en: 'Deck moves all nodes and their data from the old server to a new server. The nodes keep their names and directory paths.',
         zh: '该服务器上的全部节点连同数据迁移到新主机，名称和路径不变。',
       },
       nodeChange: ([to], from) => retired(spec, from, to),
@@ -80,7 +80,7 @@ export function migrationsOf(view: SetupView): Migration[] {
       ...oneForOne,
       title: { en: 'Replace a lost server', zh: '替换已失效的服务器' },
       about: {
-        en: 'Deck recreates the lost server’s nodes on a new host and gives them new names. Their replicas are restored from the other data nodes. Settings that refer to the old node names are not copied.',
+        en: 'Deck recreates the lost server’s nodes on a new server, with new aliases. Their replicas are restored from the other data nodes. Settings that refer to the old aliases are not copied.',
         zh: 'Deck 在新主机上以新别名重建故障服务器的节点，并从其他数据节点补齐副本。针对原别名的单独配置不会沿用。',
       },
       nodeChange: ([to], from) => rebuilt(spec, from, to),

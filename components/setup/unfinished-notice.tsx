@@ -59,7 +59,7 @@ export function UnfinishedNotice({ clusterId, half, mayEdit, onAgain }: Props) {
             zh: `撤回节点变更（${zh}）的过程中断，变更可能部分生效。${next.zh}`,
           })
         : t({
-            en: `A node change was interrupted: ${en}. The change may be partly applied. ${next.en}`,
+            en: `A change to the cluster’s nodes was interrupted: ${en}. The change may be partly applied. ${next.en}`,
             zh: `节点变更中断：${zh}。变更可能部分生效。${next.zh}`,
           })}
     </Notice>

@@ -46,7 +46,10 @@ export function EnrolForm({ offer, replaces, enrol, done }: Props) {
       </svg>
       <div>
         <p className="text-[13px] text-muted">
-          {t({ en: 'Or type this key into the app:', zh: '也可以在应用中输入以下密钥：' })}
+          {t({
+            en: 'Or type this setup key into your authenticator app:',
+            zh: '也可以在应用中输入以下密钥：',
+          })}
         </p>
         <p className="flex items-center gap-1 font-mono text-[13px]">
           <span data-testid="authenticator-key">{key.replace(/.{4}(?!$)/g, '$& ')}</span>
@@ -65,7 +68,10 @@ export function EnrolForm({ offer, replaces, enrol, done }: Props) {
       />
       {replaces ? (
         <TextField
-          label={t({ en: 'Code from your old app, or a recovery code', zh: '原应用的验证码或恢复码' })}
+          label={t({
+            en: 'Code from your old authenticator app, or a recovery code',
+            zh: '原应用的验证码或恢复码',
+          })}
           required
           mono
           autoComplete="off"

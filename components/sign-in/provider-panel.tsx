@@ -21,7 +21,7 @@ interface Props {
 
 const purposes = {
   ldap: {
-    en: 'Users type their directory password into Deck’s sign-in page. Their groups decide their roles.',
+    en: 'Users type their LDAP password into Deck’s sign-in page. Their LDAP groups determine their roles in Deck.',
     zh: '用户在 Deck 登录页输入域账户密码，角色由其所属的用户组决定。',
   },
   oidc: {

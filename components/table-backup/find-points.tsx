@@ -31,7 +31,7 @@ function Result({ added, known, unreadable, more }: FoundPoints) {
       {more ? (
         <p>
           {t({
-            en: 'The directory holds more restore points than one search can add. Search again to add the rest.',
+            en: 'Deck adds a limited number of restore points per search, and this directory has more. Search again to add the rest.',
             zh: '还有更多恢复点，请再次查找。',
           })}
         </p>

@@ -59,7 +59,7 @@ export function ProtectionPanel({
   const t = useT();
   const stale = !current && checkedAt && (
     <span className="text-[13px] text-muted">
-      {t({ en: 'Deck last read the list of databases from the cluster: ', zh: '上次从集群读取列表：' })}
+      {t({ en: 'Time when Deck last read the cluster’s list of databases: ', zh: '上次从集群读取列表：' })}
       <Time at={checkedAt} />
     </span>
   );

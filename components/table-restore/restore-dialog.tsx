@@ -108,7 +108,7 @@ function Fields({
       </div>
       <CheckboxField small checked={draft.keepReplaced} onChange={(keepReplaced) => set({ keepReplaced })}>
         {t({
-          en: 'Save the data that the restore overwrites in a separate table',
+          en: 'Use a separate table to keep the data that the restore overwrites',
           zh: '将被替换的数据另存为一张表',
         })}
       </CheckboxField>
@@ -119,7 +119,7 @@ function Fields({
           onChange={(includeSettings) => set({ includeSettings })}
         >
           {t({
-            en: 'Add missing users, permissions and function views (stored functions)',
+            en: 'Also restore users, permissions and function views (stored functions) that the cluster does not have',
             zh: '添加缺少的用户、权限和函数视图',
           })}
         </CheckboxField>

@@ -23,7 +23,7 @@ const words: Record<Until | 'image', { doNow: Text; about: Text; next: WizardSlu
   image: {
     doNow: { en: 'Pull or load the image now', zh: '立即准备镜像' },
     about: {
-      en: 'Pulls or loads the image on each host. If you skip this, Deck does it when you deploy.',
+      en: 'This step pulls or loads the container image on each host. If you skip this step, Deck performs it when you deploy.',
       zh: '在每台主机上拉取或加载镜像。此步可跳过，部署时会自动完成。',
     },
     next: 'licence',
@@ -31,7 +31,7 @@ const words: Record<Until | 'image', { doNow: Text; about: Text; next: WizardSlu
   download: {
     doNow: { en: 'Distribute and unpack now', zh: '立即分发并解压' },
     about: {
-      en: 'Sends the package to each host and unpacks it. If you skip this, Deck does it when you deploy.',
+      en: 'Deck sends the package to each host and unpacks it. If you skip this step, Deck sends and unpacks the package when you deploy.',
       zh: '将安装包分发到每台主机并解压。此步可跳过，部署时会自动完成。',
     },
     next: 'licence',
@@ -47,7 +47,7 @@ const words: Record<Until | 'image', { doNow: Text; about: Text; next: WizardSlu
   configuration: {
     doNow: { en: 'Write the files now', zh: '立即写入配置文件' },
     about: {
-      en: 'Writes the four config files on every host. If you skip this, Deck does it when you deploy.',
+      en: 'This step writes the four DolphinDB config files on every host. If you skip this step, Deck writes the files when you deploy.',
       zh: '在每台主机写入四个配置文件。此步可跳过，部署时会自动完成。',
     },
     next: 'start',

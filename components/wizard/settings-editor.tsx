@@ -105,7 +105,7 @@ const leads = {
     zh: '所有代理节点通用；mode、localSite、controllerSite 与 sites 由拓扑生成。',
   },
   'cluster.cfg': {
-    en: 'These settings apply to data and compute nodes. To limit a setting to some nodes, give it a qualifier: a node name pattern in which “%” matches any characters and “?” matches one. In a value, <ALIAS> stands for the node’s name.',
+    en: 'These settings apply to data and compute nodes. To limit a setting to some nodes, give it a qualifier (a node name or name pattern). In a pattern, “%” matches any number of characters and “?” matches one character. In a value, <ALIAS> stands for the node’s name.',
     zh: '适用于数据节点和计算节点。限定词可指定单个节点，或用 %（任意字符）和 ?（单个字符）匹配多个节点；值中的 <ALIAS> 会替换为节点别名。',
   },
 };

@@ -30,7 +30,7 @@ export function UnsavedNotice({ clusterId }: { clusterId: string }) {
   return (
     <Notice kind="warning" title={t({ en: 'You have unsaved changes.', zh: '有尚未保存的修改。' })}>
       {t({
-        en: 'Deck sets up the hosts from the saved draft. First save or discard your changes in:',
+        en: 'Deck uses only saved settings to set up the hosts. First save or discard your changes in:',
         zh: '在主机上执行的操作以已保存的草稿为准，请先保存或放弃以下步骤中的修改：',
       })}{' '}
       <StepLinks clusterId={clusterId} slugs={unsaved} />

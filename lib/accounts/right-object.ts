@@ -11,7 +11,7 @@ export function objectOf({ how, right, object }: Pick<RightChange, 'how' | 'righ
   if (everything) return right === 'DB_OWNER' || right === 'DB_MANAGE' ? '' : '*';
   if (scope === 'prefix' && how === 'deny')
     throw new AppError('ACCOUNT-RIGHT', {
-      en: `You can deny ${right} only for all databases at once.`,
+      en: `You can deny ${right} for all databases, but not for only some of them.`,
       zh: `${right} 只能对全部数据库禁止。`,
       remedy: {
         en: 'To deny the permission on all databases, enter *. If you only want to undo an earlier grant on a database prefix, revoke that grant instead.',

@@ -166,7 +166,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'status-stale': {
     name: { en: 'Status stale', zh: '状态过期' },
     explanation: {
-      en: 'Deck has been unable to reach any of the cluster’s nodes or hosts for the time set in this rule.',
+      en: 'All of the cluster’s nodes and hosts have been unreachable from Deck for as long as this alert rule specifies.',
       zh: 'Deck 在该时长内既无法访问集群的任何节点，也无法访问任何主机。',
     },
     remedy: {
@@ -204,7 +204,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'backup-missing': {
     name: { en: 'Scheduled backup missing', zh: '定时备份缺失' },
     explanation: {
-      en: 'A scheduled backup failed, could not start or is overdue. In this rule, you set how long the cluster may go without a successful backup, as a multiple of the time between scheduled backups. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
+      en: 'A scheduled backup failed, could not start or is overdue. This rule sets how many backup intervals may pass without a successful scheduled backup. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
       zh: '最近一次定时备份失败、到期的备份无法开始，或连续多个备份周期没有成功的定时备份（周期数由本规则设定）。定时备份成功或关闭定时备份后，告警解除。',
     },
     remedy: {

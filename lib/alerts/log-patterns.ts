@@ -78,7 +78,7 @@ export async function savePattern(input: PatternInput, actor: Actor): Promise<vo
   await db().$transaction(async (tx) => {
     if (!id && (await tx.logPattern.count()) >= MOST)
       throw new AppError('ALERT-PATTERNS', {
-        en: `You can have at most ${MOST} patterns.`,
+        en: `You can have at most ${MOST} log patterns.`,
         zh: `已达上限 ${MOST} 条。`,
       });
     const row = id

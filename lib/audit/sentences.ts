@@ -61,7 +61,7 @@ const sentences = {
   'cluster.pin-certificate': { en: 'Trust the certificate of {node}', zh: '信任 {node} 的证书' },
   'cluster.change-password': { en: 'Change the password of {account}', zh: '修改 {account} 的密码' },
   'cluster.confirm-account': {
-    en: 'Approve the addresses that may receive the password of {account}',
+    en: 'Approve the node addresses to which Deck may send the password of {account}',
     zh: '确认 {account} 的密码可发送到的地址',
   },
   'cluster.create-draft': { en: 'Create draft {name}', zh: '创建草稿 {name}' },
@@ -90,7 +90,7 @@ const sentences = {
   'credential.create': { en: 'Add credential {name}', zh: '添加凭据 {name}' },
   'credential.delete': { en: 'Delete credential {name}', zh: '删除凭据 {name}' },
   'credential.tie': {
-    en: 'Change the addresses that credential {name} may be used for',
+    en: 'Change the allowed host addresses for credential {name}',
     zh: '修改凭据 {name} 允许的地址',
   },
   'credential.update': { en: 'Change credential {name}', zh: '修改凭据 {name}' },

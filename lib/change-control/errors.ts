@@ -59,7 +59,7 @@ export const planChanged = (): AppError =>
 
 export const notOpen = (): AppError =>
   new AppError('CHANGE-NOT-OPEN', {
-    en: 'This request has already been decided, or it has expired.',
+    en: 'This change request has expired or has already been approved, rejected or withdrawn.',
     zh: '该申请已处理或已过期。',
     remedy: { en: 'Reload the page.', zh: '请刷新页面。' },
   });

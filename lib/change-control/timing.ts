@@ -18,7 +18,10 @@ export function startTimeOf(startAt: string | undefined): Date | undefined {
   const ahead = at.getTime() - Date.now();
   if (ahead <= 0) throw badStartTime({ en: 'The start time has already passed.', zh: '开始时间已过。' });
   if (ahead > MAX_AHEAD_MS)
-    throw badStartTime({ en: 'The start time must be within 30 days.', zh: '开始时间必须在 30 天以内。' });
+    throw badStartTime({
+      en: 'The start time must be within the next 30 days.',
+      zh: '开始时间必须在 30 天以内。',
+    });
   return at;
 }
 

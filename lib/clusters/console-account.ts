@@ -25,7 +25,7 @@ export function unconfirmed(
 }
 
 const whereConfirmed: Text = {
-  en: 'Enter the DolphinDB password again in the “Account that Deck uses” panel. Or ask an administrator to confirm there that the new node addresses belong to this cluster. The panel is on the Accounts tab, or in step 4 of the wizard if the cluster is not deployed yet.',
+  en: 'Open the “Account that Deck uses” panel on the Accounts tab. If the cluster is not deployed yet, the panel is in step 4 of the wizard. In that panel, enter the DolphinDB password again, or ask an administrator to confirm that the new node addresses belong to this cluster.',
   zh: '请在“Deck 使用的账户”中重新输入密码，或由管理员在该处确认这些地址。该面板位于“账户”页；集群尚未部署时位于向导第 4 步。',
 };
 

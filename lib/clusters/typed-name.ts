@@ -3,7 +3,7 @@ import type { Text } from '@/lib/text';
 
 /** What to do where consent is missing that no page has asked for. */
 export const reviewAgain = {
-  en: 'If the dialog has no field or checkbox for your confirmation, the operation has changed since you opened the dialog. In that case, close the dialog and open it again.',
+  en: 'Confirm the operation in the dialog. If the dialog shows no confirmation field or checkbox, it is out of date. Close it and open it again.',
   zh: '若对话框中没有用于确认的输入框，说明打开对话框后操作内容已有变化。请关闭对话框后重新打开。',
 };
 

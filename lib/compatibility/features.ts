@@ -151,7 +151,10 @@ const table = {
     functions: [...tables, 'getTabletsMeta', 'schema', 'getClusterChunksStatus'],
   },
   editor: {
-    title: { en: 'Variables and completion in the query editor', zh: '查询编辑器的变量列表与自动补全' },
+    title: {
+      en: 'Listing variables and autocompleting code in the query editor',
+      zh: '查询编辑器的变量列表与自动补全',
+    },
     functions: ['objs', 'defs'],
   },
   work: {

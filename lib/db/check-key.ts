@@ -24,7 +24,7 @@ export async function refuseOtherKey(): Promise<void> {
   const mayDiffer = env().DECK_NEW_KEY === '1' || !(await holdsSecrets());
   if (!keyExists() && !mayDiffer)
     throw new AppError('SECRET-KEY-MISSING', {
-      en: 'Deck’s own database contains encrypted secrets, but the key file is missing. Restore the file as “key” in the data directory, or at the path in DECK_KEY_FILE.',
+      en: 'Deck’s own database contains encrypted secrets, but the encryption key file is missing. Restore the file to Deck’s data directory under the name “key”, or to the path set in DECK_KEY_FILE.',
       zh: '数据库中有加密保存的机密信息，但密钥文件不存在。请恢复密钥文件（数据目录下的 key，或 DECK_KEY_FILE 指定的文件）。',
     });
   const value = derivedKey('mark');

@@ -115,7 +115,7 @@ export const configSignatures: Signature[] = [
       zh: 'cluster.cfg 中某行只针对一个节点，却使用了占位符 <ALIAS>。该占位符只能用于针对多个节点的配置行。',
     },
     {
-      en: 'Find the line in cluster.cfg that uses <ALIAS> for a single node, and replace <ALIAS> with that node’s name. If the line should apply to several nodes, keep <ALIAS> and start the line with a pattern, such as node%, instead of one node’s name.',
+      en: 'In cluster.cfg, find the line that starts with one node’s name and contains <ALIAS>. Replace <ALIAS> with that name. Or, to apply the line to several nodes, keep <ALIAS> and replace the name with a pattern such as node%.',
       zh: '请将 cluster.cfg 该行中的 <ALIAS> 替换为节点别名。若该行要用于多个节点，请保留 <ALIAS>，并将行首的节点别名改为通配形式，例如 node%。',
     },
   ),

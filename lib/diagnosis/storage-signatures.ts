@@ -64,7 +64,7 @@ export const storageSignatures: Signature[] = [
       zh: '定时作业或函数视图依赖未加载的插件或模块：$1。',
     },
     {
-      en: 'Add the missing plugin or module to preloadModules. If an update of the plugin or module renamed the function, reinstall the previous version so that the node can start. Then delete the scheduled job or stored function that uses the old name.',
+      en: 'Add the missing plugin or module to preloadModules. If an update of the plugin or module renamed the function, reinstall the previous version, start the node, and delete the scheduled job or stored function that uses the old name.',
       zh: '请将缺少的插件或模块加入 preloadModules。若是插件或模块更新后函数改了名，请先装回旧版本使节点能够启动，再删除使用旧函数名的定时作业或函数视图。',
     },
   ),

@@ -2,7 +2,7 @@
 import type { Text } from '@/lib/text';
 
 export const fromConfig: Text = {
-  en: 'If this DolphinDB function is unavailable, Deck reads the setting with getConfig instead.',
+  en: 'If this DolphinDB function is unavailable, Deck gets the same information from getConfig instead.',
   zh: '改用 getConfig 读取该值。',
 };
 export const byRestart: Text = {

@@ -18,7 +18,7 @@ async function freeHosts(hostIds: string[]) {
   if (!used) return hosts;
   const names = used.clusters.map(({ cluster }) => cluster.name).join(', ');
   throw new AppError('HOST-IN-USE', {
-    en: `You cannot change the SSH user for host ${used.name}. Deck needs the current user to manage these clusters on the host: ${names}.`,
+    en: `You cannot change the SSH user for host ${used.name}. Deck needs the existing SSH user to manage these clusters on the host: ${names}.`,
     zh: `无法更改 ${used.name} 的 SSH 用户：Deck 正以该用户管理其上的集群 ${names}。`,
     remedy: {
       en: 'Deck uses only one SSH user on each host. Run all clusters on this host as the same user.',

@@ -33,7 +33,7 @@ function encodeChecked(original: Buffer | undefined, text: string, where: string
     en: `Deck did not save ${where}, because your change would leave Deck unable to detect the file’s character encoding.`,
     zh: `未写入 ${where}：修改后将无法识别该文件的编码。`,
     remedy: {
-      en: 'Convert the file to UTF-8 on the host. Alternatively, include a long comment in Chinese in the file, because Deck detects the current encoding from the file’s Chinese text.',
+      en: 'Convert the file to UTF-8 on the host. If you want to keep the current encoding instead, add a long comment in Chinese to the file. Deck needs enough Chinese text to detect that encoding.',
       zh: '请先在主机上将文件转换为 UTF-8。如需保持现有编码，请在文件中保留一行较长的中文注释，供 Deck 识别编码。',
     },
   });

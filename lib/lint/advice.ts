@@ -106,7 +106,7 @@ function memory(
           zh: `授权许可允许每个节点使用 ${limit} GB 内存，建议值为此上限的 85%`,
         }
       : {
-          en: `${host} has ${gb} GB of memory. Controllers and the agent take ${taken} GB. The suggested memory limit is 85% of the remaining memory, divided by ${counted(count, 'node')}`,
+          en: `${host} has ${gb} GB of memory. Controllers and the agent take ${taken} GB. The suggested memory limit shares 85% of the remaining memory equally across ${counted(count, 'node')}`,
           zh: `${host} 的内存 ${gb} GB，扣除控制节点和代理节点 ${taken} GB，由 ${count} 个节点均分后取 85%`,
         };
   const suggestions: Suggestion[] = [
@@ -122,7 +122,7 @@ function memory(
       name,
       value: String(half),
       reason: {
-        en: `The suggested value is at most half of maxMemSize (${value} GB)`,
+        en: `The suggested value is at most half of the ${value} GB suggested for maxMemSize`,
         zh: `不超过 maxMemSize=${value} 的一半`,
       },
     });

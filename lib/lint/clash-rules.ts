@@ -40,7 +40,7 @@ function* sameNameInFiles({ controllers, agents, tree, rows }: Model): Iterable<
     if (!row || row.role === own.role) continue;
     yield finding.error('V-TOP-01', {
       ...locationIn(locationOf(own, 'localSite')),
-      en: `localSite uses the alias ${show(own.site.alias)}, but cluster.nodes gives that alias to a node with a different role (${row.role})`,
+      en: `localSite uses the alias ${show(own.site.alias)}, but in cluster.nodes that alias belongs to a node whose role is ${row.role}`,
       zh: `别名 ${show(own.site.alias)} 在 cluster.nodes 中属于 ${row.role}`,
       alias: own.site.alias,
     });

@@ -71,7 +71,10 @@ function inSetting(text: string): Omit<Irregular, 'line'> | undefined {
   const what =
     lookalikeIn(free ? key : key + value) ??
     (quoted
-      ? { en: 'quotes, which become part of the value', zh: '引号，引号会成为取值的一部分' }
+      ? {
+          en: 'quotation marks around the value, which DolphinDB reads as part of the value',
+          zh: '引号，引号会成为取值的一部分',
+        }
       : undefined);
   return what && { what, severity: 'warning' };
 }

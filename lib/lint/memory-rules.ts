@@ -132,7 +132,7 @@ function* memoryOf(model: Model, host: string, nodes: readonly Process[], ram: n
           zh: `将该主机上数据节点和计算节点的 maxMemSize 设为不超过 ${fitting} GB`,
         }
       : {
-          en: 'Put fewer nodes on this host, or lower maxMemSize for the controllers on this host',
+          en: 'Put fewer nodes on this host, or lower maxMemSize for its controllers',
           zh: '减少该主机上的节点，或调低其控制节点的 maxMemSize',
         };
   yield finding[severity]('V-RES-02', {

@@ -114,7 +114,7 @@ const CHECKS: Check[] = [
       (numberOf(value) ?? 0) <= 0 ||
       (numberOf(value) ?? 0) >= 100,
     en: (value) =>
-      `datanodeRestartInterval is ${value}. Before DolphinDB 2.00.9.4, you must add 100 to the restart delay in seconds. For example, enter 130 for a delay of 30 s`,
+      `datanodeRestartInterval is ${value}. In DolphinDB versions older than 2.00.9.4, this parameter must be the restart delay in seconds plus 100. For example, enter 130 for a delay of 30 s`,
     zh: (value) => `datanodeRestartInterval 当前为 ${value}。在 2.00.9.4 之前的版本中，须设为 100 加等待秒数`,
   },
 ];

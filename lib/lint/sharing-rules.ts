@@ -56,11 +56,11 @@ function* shared(model: Model, name: string): Iterable<Finding> {
           const who = some([before.node.alias, node.alias]);
           yield finding.error('V-PTH-04', {
             ...locationIn(given),
-            en: `Nodes ${who.en} on ${node.host} share ${show(path)} as their ${name}. Each node on a host needs its own directory`,
+            en: `Nodes ${who.en} on ${node.host} both use the directory ${show(path)} in their ${name} parameter. Each node on a host needs its own directory`,
             zh: `${name}：${node.host} 上的 ${who.zh} 共用 ${show(path)}，同一主机上的节点必须使用不同目录`,
             ...aboutNode(node),
             remedy: {
-              en: 'Give each node its own path. If one setting applies to several nodes, put <ALIAS> in the path. DolphinDB replaces <ALIAS> with each node’s name. If a node already has data, stop it and move its files first',
+              en: 'Give each node its own path. If one setting applies to several nodes, put <ALIAS> in the path. DolphinDB replaces <ALIAS> with each node’s name. Before you change the path of a node that has data, stop the node and move its files to the new path',
               zh: '请为各节点指定不同路径。适用于多个节点的配置行可使用 <ALIAS>，DolphinDB 会将其替换为节点别名。若节点已有数据，请先停止节点并迁移文件',
             },
           });
@@ -85,7 +85,7 @@ function* fixedPaths(
     if (!second || first.given.value !== second.given.value) continue;
     yield finding.info('V-PTH-03', {
       ...locationIn(first.given),
-      en: `Several nodes use the same path for ${name}. This is safe only while they are on different hosts`,
+      en: `Several nodes use the same path for ${name}. This is safe only while those nodes are on different hosts`,
       zh: `${name} 未使用 <ALIAS>（节点别名占位符），多个节点的路径相同：仅当这些节点位于不同主机时才安全`,
     });
   }

@@ -108,7 +108,7 @@ function* highAvailability(model: Model, node: Process): Iterable<Finding> {
   else if (directory && connections)
     yield finding.warning('V-STR-07', {
       ...locationIn(connections),
-      en: 'Stream tables are persisted but maxPubConnections is 0, so nodes cannot publish stream data',
+      en: 'A persistence directory is set for stream tables, but nodes cannot publish stream data because maxPubConnections is 0',
       zh: '已设置流表持久化目录，但 maxPubConnections 为 0，无法发布数据',
     });
 }

@@ -48,7 +48,7 @@ export function searchSlow(address: string, seconds: number): AppError {
 /** Returns LOG-NO-FILE: the server itself does not know of a log file. */
 export function noServerLog(alias: string): AppError {
   return new AppError('LOG-NO-FILE', {
-    en: `The server reports no log file for ${alias}.`,
+    en: `DolphinDB reports that node ${alias} has no log file.`,
     zh: `服务器没有 ${alias} 的日志文件信息。`,
   });
 }

@@ -116,7 +116,7 @@ export class HostLogReader implements LogReader {
 
 function noGrep(address: string): AppError {
   return new AppError('LOG-NO-GREP', {
-    en: `The grep on ${address} cannot report byte offsets, which log search needs.`,
+    en: `Log search needs a grep command that can report byte offsets. The grep command on ${address} cannot.`,
     zh: `${address} 上的工具无法按字节偏移检索文件。`,
     remedy: { en: 'Install GNU grep on that host.', zh: '请在该主机上安装 GNU grep。' },
   });

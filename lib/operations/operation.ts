@@ -95,7 +95,7 @@ function watchedOnly({ installations }: ResolvedCluster, stages: PlanStage[]): F
   const hosts = installations.filter((at) => at.watchedOnly && touched.includes(at.hostId));
   return [...new Set(hosts.map(({ address }) => address))].map((host) =>
     finding.error('HOST-WATCHED', {
-      en: `This operation needs SSH access to ${host}. Deck cannot sign in to that host and only monitors it.`,
+      en: `This operation needs SSH access to ${host}, but Deck cannot sign in to that host. Deck can only monitor it.`,
       zh: `此操作需要登录 ${host}，而 Deck 无法登录该主机，仅能监视。`,
       host,
       remedy: {

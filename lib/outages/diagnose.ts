@@ -87,7 +87,7 @@ function byShutdown(log: string[], at: number): Found | undefined {
     died: false,
     at,
     why: {
-      en: `The node was shut down cleanly${how.en}. A person, a script or a service stopped it. Deck did not.`,
+      en: `The node was shut down cleanly${how.en}. It was stopped by a person, a script or a service, not by Deck.`,
       zh: `已正常关闭${how.zh}，但并非由 Deck 执行：可能是其他管理员、脚本或系统服务。`,
     },
   };

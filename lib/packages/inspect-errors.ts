@@ -19,7 +19,7 @@ const refusals = {
   'NOT-ZIP': { text: { en: 'The file is not a zip archive.', zh: '该文件不是 zip 压缩包。' }, remedy: again },
   HTML: {
     text: {
-      en: 'The file is a web page. The download returned a page instead of the package.',
+      en: 'The downloaded file is a web page, not a DolphinDB package.',
       zh: '该文件是网页：下载时得到的是页面而不是安装包。',
     },
     remedy: again,

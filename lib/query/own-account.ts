@@ -61,7 +61,7 @@ function remember(clusterId: string, { user, password }: DdbCredentials, request
 
 const loginRequired = () =>
   new AppError('QUERY-LOGIN', {
-    en: 'This cluster requires your own DolphinDB account for queries.',
+    en: 'To run queries on this cluster, you must log in with your own DolphinDB account.',
     zh: '该集群要求使用您自己的 DolphinDB 账户查询。',
     remedy: { en: 'Open or reload the Query tab, and log in there.', zh: '请打开或刷新“查询”页并登录。' },
   });

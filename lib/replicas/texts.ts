@@ -12,7 +12,7 @@ export const problemTexts: Record<ProblemKind, { name: Text; explanation: Text }
   behind: {
     name: { en: 'All replicas are stale', zh: '所有副本版本落后' },
     explanation: {
-      en: 'The leader controller recorded a write that is missing from every usable replica. DolphinDB cannot repair this by itself. If you have a recent backup, restore the affected partitions from it.',
+      en: 'The leader controller recorded a write to these partitions, but none of their usable replicas contains that write. DolphinDB cannot repair this by itself. If you have a recent backup, restore the partitions from it.',
       zh: 'leader 记录的某次写入在所有可用副本上都不存在，DolphinDB 无法自行修复。如有较新的备份，请优先从备份恢复这些分区。',
     },
   },
@@ -92,7 +92,7 @@ export const repairTexts: Record<RepairKind, { name: Text; effect: Text }> = {
   'lower-version': {
     name: { en: 'Discard the latest writes', zh: '放弃最后的写入' },
     effect: {
-      en: 'The leader controller lowers the version number that it records for the chunk to match the newest replica. Any writes that this replica does not contain are lost.',
+      en: 'The leader controller lowers the chunk’s recorded version number to the version of the newest replica. Any writes made after that version are lost.',
       zh: 'leader 将回退到最新副本的版本，该版本之后的写入将丢失。',
     },
   },

@@ -35,7 +35,7 @@ export async function keepSpecInStep(
     ? []
     : [
         {
-          en: 'Deck’s forms cannot show some lines of the config files. Those lines have still been saved, exactly as written',
+          en: 'Deck’s forms cannot show some lines of the config files. Deck saved those lines exactly as written',
           zh: '配置文件中的部分行无法在 Deck 的表单中显示，但已原样保存',
         },
       ];

@@ -22,7 +22,7 @@ export function majorityRefusal(away: NodeArgs[], left: number, total: number): 
     en: `Stopping ${namesOf(away)} leaves only ${left} of ${total} controllers. The cluster needs ${needed} controllers to elect a leader.`,
     zh: `停止 ${namesOf(away)} 后，${total} 个控制节点仅剩 ${left} 个；集群至少需要 ${needed} 个才能选出 leader。`,
     remedy: {
-      en: 'Use a rolling restart, start the controllers that are down, or stop the whole cluster.',
+      en: 'Do one of the following: use a rolling restart, start the controllers that are down, or stop the whole cluster.',
       zh: '请改用滚动重启逐个重启，或先启动已停止的控制节点，或停止整个集群。',
     },
   });

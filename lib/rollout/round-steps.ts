@@ -23,7 +23,7 @@ const dataNodes = (nodes: NodeArgs[]) => nodes.filter(({ role }) => role === 'da
 
 function leadsHere(view: LeaderView, leader: string, old: NodeArgs[]): AppError {
   return new AppError('ROLLING-LEADER', {
-    en: `Deck must upgrade ${namesOf(old)} before it upgrades this host. This host now runs the leader controller, ${leader}, and the leader’s host is always upgraded last.`,
+    en: `Deck cannot upgrade this host yet, because its controller, ${leader}, has become the leader. The leader’s host is always upgraded last, and Deck has not yet upgraded ${namesOf(old)}.`,
     zh: `该主机上的 ${leader} 现为 leader，而 ${namesOf(old)} 仍为旧版本。leader 所在主机应最后升级。`,
     seen: view.controllers
       .map(({ alias, reachable }) => `${alias ?? ''}: ${reachable ? 'up' : 'down'}`)

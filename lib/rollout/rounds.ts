@@ -76,12 +76,15 @@ export function roundStages(
 }
 
 const groups: { role: NodeArgs['role']; title: Text }[] = [
-  { role: 'computenode', title: { en: 'Compute nodes, one by one', zh: '逐个重启计算节点' } },
-  { role: 'datanode', title: { en: 'Data nodes, one by one', zh: '逐个重启数据节点' } },
-  { role: 'agent', title: { en: 'Agents, one by one', zh: '逐个重启代理节点' } },
+  { role: 'computenode', title: { en: 'Restart the compute nodes one at a time', zh: '逐个重启计算节点' } },
+  { role: 'datanode', title: { en: 'Restart the data nodes one at a time', zh: '逐个重启数据节点' } },
+  { role: 'agent', title: { en: 'Restart the agents one at a time', zh: '逐个重启代理节点' } },
   {
     role: 'controller',
-    title: { en: 'Controllers, one by one, the leader last', zh: '逐个重启控制节点，leader 最后' },
+    title: {
+      en: 'Restart the controllers one at a time, ending with the leader',
+      zh: '逐个重启控制节点，leader 最后',
+    },
   },
 ];
 

@@ -49,7 +49,7 @@ export function seal(secret: string, context: string): string {
 /** Returns SECRET-UNREADABLE, for what the present key does not open. */
 export function unreadable(cause?: unknown): AppError {
   return new AppError('SECRET-UNREADABLE', {
-    en: 'A stored secret cannot be decrypted with the current key file.',
+    en: 'Deck cannot decrypt a stored secret with its current encryption key file.',
     zh: '无法用当前密钥文件解密已保存的机密信息。',
     cause,
     remedy: {

@@ -115,7 +115,7 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
     zh: `该修订中 ${aliases.join('、')} 的地址、类型或所属组与现在不同，同一次变更无法先移除再添加同名节点。`,
     seen: rows.join('\n'),
     remedy: {
-      en: 'On the “Nodes Setup” page, remove the nodes whose address, role or group has changed since the revision that you chose. Then revert to that revision.',
+      en: 'Revert in two steps. First, on the “Nodes Setup” page, remove each node whose address, role or group is different in the revision that you chose. Then revert to that revision, which adds those nodes back.',
       zh: '请先在“节点管理”中移除地址、类型或所属组有变化的节点，再恢复该修订。',
     },
   });
@@ -135,10 +135,10 @@ function foreignError(): AppError {
 function hostError(gone: string[], add: NewNode[]): AppError {
   const nodes = add.filter(({ host }) => gone.includes(host)).map(({ alias }) => alias);
   return new AppError('SETUP-BACK-HOST', {
-    en: `The configuration revision that you chose puts nodes ${nodes.join(', ')} on hosts that are no longer on the Hosts page: ${gone.join(', ')}.`,
+    en: `In the configuration revision that you chose, nodes ${nodes.join(', ')} run on hosts that are no longer on the Hosts page. Missing hosts: ${gone.join(', ')}.`,
     zh: `该修订中 ${nodes.join('、')} 所在的主机 ${gone.join('、')} 已不在主机列表中。`,
     remedy: {
-      en: 'On the Hosts page, add each missing host and run the checks on it. Then revert to the configuration revision that you chose.',
+      en: 'On the Hosts page, add these hosts again and check each one. Then try again to revert to the configuration revision that you chose.',
       zh: '请先在“主机”中添加并检查该主机，再恢复该修订。',
     },
   });

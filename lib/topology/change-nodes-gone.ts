@@ -27,7 +27,7 @@ export function goneFindings(
         ...about,
         rule: 'SETUP-HOST-UNSEEN',
         message: {
-          en: `${host} is not responding, but its nodes may still be running. There is no leader controller to report the state of ${names.en}, so Deck cannot confirm that the host is permanently lost`,
+          en: `Deck cannot confirm that ${host} is permanently lost. The host is not responding, but ${names.en} may still be running on it. Deck cannot check this, because the cluster has no leader controller`,
           zh: `${host} 对 Deck 无响应，且没有 leader 可确认 ${names.zh} 是否仍在运行，无法认定主机已失效`,
         },
       };

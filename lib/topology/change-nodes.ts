@@ -105,14 +105,14 @@ export function changeWay(spec: ClusterSpec, nodeChange: NodeChange): { way: Cha
   const compute = of(removed, 'computenode');
   if (compute.length > 0) {
     reasons.push({
-      en: `Deck stops ${namesOf(compute)} first. Removing a compute node takes effect immediately.`,
+      en: `Deck stops ${namesOf(compute)} before removal. Compute nodes are removed immediately, while the cluster keeps running.`,
       zh: `${namesOf(compute)}：先停止，再在线移除，立即生效。`,
     });
   }
   const later = of(removed, 'datanode', 'agent');
   if (later.length === 0) return { way: 'online', reasons };
   reasons.push({
-    en: `Deck removes ${namesOf(later)} from cluster.nodes now. Each controller keeps listing removed nodes until it restarts.`,
+    en: `Deck removes ${namesOf(later)} from cluster.nodes now. A controller still lists removed nodes until that controller is restarted.`,
     zh: `${namesOf(later)}：立即从 cluster.nodes 中删除；控制节点重启之前仍会列出该节点。`,
   });
   return { way: 'restart', reasons };
@@ -127,7 +127,7 @@ function otherControllers({ add, remove, ha }: NodeChange): Text {
         zh: `${names} 组成 Raft 组，取代 ${left}。新控制节点初始没有元数据，将从数据节点恢复。`,
       }
     : {
-        en: `The cluster will use its original controller, ${names}, again. That controller still has its files and metadata. Deck removes the other controllers: ${left}.`,
+        en: `The cluster will go back to its original controller, ${names}. That controller still has its files and metadata. Deck removes the other controllers: ${left}.`,
         zh: `恢复由 ${names} 单独管理集群，其配置文件和元数据保持原样；${left} 退出。`,
       };
 }

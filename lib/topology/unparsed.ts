@@ -57,7 +57,7 @@ export function rowReason({ site, localSite, mode }: NodeRow): Text | undefined 
   if (reason || Role.safeParse(mode).success) return reason;
   return (
     causeIn(mode) ?? {
-      en: 'expected a comma and then controller, agent, datanode or computenode',
+      en: 'expected a comma followed by one of these node types: controller, agent, datanode or computenode',
       zh: '逗号之后应为 controller、agent、datanode 或 computenode',
     }
   );

@@ -27,7 +27,7 @@ export default async function AuditPage({ searchParams }: { searchParams: Promis
       <PageHeader
         title={t({ en: 'Audit', zh: '审计' })}
         lead={t({
-          en: 'Every change, run and sign-in, with its user, time and outcome. Deck records each change at the moment it is made. You cannot edit these records.',
+          en: 'This page lists every change, run and sign-in, with its user, time and outcome. Deck records each change at the moment it is made. You cannot edit these records.',
           zh: '记录每次变更、任务和登录的用户、时间与结果。记录与变更同时写入，不可修改。',
         })}
       />

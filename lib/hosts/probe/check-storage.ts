@@ -30,7 +30,7 @@ function notSeen(installDir: string): Finding {
     en: `${installDir} has not been checked yet.`,
     zh: `尚未检查 ${installDir}。`,
     why: {
-      en: 'Deck does not know whether the directory is empty or how much disk space is free.',
+      en: 'Deck does not know how much disk space is free, or whether the directory is empty.',
       zh: 'Deck 不清楚该目录是否已有内容，也不清楚可用空间。',
     },
     remedy: { en: 'Check the host again.', zh: '请重新检查主机。' },

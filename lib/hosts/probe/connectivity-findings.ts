@@ -87,7 +87,7 @@ function causeOf(to: string, firewalls: string[], ownedByOther: boolean): Text {
     };
   if (ownedByOther)
     return {
-      en: 'the process on that port listens only on another IP address',
+      en: 'the process that uses the port listens only on a different IP address of the host',
       zh: '占用该端口的程序只监听了其他地址',
     };
   return { en: 'a firewall between the hosts blocks it', zh: '被中间网络的防火墙拦截' };

@@ -67,7 +67,7 @@ function checked<T>(schema: z.ZodType<T>, value: unknown): T {
   const result = schema.safeParse(value);
   if (result.success) return result.data;
   throw new AppError('HOST-FIX-ARGS', {
-    en: 'Deck cannot apply this automatic fix, because one of its parameters is not valid.',
+    en: 'Deck cannot apply this automatic fix, because a port, directory or user name that the fix needs is not valid.',
     zh: '有一个参数无效，Deck 无法执行此自动修复。',
     seen: quote(String(value)),
   });

@@ -199,7 +199,7 @@ describe('between hosts', () => {
         {
           rule: 'V-NET-09',
           host: sandboxHost(1),
-          message: { en: expect.stringContaining('another IP address') },
+          message: { en: expect.stringContaining('a different IP address') },
         },
       ]);
     } finally {

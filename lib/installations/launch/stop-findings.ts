@@ -105,7 +105,7 @@ function restarterBlockers(node: NodeArgs, { table, pid, loop, unit, supervision
   if (!parent) return [];
   return [
     finding.error('LAUNCH-WATCHDOG', {
-      en: `${parent.name} (process ${parent.pid}) on ${node.address} restarts ${node.alias} whenever it exits.`,
+      en: `Whenever node ${node.alias} exits, ${parent.name} (process ${parent.pid}) on ${node.address} restarts it.`,
       zh: `${node.address} 上的 ${parent.name}（进程 ${parent.pid}）会在 ${node.alias} 退出后将其重新拉起。`,
       ...about(node),
       remedy: {

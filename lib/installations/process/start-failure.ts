@@ -75,7 +75,7 @@ const failures: Record<Failure, { code: string; text: Text }> = {
   },
   'not-started': {
     code: 'START-NO-PROCESS',
-    text: { en: 'its process never appeared on the host', zh: '主机上没有出现该节点的进程' },
+    text: { en: 'the node’s process never appeared on the host', zh: '主机上没有出现该节点的进程' },
   },
 };
 

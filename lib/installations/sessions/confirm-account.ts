@@ -78,7 +78,7 @@ export async function confirmJoining(
   if (actor.role === 'administrator') return store(tx, cluster, { consoleAddresses }, actor);
   if (password) return store(tx, cluster, typedPassword(clusterId, password, consoleAddresses), actor);
   throw notConfirmed(cluster, addresses, {
-    en: 'When you apply this change, enter the password of Deck’s DolphinDB account on this cluster. Or ask a Deck administrator to apply the change. Administrators do not need the password.',
+    en: 'When you apply this change, enter the password of the DolphinDB account that Deck uses to sign in to this cluster. Alternatively, ask a Deck administrator to apply the change. Deck administrators do not need the password.',
     zh: '请在执行变更时输入 Deck 连接该集群所用的 DolphinDB 账户的密码；或由 Deck 管理员执行变更，管理员无需输入密码。',
   });
 }

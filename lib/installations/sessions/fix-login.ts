@@ -128,7 +128,7 @@ export async function enterHostPassword(
   const field = kind === 'sudo' ? 'sudoPassword' : 'password';
   if (kind === 'dolphindb' || old[field] === undefined)
     throw new AppError('CREDENTIAL-KIND', {
-      en: 'Deck cannot update this password. The credential that Deck uses to sign in to the host does not include a password of this type (SSH or sudo).',
+      en: 'Deck cannot update the SSH or sudo password, because the host’s credential does not contain that password.',
       zh: '该主机的凭据中没有此类密码。',
       remedy: { en: 'Replace the credential in Settings.', zh: '请在“设置”中替换该凭据。' },
     });

@@ -76,11 +76,11 @@ function otherVersion({ facts: { backup, version } }: It): Finding[] {
 function losses({ cluster: { name }, facts: { backup } }: It): Finding[] {
   const at = backup.createdAt.slice(0, 16).replace('T', ' ');
   const loses = finding.warning('RESTORE-LOSES', {
-    en: `The cluster loses all changes since ${at} UTC: rows, tables, accounts, permissions and jobs.`,
+    en: `All changes made to rows, tables, accounts, permissions and jobs since ${at} UTC will be lost.`,
     zh: `集群将丢失 ${at} UTC 之后的全部变更：数据、表、账户、权限和作业。`,
     accept: 'word',
     why: {
-      en: 'This backup contains metadata, not table rows. Rows written after the backup remain on disk. The restored metadata has no record of those rows, so queries cannot find them.',
+      en: 'This backup contains metadata, not table rows. When you restore it, rows written after the backup remain on disk. The restored metadata has no record of those rows, so queries cannot find them.',
       zh: '该备份只含元数据，不含表数据。备份之后写入的数据仍留在磁盘上，但恢复后的元数据中没有这些数据的记录，因此无法查询到。',
     },
     remedy: typeName(name),

@@ -3,6 +3,7 @@ import { quote, shell } from '@/lib/commands/quote';
 import { hostAction } from '@/lib/installations/remote';
 import { runLong } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
+import { counted } from '@/lib/text';
 import { TakeBackupArgs } from './args';
 import { type Beginning, hashBeginnings, parseBeginnings } from './commands';
 import { copyFailed, filesChange } from './errors';

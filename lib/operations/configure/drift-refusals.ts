@@ -86,7 +86,7 @@ export function adoptRefusal(spec: ClusterSpec, stored: Documents, after: Docume
     });
   const hosts = [...new Set(elsewhere.map(({ host }) => host))];
   return new AppError('CONFIG-DRIFT-HOST', {
-    en: `The cluster’s node list includes nodes on ${hosts.join(', ')}, but Deck does not manage those hosts as part of this cluster. Deck cannot accept the list, because it could not monitor or remove those nodes.`,
+    en: `The cluster’s node list includes nodes on ${hosts.join(', ')}, but Deck does not manage those hosts as part of this cluster. Deck could not monitor or remove those nodes, so it cannot replace its saved node list with the cluster’s list.`,
     zh: `集群的节点列表包含尚未在 Deck 中加入该集群的主机：${hosts.join('、')}。Deck 无法监控或移除这些主机上的节点，因此不能采纳该列表。`,
     seen: elsewhere.map(({ raw }) => raw).join('\n'),
     remedy: removeOrAdd,

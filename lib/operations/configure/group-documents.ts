@@ -123,7 +123,7 @@ async function putBack(
 /** The worst case: the group holds what its leader refuses; the step's next try puts the old content back. */
 function stands(key: GroupKey, cause: unknown): AppError {
   return new AppError('CONFIG-REFUSED-STANDS', {
-    en: `The leader controller rejected the change to ${key}, but may already have saved it. The connection was lost before Deck could restore the file’s previous content.`,
+    en: `The leader controller reported an error for the change to ${key}, but the file may still contain the change. The connection was lost before Deck could restore the file’s previous content.`,
     zh: `leader 拒绝了 ${key}，且在恢复原内容之前连接中断。`,
     ...(isDdbError(cause) ? { seen: cause.detail.seen ?? cause.text.en } : {}),
     remedy: {

@@ -69,7 +69,7 @@ async function saveCopies(ctx: ActionContext, args: ControllersArgs): Promise<Co
       const where = `${copy.host}:${copy.path}`;
       ctx.log(
         {
-          en: `Deck could not back up the config file ${where} to preserve its comments. DolphinDB removes the comments when it saves the file. ${text.en}`,
+          en: `The comments in the config file ${where} may be lost. DolphinDB removes comments when it saves a config file, and Deck could not connect to the host to back up this file first. ${text.en}`,
           zh: `${where}：无法保留注释。${text.zh}`,
         },
         'err',

@@ -97,7 +97,7 @@ async function restore(node: OnlineNode, set: Setter, previous: Setting): Promis
       await set(typedValue(parameter(name), value));
       if (matches(name, await readBack(node, previous), value))
         return {
-          en: `Deck restored ${name}=${value}, the previous value. To change this parameter, save the new value in the configuration and restart the node.`,
+          en: `Deck set ${name} back to its previous value, ${value}. To change this parameter, save the value you want in the configuration, then restart the node.`,
           zh: `已恢复为 ${name}=${value}。如需修改，请保存配置后重启该节点。`,
         };
     }

@@ -67,7 +67,10 @@ export function writeStages(writing: Writing): PlanStage[] {
   const write = { en: 'Write the files on the hosts', zh: '写入各主机上的文件' };
   const reload = { en: 'Reload cluster.cfg on the controller', zh: '让控制节点重新读取 cluster.cfg' };
   const reloads = !ha && changes.some(({ key }) => key === 'cluster.cfg');
-  const verify = { en: 'Check that nothing has changed since the review', zh: '确认审阅之后没有变化' };
+  const verify = {
+    en: 'Check that the configuration has not changed since this plan was reviewed',
+    zh: '确认审阅之后没有变化',
+  };
   const readBack = { en: 'Read back and compare', zh: '读回并比对' };
   const record = { en: `Record revision ${revision.number}`, zh: `记录修订 ${revision.number}` };
   const recorded: RecordRevisionArgs = {

@@ -34,7 +34,7 @@ function unknown(keys: string, cause: unknown): AppError {
     en: `Deck lost the connection to the leader controller while saving ${keys} and has not reached any leader since then. The change may or may not have been saved.`,
     zh: `保存 ${keys} 时与 leader 的连接中断，此后没有 leader 可供确认：是否已保存尚不清楚。`,
     remedy: {
-      en: 'Start a majority of the controllers, then resume the run. Deck checks what was already saved and saves only what is missing.',
+      en: 'Start a majority of the controllers, then resume the run. Deck checks which of your changes were already saved and saves only the rest.',
       zh: '请恢复多数控制节点后继续执行：Deck 会先核对，只保存缺失的部分。',
     },
     cause,
@@ -65,7 +65,7 @@ async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): 
     if (standing === 'target') ctx.log(savedBy(document.key, by));
     else {
       ctx.log({
-        en: `${by} reports that ${document.key} was not saved, so Deck is trying to save it again`,
+        en: `The leader controller ${by} reports that ${document.key} was not saved, so Deck is trying to save the file again`,
         zh: `${document.key}：${by} 确认未保存，将重新保存`,
       });
     }

@@ -63,7 +63,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
     ...about(
       'leftOut',
       finding.warning('SETUP-FILES-LEFT', {
-        en: `Deck will not copy the listed paths to ${host}. Each one is unreadable, is larger than ${limit}, or is a directory that contains node data, another DolphinDB installation or too many files`,
+        en: `Deck will not copy the listed paths to ${host}. Deck skips a path if it is unreadable or larger than ${limit}. Deck also skips a directory that contains node data, another DolphinDB installation or too many files`,
         zh: `以下内容不会复制到 ${host}：其中含有节点数据或另一套安装、超过 ${limit}、文件过多或无法读取`,
         accept: 'read',
         remedy: {

@@ -35,7 +35,7 @@ const CAUSES: { pattern: RegExp; code: string; text: Text; remedy: Text }[] = [
   {
     pattern: /manifest unknown|not found|access denied|no matching manifest|unauthorized/i,
     code: 'IMAGE-NONE',
-    text: { en: 'the registry did not provide the image', zh: '镜像仓库未提供该镜像' },
+    text: { en: 'the container registry did not provide the image', zh: '镜像仓库未提供该镜像' },
     remedy: elsewhere,
   },
 ];

@@ -102,7 +102,7 @@ function lastStages({ context, licence, terms, ways }: LicencePlanInput): PlanSt
 /** Returns the stages that replace a licence: validate on one node per installation, replace the files, update online, restart where needed, verify, record. The restart is checked before the first write. */
 export function licenceStages(input: LicencePlanInput): PlanStage[] {
   const { context, restart } = input;
-  const files = { en: 'Replace the licence files and keep the old ones', zh: '替换文件并保留旧文件' };
+  const files = { en: 'Back up the old licence files and install the new ones', zh: '替换文件并保留旧文件' };
   return [
     ...inspectStage(input),
     ...restart.filter(({ key }) => key === 'check'),

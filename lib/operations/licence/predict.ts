@@ -119,7 +119,7 @@ function warningsOf(candidate: LicenceTerms, nodes: PredictedNode[], now: Date):
   if (earlier)
     found.push(
       finding.warning('LICENCE-SHORTER', {
-        en: `The current licence expires on ${earlier.expiration}, later than the new one.`,
+        en: `The new licence expires earlier than the current licence, which is valid until ${earlier.expiration}.`,
         zh: `当前运行的授权许可到期更晚（${earlier.expiration}）。`,
       }),
     );

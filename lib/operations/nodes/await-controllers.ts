@@ -75,11 +75,11 @@ export async function behindWith(
     ctx.log(
       failure
         ? {
-            en: `Deck could not read the node list of controller ${alias} (${failure}), so it will show that this controller needs a restart`,
+            en: `Deck could not read the node list of controller ${alias} (${failure}). The list may be out of date, so Deck will mark this controller as needing a restart`,
             zh: `无法读取 ${alias} 的节点列表（${failure}），已标记为需要重启`,
           }
         : {
-            en: `controller ${alias} does not have ${missing.join(', ')} in its node list yet, so Deck will show that this controller needs a restart`,
+            en: `controller ${alias} has not added ${missing.join(', ')} to its node list yet. Deck will mark this controller as needing a restart`,
             zh: `${alias} 尚未列出 ${missing.join('、')}，已标记为需要重启`,
           },
       'err',

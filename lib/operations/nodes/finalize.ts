@@ -70,7 +70,7 @@ export const deleteMoved: Action<CarryNodeArgs> = {
     // The directory may now belong to another cluster, whose old copies have the same names.
     if (!remote || found?.kind !== 'marked' || found.marker.cluster.id !== ctx.clusterId)
       return ctx.log({
-        en: `${location}: not deleted, because the DolphinDB installation there is unreachable or no longer belongs to this cluster`,
+        en: `Deck did not delete the old data on ${location}. The DolphinDB installation that holds this data is unreachable or no longer belongs to this cluster`,
         zh: `${location}：未删除，该安装无法访问或已不属于本集群`,
       });
     const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `old copy of ${move.alias}` };
@@ -149,7 +149,7 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
       moves.flatMap(({ alias, reached, proven }) => (reached && !(proven && isIn(alias)) ? [alias] : [])),
     );
     const harm = finding.warning('MOVE-FINALIZE', {
-      en: 'The moved nodes left copies of their data on their old hosts. These copies will be deleted permanently. Binaries, licence, configuration, logs and backups stay on the old hosts.',
+      en: 'Deck will permanently delete the copies of data that the moved nodes left on their old hosts. The binaries, licence, configuration, logs and backups on those hosts are kept.',
       zh: '以下旧数据将被永久删除。程序、授权许可、配置、日志和备份仍保留在原主机上。',
       accept: 'word',
       seen: locations.join('\n'),

@@ -145,7 +145,7 @@ function goingBack({ written }: NonNullable<HaFacts['back']>): Finding[] {
   const names = written.map(({ database }) => database).join(', ');
   return [
     finding.error('SETUP-HA-WRITTEN', {
-      en: 'Data has been written to these databases since high availability was enabled. That data will be lost or unreadable if you switch back to a single controller, because the switch restores the original controller’s old metadata',
+      en: 'Data has been written to these databases since high availability was enabled. Going back to a single controller restores that controller’s old metadata, so the new data will be lost or unreadable',
       zh: '以下数据库在启用高可用后有写入。恢复为单控制节点时，元数据会回到启用高可用之前的状态，此后写入的数据将丢失或无法读取',
       accept: 'read',
       seen: names,

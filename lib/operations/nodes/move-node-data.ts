@@ -68,7 +68,7 @@ async function carry(ctx: ActionContext, { source, target }: Ends, handed: Hande
     await leave(source, handed, 'moved');
     const aside = asideOf(handed, 'moved');
     ctx.log({
-      en: `copied ${path} (${bytes} bytes) from ${source.conn.address}, then renamed the directory on that host to ${aside}`,
+      en: `copied ${path} (${bytes} bytes) from ${source.conn.address}, then renamed the original directory to ${aside}`,
       zh: `${path}：从 ${source.conn.address} 复制 ${bytes} 字节，原目录现为 ${aside}`,
     });
   } else if (here.here) return ctx.log({ en: `${path}: already on this host`, zh: `${path}：已在本机` });

@@ -119,12 +119,12 @@ function titleOf(it: It): Text {
     .join('，');
   if (undoes !== undefined)
     return {
-      en: `Revert an unfinished change to the nodes of cluster ${name}: ${en}`,
+      en: `Undo an unfinished node change in cluster ${name}: ${en}`,
       zh: `撤回 ${name} 未完成的节点变更：${zh}`,
     };
   if (revertOf !== undefined)
     return {
-      en: `Revert the nodes of ${name} to revision ${revertOf}: ${en}`,
+      en: `Revert the nodes of cluster ${name} to configuration revision ${revertOf}: ${en}`,
       zh: `恢复 ${name} 修订 ${revertOf} 的节点：${zh}`,
     };
   return { en: `Change the nodes of ${name}: ${en}`, zh: `变更 ${name} 的节点：${zh}` };

@@ -33,7 +33,7 @@ function stuck(seen: string[]): AppError {
     zh: '部分副本无法放置到其他数据节点。',
     seen: seen.join('\n'),
     remedy: {
-      en: 'No data was lost. Stop all applications that write to the cluster. Check that the remaining data nodes are running, have free disk space and hold no bad replicas. Then resume.',
+      en: 'No data was lost. Stop all applications that write to the cluster. Check that the remaining data nodes are running, have free disk space and hold no faulty replicas. Then resume the run.',
       zh: '数据未丢失。请停止写入，确认保留的数据节点均在运行、磁盘空间充足且没有异常副本，然后继续执行。',
     },
   });

@@ -23,7 +23,7 @@ function accountsGone(address: string, file: string): AppError {
     zh: `${address} 上找不到原控制节点导出的账户文件。`,
     seen: file,
     remedy: {
-      en: 'Open the Nodes Setup page and revert the unfinished controller change. Then start the controller change again from the beginning.',
+      en: 'Open the Nodes Setup page and revert the unfinished change to the controllers. Then make that change again from the beginning.',
       zh: '请在“节点管理”中撤回变更后重新执行。',
     },
   });

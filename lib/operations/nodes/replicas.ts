@@ -84,7 +84,7 @@ export async function replicaFindings(
     if (lone.count > 0)
       return [
         finding.error('SETUP-LAST-REPLICA', {
-          en: `You are removing ${mute.join(', ')}, where the last good replica of ${counted(lone.count, 'chunk')} is stored. Deck can move this data only while both the node that holds it and a data node that stays in the cluster are running`,
+          en: `The only good replica of ${counted(lone.count, 'chunk')} is on ${mute.join(', ')}, which you are removing. To move a replica, Deck needs two running data nodes: the one that holds the replica, and one that you are not removing`,
           zh: `${lone.count} 个 chunk 的最后一个完好副本位于 ${mute.join('、')}，须在该节点和另一个数据节点均运行时才能迁出`,
           seen: lone.examples.join(', '),
         }),

@@ -87,7 +87,7 @@ export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
           await auditStep(tx, ctx, 'offsite-copy.delete', { point, target: target.name });
       });
       ctx.log({
-        en: `Copies kept: ${kept.length}. Copies deleted: ${removed.length}. Space freed: ${formatBytes(freedBytes)}.`,
+        en: `Off-site copies kept: ${kept.length}. Off-site copies deleted: ${removed.length}. Space freed: ${formatBytes(freedBytes)}.`,
         zh: `保留 ${kept.length} 个副本，删除 ${removed.length} 个，释放 ${formatBytes(freedBytes)}。`,
       });
       if (unreadable) {

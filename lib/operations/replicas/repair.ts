@@ -135,7 +135,7 @@ function validate(it: Repair): Finding[] {
   if (targets.length === 0)
     return [
       finding.error('REPAIR-UNSUITABLE', {
-        en: 'Deck cannot apply this repair to the selected chunks. The chunks may have changed since the last check, or may have no good replica. It is also possible that no data node can store another replica',
+        en: 'Deck cannot apply this repair to the selected chunks. Either their state has changed since the last check, they have no good replica, or no data node can store another replica',
         zh: '此修复不适用于这些 chunk：其问题已发生变化，或没有可保留的副本、可用的目标节点',
         remedy: {
           en: 'Choose “Check now” on the Replicas page, and check the free disk space of the data nodes.',

@@ -47,7 +47,7 @@ function stepsOf({ cluster, input, facts }: Case<Input, ServicesHost[]>, operati
 }
 
 const nothing: Text = {
-  en: 'These hosts have no DolphinDB installation that Deck can run as a service.',
+  en: 'Deck found no controller or agent on these hosts that it can run as a systemd service.',
   zh: '这些主机上没有可作为系统服务运行的安装。',
 };
 
@@ -64,8 +64,14 @@ export const services = (operation: UnitOperation): Operation<Input, ServicesHos
   validate(it) {
     if (stepsOf(it, operation).length > 0) return [];
     const failed = it.facts.find(({ error }) => error)?.error;
-    const seen = failed && `${failed.code}: ${failed.text.en}`;
-    return [finding.error('SERVICES-NOTHING', { ...nothing, ...(seen && { seen }) })];
+    if (!failed) return [finding.error('SERVICES-NOTHING', nothing)];
+    return [
+      finding.error('SERVICES-NOTHING', {
+        en: `Deck could not inspect the hosts, so it cannot install services. ${failed.text.en}`,
+        zh: `Deck 无法检查主机，因此不能安装系统服务。${failed.text.zh}`,
+        seen: `${failed.code}: ${failed.text.en}`,
+      }),
+    ];
   },
   plan: (it) => [stage('services', verbs[operation], stepsOf(it, operation))],
 });

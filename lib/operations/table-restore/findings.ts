@@ -112,7 +112,7 @@ function replacementFinding({ input, facts }: RestoreCase): Finding | undefined 
   const fate = input.discardReplaced
     ? { en: 'Rows written since the backup will be lost permanently.', zh: '备份之后写入的数据将永久丢失。' }
     : {
-        en: 'Deck saves the replaced data as a separate table. You can find that table’s name in the log of the restore run.',
+        en: 'Before the restore replaces your current data, Deck saves that data as a separate table. You can find that table’s name in the log of the restore run.',
         zh: '现有数据将保留为单独的表，表名见任务日志。',
       };
   return finding.warning('RESTORE-REPLACES', {
@@ -145,7 +145,7 @@ function settingsFinding({ input, facts }: RestoreCase): Finding | undefined {
 }
 
 const damaged = finding.warning('RESTORE-FROM-DAMAGED', {
-  en: 'Some files of this restore point are damaged. If the restore needs a damaged file, it stops before changing any table.',
+  en: 'Some files of this restore point are damaged. If Deck needs one of the damaged files, it stops the restore before changing any table.',
   zh: '该恢复点有部分文件已损坏。若所选数据用到这些文件，恢复会在改动任何表之前停止。',
   accept: 'read',
 });

@@ -54,7 +54,7 @@ function wrongUser(host: SeenHost, members: Member[]): TakeOverFinding[] {
   if (others.length > 0)
     return [
       finding.error('TAKE-USER', {
-        en: 'Nodes on one host run as different users of the operating system. Deck supports only one user on each host.',
+        en: 'The nodes on this host run under different Linux accounts. Deck requires all nodes on a host to run under the same account.',
         zh: '同一主机上的节点以不同用户运行，而 Deck 在每台主机上只使用一个用户。',
         ...subjectOf(members),
         seen: `${host.name}: ${members.map(({ site, started }) => `${site.alias} (${started.user})`).join(', ')}`,
@@ -100,7 +100,7 @@ function wrongAddress(host: HostAt, nodes: Addressed[]): TakeOverFinding[] {
         zh: `节点的地址为 ${address}，仅其所在主机可以访问。`,
         ...about,
         remedy: {
-          en: `Enter ${address} in the host’s “Address for nodes” field. Deck will then connect through SSH and reach that address from the host itself.`,
+          en: `Enter ${address} in the host’s “Address for nodes” field. Deck will then reach the nodes through its SSH connection to that host.`,
           zh: `请将该主机的节点地址设为 ${address}，Deck 将经 SSH 访问这些节点。`,
         },
       })

@@ -86,7 +86,7 @@ function renamedExecutables({ name, renamed = [] }: SeenHost): TakeOverFinding[]
       host: name,
       seen: `${name}: PID ${pid}, ${executable} (${mode})`,
       remedy: {
-        en: 'Rename the executable itself to dolphindb, because a symbolic link with that name does not work. Then restart the nodes with the renamed executable and scan again.',
+        en: 'Rename the executable file to dolphindb. Creating a symbolic link named dolphindb is not enough. After renaming the file, use it to restart the nodes, then scan again.',
         zh: '请将该文件本身命名为 dolphindb（仅建立链接无效），用它重启节点后重新扫描。',
       },
     }),

@@ -58,7 +58,7 @@ function damagedMarkers({ installations }: FoundCluster): Finding[] {
   if (damaged.length === 0) return [];
   return [
     finding.warning('TAKE-RECORD', {
-      en: 'The file .deck.json is damaged. This file records which Deck installation manages the cluster, so another installation may still be managing it. Taking over the cluster replaces the file.',
+      en: 'The file .deck.json, which records the Deck server that manages this cluster, is damaged. Deck cannot tell whether another Deck server still manages the cluster. Taking over the cluster replaces the file.',
       zh: '此处的 Deck 记录文件已损坏，无法确定是否有其他 Deck 在管理该集群。接管将覆盖该文件。',
       seen: damaged.map(({ host, at }) => `${host.name}: ${markerOf(at)}`).join('\n'),
       accept: 'read',
@@ -72,7 +72,7 @@ function heldServices({ installations }: FoundCluster): Finding[] {
     const path = holdPath(ownDirectory(at));
     if (host.files[path] === undefined) return [];
     const message = {
-      en: `Another Deck installation started an upgrade or restore on ${host.name} and did not finish it. The host’s systemd services are still blocked from starting nodes.`,
+      en: `Another Deck installation started an upgrade or restore on ${host.name} and did not finish it. That unfinished operation still prevents the host’s systemd services from starting nodes.`,
       zh: `另一个 Deck 在 ${host.name} 上发起的升级或恢复没有完成，该主机的 systemd 服务仍被禁止启动节点。`,
     };
     const remedy = {

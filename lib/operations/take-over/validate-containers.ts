@@ -116,7 +116,7 @@ function remade(apart: NamedInstallation[]): Finding[] {
       accept: 'read',
       seen: locations.join('\n'),
       why: {
-        en: 'Recreating the containers also fixes the Docker Compose problems listed below, whose codes start with V-CMP.',
+        en: 'Recreating the containers also fixes the Docker Compose problems listed below. Those problems have codes that start with V-CMP.',
         zh: '下方以 V-CMP 标识的问题会随原容器一并消除。',
       },
       remedy: {

@@ -71,7 +71,7 @@ function validate({ cluster: { name }, facts: { view, hosts } }: It): Finding[] 
     ),
     ...held.map(({ host, dir }) =>
       finding.warning('UPGRADE-HELD', {
-        en: 'This host is unreachable, so Deck cannot remove a file that it created there for the upgrade. The file stops systemd from starting DolphinDB. If the host comes back online, run this command on it to remove the file:',
+        en: 'For the upgrade, Deck created a file on this host that stops systemd from starting DolphinDB. Deck cannot remove the file because the host is unreachable. If the host comes back online, run this command there to remove the file:',
         zh: '该主机没有响应，Deck 无法删除升级期间阻止 systemd 启动 DolphinDB 的文件。若其恢复，请在其上执行以下命令删除该文件：',
         host,
         seen: releasing(dir),

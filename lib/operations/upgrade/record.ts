@@ -29,7 +29,7 @@ export async function changeUpgrade(
   const { count } = await tx.upgrade.updateMany({ where: { id, state, runId, rollbackRunId }, data });
   if (count === 1) return;
   throw new AppError('UPGRADE-CHANGED', {
-    en: 'Another user has just changed the state of this upgrade. Your request changed nothing.',
+    en: 'Another user has just acted on this upgrade, so Deck did not carry out your request.',
     zh: '其他人已对该升级执行了操作。未做任何改动。',
     remedy: { en: 'Reload the page.', zh: '请刷新页面后再操作。' },
   });

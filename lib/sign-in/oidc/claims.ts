@@ -9,7 +9,7 @@ export type Keys = ReturnType<typeof createLocalJWKSet>;
 
 const badResponse = (seen: string) =>
   new AppError('OIDC-RESPONSE', {
-    en: 'Deck could not verify the provider’s response.',
+    en: 'Deck could not verify the sign-in response from the identity provider.',
     zh: 'Deck 无法验证身份提供方的响应。',
     seen,
     remedy: {

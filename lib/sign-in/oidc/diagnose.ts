@@ -56,7 +56,7 @@ function testOffers(provider: Provider, { findings }: TestReport): void {
   if (!scopesOf(provider).includes('offline_access') || grants?.includes('refresh_token') === false)
     findings.push(
       finding.warning('OIDC-REFRESH', {
-        en: 'The sign-in provider might not issue a long-lived refresh token, which Deck needs to recheck a user’s account. A user who is removed from the provider could then keep using Deck until their session ends.',
+        en: 'Deck needs a long-lived refresh token to recheck a user’s account, and the sign-in provider might not issue one. Without that token, a user who is removed from the provider can keep using Deck until their session ends.',
         zh: '身份提供方可能不会签发长期有效的刷新令牌。没有刷新令牌时，已在身份提供方被移除的用户在会话结束前仍可访问 Deck。',
         remedy: {
           en: 'In the identity provider’s settings for Deck’s client, allow the offline_access scope and the refresh token grant.',

@@ -27,7 +27,7 @@ async function requireOpenImage(ctx: HostContext, project: string): Promise<void
     en: `The Compose project in ${project} on ${ctx.conn.address} does not use the IMAGE variable in its .env file to select the container image.`,
     zh: `${ctx.conn.address} 上 ${project} 的项目未使用 .env 中的镜像。`,
     remedy: {
-      en: 'In the Compose project’s .env file, set IMAGE to the current image. In each service of the Compose file, use “image: $IMAGE”.',
+      en: 'In the Compose project’s .env file, set IMAGE to the container image that the nodes use now. In each service of the Compose file, use “image: $IMAGE”.',
       zh: '请在 .env 中以 IMAGE=… 写明当前镜像，并在各服务中使用 image: $IMAGE。',
     },
   });

@@ -57,7 +57,7 @@ async function probe(ctx: ActionContext, node: NodeArgs, args: ProbeDataArgs): P
     }
     const read = await readOld(ctx, session, args);
     ctx.log({
-      en: `${node.alias}: ${ROWS} rows written and read, ${counted(read, 'existing table')} read`,
+      en: `${node.alias}: Deck wrote ${ROWS} test rows and read them back. It also read from ${counted(read, 'existing table')}`,
       zh: `${node.alias}：写入并读回 ${ROWS} 行，读取原有表 ${read} 张`,
     });
   });

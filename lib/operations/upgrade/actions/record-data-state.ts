@@ -73,7 +73,7 @@ const meanings: Record<RecordUpgradeArgs['state'], Text> = {
     zh: '升级已完成，不能再回退',
   },
   'rolling-back': {
-    en: 'the rollback of the upgrade is about to start changing files on the hosts',
+    en: 'the rollback is about to start changing files on the hosts',
     zh: '回退从此处开始更改主机',
   },
   'rolled-back': {

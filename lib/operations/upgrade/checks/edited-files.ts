@@ -77,7 +77,7 @@ function uncompared(all: EditedFiles[]): Finding[] {
         zh: `各主机将下载 ${from} 版本，以识别并保留对 dolphindb.dos、模块和交易日历的修改。若下载失败，这些文件将被新版本替换`,
       }
     : {
-        en: `Deck does not have the package of version ${from}, so it cannot identify edits to dolphindb.dos and the bundled modules. The upgrade replaces these files with those of the new version`,
+        en: `Deck does not have the package of version ${from}, so it cannot tell whether you have edited dolphindb.dos or the bundled modules. The upgrade overwrites these files with those of the new version`,
         zh: `Deck 没有 ${from} 版本的安装包，无法识别对 dolphindb.dos 和自带模块的修改，这些文件将被新版本替换`,
       };
   const details = {
@@ -86,7 +86,7 @@ function uncompared(all: EditedFiles[]): Finding[] {
       zh: `自定义模块和交易日历中的日期会保留。现有文件将保存到各安装目录的 ${saved} 中。`,
     },
     remedy: {
-      en: `To be sure that the upgrade keeps your edits to DolphinDB’s files, first upload the package of version ${from}. Deck can then compare your files with the originals.`,
+      en: `If you have edited files that came with DolphinDB, first upload the DolphinDB ${from} package to Deck. Deck can then compare your files with the originals and make sure that the upgrade keeps your edits.`,
       zh: `如需确保保留修改，请先上传 ${from} 版本的安装包。`,
     },
   };

@@ -77,7 +77,7 @@ const HAZARDS: Hazard[] = [
       !shellIsOff(from) && shellIsOff(to) && !set?.names.includes('enableShellFunction'),
     severity: 'info',
     message: {
-      en: 'The new version disables shell() by default, even for administrators',
+      en: 'The new version disables DolphinDB’s shell() function by default, even for administrators',
       zh: '新版本默认禁用 shell 函数，管理员也不能调用',
     },
     remedy: {

@@ -22,7 +22,7 @@ function ownership({ clusterId }: UpgradeFacts, { host, dir, recorded }: Install
   if (recorded?.clusterId === clusterId) return [];
   return [
     finding.error('UPGRADE-NOT-OURS', {
-      en: `Deck’s records do not show the installation directory ${dir} on ${host} as belonging to this cluster`,
+      en: `Deck has no record that the installation directory ${dir} on ${host} belongs to this cluster`,
       zh: `Deck 没有 ${host} 上的 ${dir} 属于本集群的记录`,
       host,
     }),
@@ -49,7 +49,7 @@ function program({ from }: UpgradeFacts, at: InstallationFacts): Finding[] {
       host,
       seen: `SHA-256 ${binarySha256}`,
       why: {
-        en: 'Someone replaced the DolphinDB executable without using Deck. If you upgrade and then roll back, Deck restores that replacement, not the executable that Deck originally installed.',
+        en: 'Someone replaced the DolphinDB executable without using Deck. If you upgrade and then roll back, you get the executable that is on the host now, not the one that Deck originally installed.',
         zh: '有人在 Deck 之外替换了 DolphinDB 可执行文件。若回退本次升级，恢复的是主机上现有的文件，而不是 Deck 当初安装的文件。',
       },
     }),

@@ -69,7 +69,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
       zh: '滚动升级期间两个版本的节点会同时工作，仅兼容性等级 4 和 5 允许这样做',
       seen,
       why: {
-        en: 'If the release notes give a compatibility level below 4, upgraded nodes may write data that the other nodes cannot read. This can damage the cluster’s metadata.',
+        en: 'Check the compatibility level in DolphinDB’s release notes. If it is below 4, upgraded nodes may write data that nodes on the old version cannot read. This can damage the cluster’s metadata.',
         zh: '若版本说明中的兼容性等级低于 4，已升级节点写入的数据可能无法被其他节点读取，进而损坏集群元数据。',
       },
     }),

@@ -17,7 +17,7 @@ export function runtimeChecks({ contained, image, method }: Runtime): Finding[] 
     return [
       contained
         ? finding.error('UPGRADE-RUNTIME', {
-            en: 'The cluster runs in containers and needs an image, not a package',
+            en: 'The cluster runs in containers, so the upgrade needs a container image, not an installation package',
             zh: '该集群在容器中运行，需要镜像而不是安装包',
           })
         : finding.error('UPGRADE-RUNTIME', {

@@ -19,7 +19,7 @@ const untouched: Text = {
   zh: '该主机的程序尚未替换。排除原因后继续执行，或回退。',
 };
 const perhapsTouched: Text = {
-  en: 'The binaries on this host may be partly replaced. Resume to clean up and run the script again, or roll back.',
+  en: 'The binaries on this host may have been only partly replaced. Resume the upgrade to clean up and run upgrade.sh again, or roll back.',
   zh: '该主机的程序可能已部分替换。请继续执行（Deck 会清理后重新运行脚本），或回退。',
 };
 
