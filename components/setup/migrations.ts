@@ -80,7 +80,7 @@ export function migrationsOf(view: SetupView): Migration[] {
       ...oneForOne,
       title: { en: 'Replace a lost server', zh: '替换已失效的服务器' },
       about: {
-        en: 'Deck recreates the lost server’s nodes on a new server, with new aliases. Their replicas are restored from the other data nodes. Settings that refer to the old aliases are not copied.',
+        en: 'Deck recreates the lost server’s nodes on a new server and gives them new names. It then copies the missing data from replicas on the other data nodes. Settings that refer to the old node names are not carried over.',
         zh: 'Deck 在新主机上以新别名重建故障服务器的节点，并从其他数据节点补齐副本。针对原别名的单独配置不会沿用。',
       },
       nodeChange: ([to], from) => rebuilt(spec, from, to),

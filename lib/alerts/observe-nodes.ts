@@ -84,8 +84,8 @@ export function* observeMemory(scene: Scene, { threshold }: Rule): Iterable<Obse
     if (state !== 'bad' && isIgnored(scene, node.alias)) continue;
     const percent = share.toFixed(0);
     const message = {
-      en: `${node.alias} is using ${percent} % of its memory.`,
-      zh: `${node.alias} 已使用 ${percent}% 的内存。`,
+      en: `${node.alias} is using ${percent}% of the memory that it may use.`,
+      zh: `${node.alias} 已使用其内存上限的 ${percent}%。`,
     };
     const seen = `memoryUsed ${gb(used)}, ${most.name} ${gb(most.bytes)}`;
     yield { subject: node.alias, state, message, seen };

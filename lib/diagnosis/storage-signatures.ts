@@ -138,7 +138,10 @@ export const wrapperSignatures: Signature[] = [
     'START-DATA-NODE-FAILED',
     'fatal',
     /^(?:The ChunkNode failed to initialize with exception|ChunkNode service comes up with the error message):? \[?(.*?)\.?\]?\.?$/,
-    { en: 'The data node could not initialise its storage: $1.', zh: '数据节点无法初始化存储：$1。' },
+    {
+      en: 'The data node could not initialise its storage. DolphinDB reported: “$1”.',
+      zh: '数据节点无法初始化存储：$1。',
+    },
     {
       en: 'Fix the cause given in the error message. Do not move the node’s redo logs or metadata files: there is no sign that they are damaged.',
       zh: '请按上述原因处理。请勿移动 redo log 和元数据：没有迹象表明其已损坏。',

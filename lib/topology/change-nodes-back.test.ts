@@ -96,7 +96,7 @@ describe('bringing back the nodes of a revision', () => {
     expect(() => nodesBack(sides(wide.documents, narrow, []))).toThrow(
       expect.objectContaining({
         code: 'SETUP-BACK-HOST',
-        detail: { remedy: expect.objectContaining({ en: expect.stringContaining('on the Hosts page') }) },
+        detail: { remedy: expect.objectContaining({ en: expect.stringContaining('On the Hosts page') }) },
       }),
     );
   });

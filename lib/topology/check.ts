@@ -25,7 +25,10 @@ export const specProblems = (spec: ClusterSpec): SpecProblem[] => [...problemsOf
 function* problemsOf(spec: ClusterSpec): Iterable<SpecProblem> {
   for (const key of ['hosts', 'nodes', 'nodeSettings'] as const) {
     if (spec[key].length <= LIMITS[key]) continue;
-    yield report(key, { en: `at most ${LIMITS[key]} entries`, zh: `最多 ${LIMITS[key]} 项` });
+    yield report(key, {
+      en: `this list can have at most ${LIMITS[key]} entries`,
+      zh: `最多 ${LIMITS[key]} 项`,
+    });
     return;
   }
   const addresses = new Set(spec.hosts.map((host) => host.address));
@@ -42,7 +45,7 @@ function* problemsOf(spec: ClusterSpec): Iterable<SpecProblem> {
 function* hostProblems(host: HostSpec, path: string): Iterable<SpecProblem> {
   if (!isHostName(host.name)) {
     yield report(`${path}.name`, {
-      en: `not a host name: ${show(host.name)} (letters, digits, . _ -)`,
+      en: `“${show(host.name)}” is not a valid host name. Use only letters, digits, dots, dashes and underscores`,
       zh: `不是合法的主机名：${show(host.name)}（仅限字母、数字和 . _ -）`,
     });
   }
@@ -68,7 +71,7 @@ function* nodeProblems(node: NodeSpec, path: string, addresses: Set<string>): It
     const value = node[field];
     if (value !== undefined && !isAlias(value)) {
       yield report(`${path}.${field}`, {
-        en: `not a valid ${field}: ${show(value)} (letters, digits, _ and -)`,
+        en: `“${show(value)}” is not a valid ${field}. Use only letters, digits, dashes and underscores`,
         zh: `不是合法的${field === 'alias' ? '别名' : ` ${field}`}：${show(value)}（仅限字母、数字、_ 和 -）`,
       });
     }
@@ -121,7 +124,7 @@ function* recordProblems(
 function* settingProblems(setting: NodeSetting, path: string): Iterable<SpecProblem> {
   if (setting.qualifier !== undefined && !isQualifier(setting.qualifier)) {
     yield report(`${path}.qualifier`, {
-      en: `not a valid node alias or wildcard pattern: ${show(setting.qualifier)}`,
+      en: `“${show(setting.qualifier)}” is not a valid node alias or wildcard pattern`,
       zh: `不是合法的别名或通配：${show(setting.qualifier)}`,
     });
   }
@@ -139,14 +142,17 @@ export function addressProblems({ hosts }: Pick<ClusterSpec, 'hosts'>): SpecProb
 function notAddress(path: string, value: string): SpecProblem {
   const why = addressProblem(value) ?? { en: 'IPv4 address or host name', zh: 'IPv4 地址或主机名' };
   return report(path, {
-    en: `not an address: ${show(value)} (${why.en})`,
+    en: `“${show(value)}” is not a valid address: ${why.en}`,
     zh: `不是合法的地址：${show(value)}（${why.zh}）`,
   });
 }
 const notName = (path: string, value: string) =>
-  report(path, { en: `not a parameter name: ${show(value)}`, zh: `不是合法的参数名：${show(value)}` });
+  report(path, {
+    en: `“${show(value)}” is not a valid parameter name`,
+    zh: `不是合法的参数名：${show(value)}`,
+  });
 const notValue = (path: string, value: string) =>
   report(path, {
-    en: `not a valid value: ${show(value)} (a value must be a single non-empty line, with no control characters and no leading or trailing spaces)`,
+    en: `“${show(value)}” is not a valid value. Enter a single non-empty line, with no control characters and no spaces at either end`,
     zh: `不是合法的单行取值：${show(value)}（不能为空，不能含控制字符，首尾不能有空格）`,
   });

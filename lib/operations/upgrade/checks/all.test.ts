@@ -171,7 +171,7 @@ describe('known hazards of single releases', () => {
       '3.00.2.3',
       '3.00.4.1',
       {},
-      'function view or scheduled job uses a DolphinDB catalog',
+      'stored function (function view) uses a DolphinDB catalog',
     ],
     ['2.00.17 to 3.00.4', '2.00.17', '3.00.4.2', {}, 'from 2.00.16 or 2.00.17'],
     ['followers that do not stop safely', '3.00.4', '3.00.5', {}, 'may not shut down safely'],

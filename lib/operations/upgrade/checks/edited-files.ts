@@ -82,8 +82,8 @@ function uncompared(all: EditedFiles[]): Finding[] {
       };
   const details = {
     why: {
-      en: `The upgrade preserves your own modules and the dates in your trading calendars. Before it replaces files that you may have edited, Deck saves copies to ${saved} in each installation directory.`,
-      zh: `自定义模块和交易日历中的日期会保留。现有文件将保存到各安装目录的 ${saved} 中。`,
+      en: `Modules that you added yourself are not affected, and no dates are removed from your trading calendars. Deck also saves the current files that it replaces to ${saved} in each installation directory.`,
+      zh: `您自行添加的模块不受影响，交易日历中的日期也不会被删除。被替换的现有文件将保存到各安装目录的 ${saved} 中。`,
     },
     remedy: {
       en: `If you have edited files that came with DolphinDB, first upload the DolphinDB ${from} package to Deck. Deck can then compare your files with the originals and make sure that the upgrade keeps your edits.`,
