@@ -71,6 +71,9 @@ export function ChangeBar() {
 function ReviewState() {
   const t = useT();
   const { review, against, checking, failed } = useReview();
+  const { reviewing } = useConfig();
+  // The open dialog runs its own check, and this one waits for it to close.
+  if (reviewing && (!review || checking)) return null;
   if (failed) return <Badge tone="attention">{t({ en: 'check failed', zh: '无法检查' })}</Badge>;
   if (!review || checking) return <Badge tone="starting">{t({ en: 'checking', zh: '检查中' })}</Badge>;
   if (review.conflicts.length > 0)

@@ -13,7 +13,7 @@ import { Meant } from './add-parameter';
 import { AppliesTo } from './applies-to';
 import { OnlineButton } from './online-dialog';
 import { CommitInput, ParameterInput } from './parameter-input';
-import { defaultText, effectOf, Problem } from './parameter-row';
+import { effectOf, Problem, placeholderOf } from './parameter-row';
 
 interface Props {
   row: NodeRow;
@@ -72,7 +72,7 @@ export function NodeRowLine({ row, total, names, editable, present, onRename, on
           secret={isSecret(name)}
           value={value}
           required
-          placeholder={t(defaultText(parameter))}
+          placeholder={t(placeholderOf(parameter))}
           disabled={!editable}
           label={t({ en: `Value of ${key}`, zh: `${key} 的取值` })}
           invalid={problem?.certain ?? false}

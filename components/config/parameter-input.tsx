@@ -5,6 +5,7 @@ import { type InputHTMLAttributes, useId, useState } from 'react';
 import { cx } from '@/components/ui/cx';
 import type { Parameter } from '@/lib/config/catalogue';
 import { useT } from '@/lib/i18n/client';
+import type { Text } from '@/lib/text';
 
 /** Looks of an input in a dense row. */
 export const cellClass =
@@ -70,6 +71,10 @@ export function CommitInput({
     />
   );
 }
+
+const unitsInChinese: Record<string, string> = { days: '天', min: '分钟', s: '秒', bytes: '字节' };
+
+export const unitText = (unit: string): Text => ({ en: unit, zh: unitsInChinese[unit] ?? unit });
 
 interface Props {
   parameter: Parameter | undefined;
@@ -196,7 +201,7 @@ function Line({
         onType={onChange}
         {...(required ? {} : { onEmpty: () => onChange(undefined) })}
       />
-      {parameter?.unit ? <span className="text-[13px] text-muted">{parameter.unit}</span> : null}
+      {parameter?.unit ? <span className="text-[13px] text-muted">{t(unitText(parameter.unit))}</span> : null}
       {secret ? (
         <button
           type="button"

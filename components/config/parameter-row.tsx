@@ -14,7 +14,7 @@ import { useT } from '@/lib/i18n/client';
 import type { Text } from '@/lib/text';
 import { useConfig } from './config-provider';
 import { OnlineButton } from './online-dialog';
-import { ParameterInput } from './parameter-input';
+import { ParameterInput, unitText } from './parameter-input';
 
 interface Props {
   row: FormRow;
@@ -35,15 +35,23 @@ export function defaultText(parameter: Parameter | undefined): Text {
   return { en, zh: known || (parameter?.defaultExpr_zh ?? en) };
 }
 
+/** Returns what an empty input shows. In a list of choices the default is labelled, or it would appear twice. */
+export function placeholderOf(parameter: Parameter | undefined): Text {
+  const { en, zh } = defaultText(parameter);
+  const isChoice = parameter?.type === 'bool' || parameter?.enum;
+  return en && isChoice ? { en: `default ${en}`, zh: `默认 ${zh}` } : { en, zh };
+}
+
 function rangeText({ min, max, unit = '' }: Parameter): Text {
   const suffix = unit && (/^\d/.test(unit) ? ` × ${unit}` : ` ${unit}`);
+  const zhSuffix = suffix.replace(unit, unitText(unit).zh);
   if (max === undefined)
     return min === undefined
       ? { en: '', zh: '' }
-      : { en: `at least ${min}${suffix}`, zh: `不小于 ${min}${suffix}` };
+      : { en: `at least ${min}${suffix}`, zh: `不小于 ${min}${zhSuffix}` };
   return min === undefined
-    ? { en: `at most ${max}${suffix}`, zh: `不大于 ${max}${suffix}` }
-    : { en: `${min} to ${max}${suffix}`, zh: `${min} 至 ${max}${suffix}` };
+    ? { en: `at most ${max}${suffix}`, zh: `不大于 ${max}${zhSuffix}` }
+    : { en: `${min} to ${max}${suffix}`, zh: `${min} 至 ${max}${zhSuffix}` };
 }
 
 /** When a new value takes effect. */
@@ -86,12 +94,9 @@ export function ParameterRow({ row, others, fixed, editable, onChange, onUndo, o
   const overrides = (useConfig().view?.overrides ?? []).filter(
     ({ alias, name }) => name === parameter?.name && row.values.some((each) => each.alias === alias),
   );
-  const byDefault = t(defaultText(parameter));
   const placeholder = row.differs
     ? t({ en: 'differs between nodes', zh: '各节点不同' })
-    : byDefault && (parameter?.type === 'bool' || parameter?.enum)
-      ? t({ en: `default ${byDefault}`, zh: `默认 ${byDefault}` })
-      : byDefault;
+    : t(placeholderOf(parameter));
   const problem = parameter
     ? row.values
         .map(({ value }) => (value === undefined ? undefined : checkValue(parameter, value)))

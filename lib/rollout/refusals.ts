@@ -59,7 +59,10 @@ export function agentRefusal(nodes: NodeArgs[], agents: NodeArgs[]): Finding {
   return finding.error('OPERATE-AGENT-DOWN', {
     en: `${namesOf(nodes)} cannot be started without a running agent on ${agents.map(({ address }) => address).join(', ')}. The leader controller reports ${namesOf(agents)} as offline.`,
     zh: `无法启动 ${namesOf(nodes)}：leader 未检测到负责启动的代理节点 ${namesOf(agents)}（${agents.map(({ address }) => address).join('、')}）。`,
-    remedy: { en: 'Start the agents first.', zh: '请先启动代理节点。' },
+    remedy: {
+      en: 'Start the agents first. If an agent is already running, check its log and the network between its host and the controllers.',
+      zh: '请先启动代理节点。若代理节点已在运行，请检查其日志，以及该主机与控制节点之间的网络。',
+    },
     fix: 'start-agents',
   });
 }

@@ -65,7 +65,7 @@ const chosenOf = ({ installations }: ClusterContext, { hosts }: Chosen) =>
 
 function titled(at: ResolvedInstallation, en: string, zh: string) {
   const place = at.number > 1 ? `${at.address} (${at.dir})` : at.address;
-  return { en: `${en} ${place}`, zh: `${zh} ${place}` };
+  return { en: `${en} ${place}`, zh: `在 ${place} 上${zh}` };
 }
 
 /** A backup within a directory that it holds would hold itself, and a rollback would move it aside. */

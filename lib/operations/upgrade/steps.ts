@@ -31,7 +31,7 @@ const locationOf = ({ number, address, dir }: ResolvedInstallation) =>
 
 const titled = (at: ResolvedInstallation, en: string, zh: string): Text => ({
   en: `${en} ${locationOf(at)}`,
-  zh: `${zh} ${locationOf(at)}`,
+  zh: `在 ${locationOf(at)} 上${zh}`,
 });
 
 /** Inspects one installation before anything changes. */
