@@ -44,10 +44,21 @@ function textOf(node) {
 
 const isReadable = (text) => /[\p{L}]{2}/u.test(text);
 
+/** Returns the entry that `table.name` means, if the same file declares the table. */
+function memberOf(node, scopes) {
+  if (node.type !== 'MemberExpression' || node.computed || node.object.type !== 'Identifier')
+    return undefined;
+  const table = declared(node.object.name, scopes);
+  const entry = table && property(table.expression ?? table, node.property.name);
+  return entry?.type === 'ObjectExpression' ? entry : undefined;
+}
+
 /** Returns the first `{ en, zh }` in an expression, following names that the same file declares. */
 function sentence(node, scopes, depth = 0) {
   if (!node || depth > 3 || (node.type === 'Property' && ASIDES.has(keyOf(node)))) return undefined;
   if (node.type === 'Identifier') return sentence(declared(node.name, scopes), scopes, depth + 1);
+  const member = memberOf(node, scopes);
+  if (member) return sentence(member, scopes, depth + 1);
   const [en, zh] = [property(node, 'en'), property(node, 'zh')];
   if (en && zh && isReadable(textOf(en))) return { en: textOf(en), zh: textOf(zh) };
   for (const child of node.type === 'Property' ? [node.value] : children(node)) {

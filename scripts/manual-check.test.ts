@@ -83,3 +83,9 @@ test('a long section leaves out only messages without a remedy', () => {
   const advised = plain.map((each) => ({ ...each, remedy }));
   expect(codeSection('A-B', advised, undefined, 'en').match(/What to do/g)).toHaveLength(7);
 });
+
+test('a code gets the entry of a table that it names, not the first one', () => {
+  const source = `const said = { a: { en: 'All is well.', zh: '正常' }, b: { en: 'Data is lost.', zh: '丢失' } };
+    finding.error('SOME-CODE', { ...said.b });`;
+  expect(codesIn('x.ts', source)[0].message.en).toBe('Data is lost.');
+});

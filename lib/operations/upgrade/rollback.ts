@@ -186,11 +186,15 @@ function timeAway(awayMs: number | undefined): Finding {
 }
 
 function validate({ cluster: { name }, facts: { backup, evidence, written, awayMs } }: It): Finding[] {
-  const loses = evidence === 'written';
-  const data: Finding = finding[loses ? 'error' : 'info']('ROLLBACK-NEW-DATA', {
-    ...said[evidence],
-    ...(loses && { accept: 'word', seen: linesOf(written), remedy: exportFirst(name) }),
-  });
+  const data =
+    evidence === 'written'
+      ? finding.error('ROLLBACK-NEW-DATA', {
+          ...said.written,
+          accept: 'word',
+          seen: linesOf(written),
+          remedy: exportFirst(name),
+        })
+      : finding.info('ROLLBACK-NEW-DATA', said[evidence]);
   const away = backup ? [timeAway(awayMs)] : [];
   return [data, ...(backup?.byHost && !backup.keepMetadata ? [mixes(name)] : []), ...away];
 }
