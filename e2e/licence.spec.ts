@@ -164,7 +164,7 @@ test('a better licence is taken without a restart, a smaller one with one; what 
     const first = onHosts.getByRole('button', { name: `from ${hosts[0]}…` });
     await first.last().click();
     await expect(prediction.getByText('needs a restart')).toBeVisible();
-    await expect(prediction).toContainText('nodes: 60 → 50');
+    await expect(prediction).toContainText('nodes from 60 to 50');
     await expect(go).toBeDisabled();
     await dialog.getByLabel('Whole cluster').check();
     await dialog.getByLabel('I understand what this means.').check();

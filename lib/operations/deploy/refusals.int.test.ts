@@ -54,7 +54,7 @@ describe('before anything is changed', () => {
     await untouched(0);
     await fault(0, 'bigdisk', '/opt');
     expect(errorOf(outcome, first)).toMatchObject({ code: 'DEPLOY-NO-SPACE', remedy });
-    expect(errorOf(outcome, first)?.text).toMatch(/\d+ MB free .* needs \d+ MB/);
+    expect(errorOf(outcome, first)?.text).toMatch(/\d+ MB free\. Deck needs \d+ MB/);
   });
 
   test('a host without a tool that is needed is refused by the name of the tool', async () => {

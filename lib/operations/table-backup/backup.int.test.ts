@@ -69,7 +69,9 @@ test('a backup shows its size first, and leaves a restore point that describes i
   expect(shown?.databases).toMatchObject([{ path: DB, tables: 4, partitions: 64 }]);
   expect(shown?.freeBytes).toBeGreaterThan(0);
   first = await backUp(policyId);
-  expect(await logOf(first.runId ?? '')).toMatch(/Copying 63 of 64 partitions .* in 3 batches/);
+  expect(await logOf(first.runId ?? '')).toMatch(
+    /Copying 63 of 64 partitions in 3 batches\. Size to copy: \d/,
+  );
   expect(rowsOf(first)).toEqual({ codes: 60, empty: 0, orders: 3, ticks: 60 });
   const manifest = await intact(first);
   // The sandbox's default server is too old for `backupSettings`; SANDBOX_VERSION=3.00.2 has it.
