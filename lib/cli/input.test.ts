@@ -102,7 +102,11 @@ test.each([
     'spec.json:2: this line has unreadable characters',
   ],
   ['a full-width comma', '{\n"ha": true，\n"hosts": []}', 'spec.json:2: not JSON: it has the full-width'],
-  ['a mistyped address', spec.replaceAll('10.7.0.4', '10.7.300.4'), '10.7.300.4 (300 is greater than 255)'],
+  [
+    'a mistyped address',
+    spec.replaceAll('10.7.0.4', '10.7.300.4'),
+    '“10.7.300.4” is not a valid address: 300 is greater than 255',
+  ],
 ])('render rejects a spec with %s', async (_, content, message) => {
   const dir = directory({ 'spec.json': content });
   await expect(call(render, path.join(dir, 'spec.json'), dir)).rejects.toThrow(message);

@@ -170,7 +170,9 @@ describe('the table of start failures', () => {
     const log = (reason: string) =>
       `${at} <ERROR> :The ChunkNode failed to initialize with exception [${reason}].`;
     const found = diagnose(log('no quorum of shards'));
-    expect(found?.cause.en).toBe('The data node could not initialise its storage: no quorum of shards.');
+    expect(found?.cause.en).toBe(
+      'The data node could not initialise its storage. DolphinDB reported: “no quorum of shards”.',
+    );
     expect(found?.remedy.en).not.toMatch(/aside|elsewhere|delete|(?<!not )\bmove\b/i);
   });
 

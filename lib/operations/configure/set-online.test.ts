@@ -81,7 +81,7 @@ describe('a value set in a running node', () => {
     reads = answers;
     await expect(set('maxMemSize', '16')).rejects.toMatchObject({
       code: 'CONFIG-ONLINE-UNSEEN',
-      detail: { remedy: { en: expect.stringContaining('restored maxMemSize=8') } },
+      detail: { remedy: { en: expect.stringContaining('set maxMemSize back to its previous value, 8') } },
     });
     expect(changes.map((change) => change.at(-1))).toEqual([16, 8]);
   });

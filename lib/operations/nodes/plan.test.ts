@@ -202,7 +202,9 @@ describe('a change of nodes', () => {
 
   it('says in its title and in the record to which revision it reverts', () => {
     const plan = planOf({ remove: ['computenode1'] }, { input: { revertOf: 7 } });
-    expect(plan.title.en).toBe('Revert the nodes of demo to revision 7: remove computenode1');
+    expect(plan.title.en).toBe(
+      'Revert the nodes of cluster demo to configuration revision 7: remove computenode1',
+    );
     const record = planSteps(plan).find(({ action }) => action === 'record-setup');
     expect(record?.args).toMatchObject({ revertOf: 7, wish: { remove: ['computenode1'] } });
   });
