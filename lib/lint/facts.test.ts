@@ -85,6 +85,11 @@ describe('lintCluster with facts', () => {
     expect(rules(input)).toEqual(expected);
   });
 
+  it('points at the data nodes’ maxMemSize when a host has too little memory', () => {
+    const found = lintCluster({ spec, hosts: fact({ memoryGb: 32, cores: 8 }), now });
+    expect(found.find(({ rule }) => rule === 'V-RES-02')?.file).toBe('P1/cluster.cfg');
+  });
+
   describe('of other clusters', () => {
     const server = '10.0.0.80';
     const prod = { kind: 'cluster', name: 'prod' } as const;

@@ -118,23 +118,26 @@ function* memoryOf(model: Model, host: string, nodes: readonly Process[], ram: n
   const sumOf = (some: readonly Process[]) =>
     some.reduce((total, node) => total + (numberOf(model.given(node, 'maxMemSize')) ?? 0), 0);
   const sum = sumOf(nodes);
-  const location = nodes.map((node) => model.given(node, 'maxMemSize')).find((given) => given !== undefined);
   if (sum <= ram * 0.85) return;
   const severity = sum > ram ? 'error' : 'warning';
   const share = Math.round((sum / ram) * 100);
   const workers = nodes.filter(isWorker);
   const others = sumOf(nodes.filter((node) => !isWorker(node)));
   const fitting = Math.floor(((ram * 0.85 - others) / workers.length) * 10) / 10;
-  const remedy =
-    workers.length > 0 && fitting >= 1
-      ? {
-          en: `Set maxMemSize to at most ${fitting} GB for this host’s data and compute nodes`,
-          zh: `将该主机上数据节点和计算节点的 maxMemSize 设为不超过 ${fitting} GB`,
-        }
-      : {
-          en: 'Put fewer nodes on this host, or lower maxMemSize for its controllers',
-          zh: '减少该主机上的节点，或调低其控制节点的 maxMemSize',
-        };
+  const lowerWorkers = workers.length > 0 && fitting >= 1;
+  // The finding links to the line that its remedy changes.
+  const location = [...(lowerWorkers ? workers : []), ...nodes]
+    .map((node) => model.given(node, 'maxMemSize'))
+    .find((given) => given !== undefined);
+  const remedy = lowerWorkers
+    ? {
+        en: `Set maxMemSize to at most ${fitting} GB for this host’s data and compute nodes`,
+        zh: `将该主机上数据节点和计算节点的 maxMemSize 设为不超过 ${fitting} GB`,
+      }
+    : {
+        en: 'Put fewer nodes on this host, or lower maxMemSize for its controllers',
+        zh: '减少该主机上的节点，或调低其控制节点的 maxMemSize',
+      };
   yield finding[severity]('V-RES-02', {
     ...locationIn(location),
     en: `The maxMemSize values of the ${nodes.length} nodes on ${host} add up to ${round(sum)} GB, ${share}% of the host’s ${round(ram)} GB`,
