@@ -185,7 +185,7 @@ test('a death is shown with its evidence, a new leader with a notice, and a lost
       expect(now).not.toBe(first);
       await expect(page.getByText('2 of 3')).toBeVisible();
       expect(await page.evaluate(() => 'unbroken' in window)).toBe(true);
-      await expect(cell(page, now, 'isLeader')).toHaveText('true');
+      await expect(cell(page, now, 'isLeader')).toHaveText('yes');
       return now;
     });
 

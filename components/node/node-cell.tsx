@@ -23,13 +23,13 @@ function figureCell(node: NodeStatus, column: FigureColumn, t: CellContext['t'])
   return <span title={shown.full}>{typeof shown.short === 'string' ? shown.short : t(shown.short)}</span>;
 }
 
-function leaderCell(node: NodeStatus): ReactNode {
+function leaderCell(node: NodeStatus, t: CellContext['t']): ReactNode {
   if (node.isLeader === null) return node.role === 'controller' ? none : null;
-  if (!node.isLeader) return <span className="text-muted">false</span>;
+  if (!node.isLeader) return <span className="text-muted">{t({ en: 'no', zh: '否' })}</span>;
   return (
     <span className="inline-flex items-center gap-1 font-semibold">
       <Crown aria-hidden className="size-3.5" />
-      true
+      {t({ en: 'yes', zh: '是' })}
     </span>
   );
 }
@@ -60,7 +60,7 @@ export function nodeCell(
     case 'computeGroup':
       return node.computeGroup || none;
     case 'isLeader':
-      return leaderCell(node);
+      return leaderCell(node, t);
     case 'state':
       return <NodeState node={node} />;
     case 'serverLog':
