@@ -61,7 +61,7 @@ export function isEditable(mayEdit: boolean, document: CurrentDocument): boolean
 }
 
 const editedMeanwhile = {
-  en: 'You edited the configuration while Deck was loading an earlier version of it, so Deck kept your edits. To replace them with the earlier version, try again.',
+  en: 'Deck did not load the earlier version, because you edited the configuration while that version was loading. Your edits are kept. To replace your edits, load the earlier version again.',
   zh: '加载较早版本期间您又修改了配置，因此 Deck 保留了这些修改。如需用该版本替换，请重试。',
 };
 

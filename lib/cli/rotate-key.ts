@@ -31,7 +31,7 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
     ...(retried > 0
       ? [
           {
-            en: `Deck had stopped using saved credentials that were rejected at login (${retried} in total). It will try each of them once more the next time it starts.`,
+            en: `The next time Deck starts, it will make one more attempt with each saved credential that it stopped using after a rejected login (${retried} in total).`,
             zh: `下次启动时，Deck 会对 ${retried} 个曾被拒绝的登录各重试一次。`,
           },
         ]

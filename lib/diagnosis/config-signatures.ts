@@ -115,7 +115,7 @@ export const configSignatures: Signature[] = [
       zh: 'cluster.cfg 中某行只针对一个节点，却使用了占位符 <ALIAS>。该占位符只能用于针对多个节点的配置行。',
     },
     {
-      en: 'In cluster.cfg, find the line that starts with one node’s name and contains <ALIAS>. Replace <ALIAS> with that name. Or, to apply the line to several nodes, keep <ALIAS> and replace the name with a pattern such as node%.',
+      en: 'In cluster.cfg, find the line that starts with a single node name and contains <ALIAS>. If the line is for that node only, replace <ALIAS> with the node name. If the line is for several nodes, keep <ALIAS> and replace the node name with a pattern such as node%.',
       zh: '请将 cluster.cfg 该行中的 <ALIAS> 替换为节点别名。若该行要用于多个节点，请保留 <ALIAS>，并将行首的节点别名改为通配形式，例如 node%。',
     },
   ),

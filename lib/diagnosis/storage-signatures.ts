@@ -99,7 +99,7 @@ export const storageSignatures: Signature[] = [
     'startup',
     /^Failed to unmarshall the job \[|^(?:CodeUnmarshall::start readObjectAndDependency exception: )?Failed to deserialize (?:\w+ statement|sql query object)/,
     {
-      en: 'The node cannot load a scheduled job or stored function (function view). Either its file is damaged, or it uses a shared table that does not exist.',
+      en: 'The node cannot load a scheduled job or stored function (function view). The job or function either has a damaged file or uses a shared table that does not exist.',
       zh: '无法加载已保存的定时作业或函数视图：文件已损坏，或使用了不存在的共享表。',
     },
     {

@@ -30,7 +30,7 @@ function encodeChecked(original: Buffer | undefined, text: string, where: string
   const bytes = encodeLike(original, text);
   if (decodeConfig(bytes).text === text) return bytes;
   throw new AppError('CONFIG-ENCODING', {
-    en: `Deck did not save ${where}, because your change would leave Deck unable to detect the file’s character encoding.`,
+    en: `Deck did not save ${where}. After your change, Deck would no longer be able to detect the file’s character encoding, and would misread it.`,
     zh: `未写入 ${where}：修改后将无法识别该文件的编码。`,
     remedy: {
       en: 'Convert the file to UTF-8 on the host. If you want to keep the current encoding instead, add a long comment in Chinese to the file. Deck needs enough Chinese text to detect that encoding.',

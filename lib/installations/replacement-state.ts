@@ -24,7 +24,7 @@ export async function requireStopped(ctx: HostContext, at: InstalledAt): Promise
     zh: `${ctx.conn.address} 上 ${dir} 的进程仍在运行，不能替换程序。`,
     seen: running.map(({ pid, args }) => `${pid}: ${args.join(' ')}`).join('\n'),
     remedy: {
-      en: 'Stop the processes that were started from the installation directory, then resume the run. If the processes come back, check whether a system service restarts them or the datanodeRestartInterval parameter is set.',
+      en: 'Stop the processes that were started from the installation directory, then resume the run. If the processes come back, check whether a system service or the datanodeRestartInterval parameter is restarting them.',
       zh: '请停止这些进程后继续；可能有系统服务或 datanodeRestartInterval 会重新拉起它们。',
     },
   });

@@ -131,8 +131,8 @@ function* memoryOf(model: Model, host: string, nodes: readonly Process[], ram: n
     .find((given) => given !== undefined);
   const remedy = lowerWorkers
     ? {
-        en: `Set maxMemSize to at most ${fitting} GB for this host’s data and compute nodes`,
-        zh: `将该主机上数据节点和计算节点的 maxMemSize 设为不超过 ${fitting} GB`,
+        en: `Set maxMemSize to at most ${fitting} GB for each data or compute node on this host`,
+        zh: `将该主机上每个数据节点和计算节点的 maxMemSize 设为不超过 ${fitting} GB`,
       }
     : {
         en: 'Put fewer nodes on this host, or lower maxMemSize for its controllers',

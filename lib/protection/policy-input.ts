@@ -45,8 +45,8 @@ const badSchedule: Text = {
 export function directoryProblem(path: string): Text | undefined {
   if (DIRECTORY.test(path) && path.length <= 200 && !TEMPORARY.test(path)) return undefined;
   return {
-    en: 'Enter an absolute path on a disk, such as /backup/dolphindb. Use only letters, digits and . _ + -',
-    zh: '请输入磁盘上的绝对路径，例如 /backup/dolphindb。只能包含文字、数字和 . _ + -',
+    en: 'Enter an absolute path, such as /backup/dolphindb. The path cannot be in /dev, /proc, /sys or /run. Use only letters, digits and . _ + -',
+    zh: '请输入绝对路径，例如 /backup/dolphindb。路径不能位于 /dev、/proc、/sys 或 /run 下。只能包含文字、数字和 . _ + -',
   };
 }
 

@@ -168,7 +168,7 @@ function loneError({ leaving }: GateArgs, seen: Text): AppError {
     zh: `部分数据仅存于 ${data}：停止期间无法读写这些数据，继续等待也不会改变。`,
     seen: seen.en,
     remedy: {
-      en: 'Add a second replica of the affected data, then resume the run. In an upgrade, you can roll back instead. In a rolling restart, you can instead restart the remaining nodes from the Overview tab, but the affected data will be temporarily unavailable.',
+      en: 'Add a second replica of the affected data, then resume the run. If this run is an upgrade, you can also roll it back. If it is a rolling restart, you can also start a new one for the remaining nodes from the Overview tab. The affected data will be temporarily unavailable during that restart.',
       zh: '请为这些数据增加副本后继续执行。若本任务是升级，也可以回退；若是滚动重启，且可以接受这些数据暂时无法读写，也可在“概览”页对剩余节点重新发起滚动重启，并输入确认文字。',
     },
   });

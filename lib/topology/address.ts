@@ -20,7 +20,10 @@ function characterProblem(text: string): Text | undefined {
   if (/^[a-z]+:\/\//i.test(text))
     return { en: 'it is a URL; enter only the host name or IP address', zh: '这是 URL，请只填写主机部分' };
   if (/^[\d.]+\/\d+$/.test(text))
-    return { en: 'it has a network prefix; remove the “/” part', zh: '含有网络前缀，请去掉“/”及其后的部分' };
+    return {
+      en: 'it has a network prefix; remove the “/” and the number after it',
+      zh: '含有网络前缀，请去掉“/”及其后的部分',
+    };
   if (/^[\w.-]+@./.test(text))
     return {
       en: 'it includes a user name; enter only the host name or IP address',

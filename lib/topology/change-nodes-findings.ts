@@ -226,8 +226,8 @@ function* licenceFindings(
   const seen = `${after.nodes.length} > ${maxNodes}`;
   const severity = workers > maxNodes ? 'error' : 'warning';
   yield finding[severity]('V-RES-06', {
-    en: `The licence allows ${maxNodes} nodes. After this change, the cluster would have ${workers} data and compute nodes (${after.nodes.length} including controllers and agents)`,
-    zh: `授权许可允许 ${maxNodes} 个节点；变更后集群有数据节点和计算节点 ${workers} 个，进程共 ${after.nodes.length} 个`,
+    en: `The licence allows ${maxNodes} nodes. After this change, the cluster would have ${after.nodes.length} nodes, including ${workers} data and compute nodes. Controllers and agents may also count towards the limit`,
+    zh: `授权许可允许 ${maxNodes} 个节点；变更后集群共有 ${after.nodes.length} 个节点，其中数据节点和计算节点 ${workers} 个。控制节点和代理节点也可能计入该上限`,
     seen,
   });
 }

@@ -87,10 +87,10 @@ function causeOf(to: string, firewalls: string[], ownedByOther: boolean): Text {
     };
   if (ownedByOther)
     return {
-      en: 'the process that uses the port listens only on a different IP address of the host',
+      en: `the process that uses the port listens on another IP address of the host, not on ${to}`,
       zh: '占用该端口的程序只监听了其他地址',
     };
-  return { en: 'a firewall between the hosts blocks it', zh: '被中间网络的防火墙拦截' };
+  return { en: 'a firewall between the hosts blocks the port', zh: '被中间网络的防火墙拦截' };
 }
 
 function untested(reaches: Reach[]): Finding[] {

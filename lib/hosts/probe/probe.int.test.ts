@@ -199,7 +199,7 @@ describe('between hosts', () => {
         {
           rule: 'V-NET-09',
           host: sandboxHost(1),
-          message: { en: expect.stringContaining('a different IP address') },
+          message: { en: expect.stringContaining('listens on another IP address') },
         },
       ]);
     } finally {

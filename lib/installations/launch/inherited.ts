@@ -22,7 +22,7 @@ export function notInheritedFindings(node: NodeArgs, pid: number, output: string
   if (names.length === 0) return [];
   return [
     finding.warning('LAUNCH-NOT-INHERITED', {
-      en: `The environment variables listed here are set for node ${node.alias}, but its agent lacks them or, for TZ (time zone), has a different value. The node will lose its own values the next time the agent starts it.`,
+      en: `Node ${node.alias} has the environment variables listed here, but its agent does not. If TZ (time zone) is listed, the agent may have a different value instead. The node will lose its own values the next time the agent starts it.`,
       zh: `${node.alias} 的部分环境变量在其代理节点中不存在或取值不同，由代理节点重新启动后将会丢失。`,
       ...about(node),
       seen: names.join(', '),

@@ -128,8 +128,8 @@ export async function enterHostPassword(
   const field = kind === 'sudo' ? 'sudoPassword' : 'password';
   if (kind === 'dolphindb' || old[field] === undefined)
     throw new AppError('CREDENTIAL-KIND', {
-      en: 'Deck cannot update the SSH or sudo password, because the host’s credential does not contain that password.',
-      zh: '该主机的凭据中没有此类密码。',
+      en: `The host’s credential has no ${kind === 'sudo' ? 'sudo' : 'SSH'} password to update.`,
+      zh: `该主机的凭据中没有可更新的 ${kind === 'sudo' ? 'sudo' : 'SSH'} 密码。`,
       remedy: { en: 'Replace the credential in Settings.', zh: '请在“设置”中替换该凭据。' },
     });
   // sudo usually asks for the login password, so the two change together.

@@ -33,7 +33,7 @@ export const comparePackages: Action<ComparePackagesArgs> = {
       zh: '各主机下载到的安装包不一致。',
       seen,
       remedy: {
-        en: 'Compare the checksums of the zip files that the hosts downloaded, and delete the file that does not match. Then resume the run to download that file again. Alternatively, upload the DolphinDB package to Deck.',
+        en: 'Compare the checksums of the zip files that the hosts downloaded, and delete any file that differs from the others. Then resume the run to download that file again. Alternatively, upload the DolphinDB package to Deck.',
         zh: '请删除不一致的 zip 后继续执行以重新下载，或改为将安装包上传到 Deck。',
       },
     });

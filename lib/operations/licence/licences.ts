@@ -66,7 +66,7 @@ export function licenceLines(answers: LicenceAnswer[], terms: LicenceTerms): Tex
     const isNew = hasLicence(answer, terms);
     const { client, expiration, maxNodes } = loaded;
     return {
-      en: `${node.alias}: ${isNew ? 'new' : 'other'} licence (issued to ${client}, valid until ${expiration}, up to ${maxNodes} nodes)`,
+      en: `${node.alias}: uses ${isNew ? 'the new licence' : 'a licence other than the new one'} (issued to ${client}, valid until ${expiration}, up to ${maxNodes} nodes)`,
       zh: `${node.alias}：${isNew ? '新' : '其他'}授权许可（${client}，${expiration}，${maxNodes} 个节点）`,
     };
   });

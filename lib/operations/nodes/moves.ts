@@ -66,7 +66,7 @@ function pathFindings({ alias, from, to, paths }: Move): Finding[] {
     .filter((path) => isWithin(was.programs, path) || isWithin(was.data, path))
     .map((path) =>
       finding.error('SETUP-MOVE-SHARED', {
-        en: `${alias} cannot be moved, because its directory ${path} also holds files that do not belong to it`,
+        en: `${alias} cannot be moved, because its directory ${path} also holds files that do not belong to this node`,
         zh: `${path} 并非 ${alias} 独占的目录，无法迁移该节点`,
         alias,
         host: from.address,

@@ -84,7 +84,7 @@ export async function replicaFindings(
     if (lone.count > 0)
       return [
         finding.error('SETUP-LAST-REPLICA', {
-          en: `The only good replica of ${counted(lone.count, 'chunk')} is on ${mute.join(', ')}, which you are removing. To move a replica, Deck needs two running data nodes: the one that holds the replica, and one that you are not removing`,
+          en: `Deck cannot remove ${mute.join(', ')}, because it cannot move the only good replica of ${counted(lone.count, 'chunk')} stored there. The node that holds the replica must be running. Another running data node must stay in the cluster to receive it`,
           zh: `${lone.count} 个 chunk 的最后一个完好副本位于 ${mute.join('、')}，须在该节点和另一个数据节点均运行时才能迁出`,
           seen: lone.examples.join(', '),
         }),

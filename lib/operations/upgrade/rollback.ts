@@ -156,7 +156,7 @@ const mixes = (name: string) =>
     zh: '将混合不同时刻的元数据',
     accept: 'word',
     why: {
-      en: 'Restore the metadata backups only if the old DolphinDB version cannot read the current metadata. Each host was backed up just before its own upgrade, so the backups are from different times. Hosts that were not upgraded keep their current metadata. If you restore the backups, the hosts’ Raft logs and chunk metadata will not match each other. If a majority of the controllers go back to older Raft logs, the other controllers may lose their newer log entries. Chunks written during the upgrade may be lost.',
+      en: 'Restore the metadata backups only if the old DolphinDB version cannot read the current metadata. Restoring them makes Raft logs and chunk metadata inconsistent across hosts. This is because each upgraded host returns to the time just before its own upgrade, while the other hosts keep their current metadata. If a majority of the controllers go back to older Raft logs, the other controllers may lose their newer log entries. Chunks written during the upgrade may be lost.',
       zh: '每台主机都在自身升级前才备份，备份时间各不相同；尚未升级的主机则保留当前元数据。因此回退后，各主机的 Raft 日志和 chunk 元数据会不一致。若多数控制节点的 Raft 日志较旧，其余控制节点可能丢失较新的日志记录。升级期间写入的 chunk 可能丢失。仅当旧版本无法读取当前元数据时，才应恢复元数据。',
     },
     remedy: typeName(name),

@@ -82,7 +82,7 @@ function uncompared(all: EditedFiles[]): Finding[] {
       };
   const details = {
     why: {
-      en: `Modules that you added yourself are not affected, and no dates are removed from your trading calendars. Deck also saves the current files that it replaces to ${saved} in each installation directory.`,
+      en: `Modules that you added yourself are not affected, and no dates are removed from your trading calendars. Before Deck replaces a file, it saves a copy to ${saved} in each installation directory.`,
       zh: `您自行添加的模块不受影响，交易日历中的日期也不会被删除。被替换的现有文件将保存到各安装目录的 ${saved} 中。`,
     },
     remedy: {

@@ -36,7 +36,7 @@ function variant({ from, to }: UpgradeFacts): Finding[] {
       en: `The cluster uses the ${word(from.variant)} build, but the package is the ${word(to.variant)} build`,
       zh: `集群使用 ${from.variant || '标准'} 版，而安装包为 ${to.variant || '标准'} 版`,
       remedy: {
-        en: 'Choose a package of the same build as the cluster (standard, ABI or JIT). From version 3.00.6, a JIT cluster needs the ABI build.',
+        en: 'Choose a package of the same build as the cluster (standard, ABI or JIT). To upgrade a JIT cluster to version 3.00.6 or later, choose the ABI build instead.',
         zh: '请选择与集群变体（标准版、ABI 或 JIT）相同的安装包。自 3.00.6 起，JIT 版集群请选择 ABI 版。',
       },
     }),
