@@ -1,6 +1,6 @@
 import { AppError } from './errors';
 
-/** A specification of thousands of nodes or all documents of a cluster are smaller. */
+/** Enough for a spec with thousands of nodes, or for all config files of a cluster. */
 const MOST_JSON_BYTES = 4_000_000;
 
 const tooLarge = (most: number) =>
@@ -10,7 +10,7 @@ const tooLarge = (most: number) =>
     seen: `> ${most} bytes`,
   });
 
-/** Passes a body on until it has more than `most` bytes, and throws TOO-LARGE then: what a sender says about its length may be missing. */
+/** Streams a body and throws TOO-LARGE once it exceeds `most` bytes. The sender may not have declared a length. */
 export function limited(body: ReadableStream<Uint8Array>, most: number): ReadableStream<Uint8Array> {
   let bytes = 0;
   const meter = new TransformStream<Uint8Array, Uint8Array>({

@@ -1,6 +1,6 @@
 import { singleton } from './singleton';
 
-/** Change control's checks for what is not a run. Each throws an AppError to refuse. */
+/** Change control's checks for changes outside runs. Each throws an AppError to block the change. */
 interface ChangeLock {
   /** Before a change to a cluster, such as a script or a new account. */
   beforeChange(clusterId: string): Promise<void>;

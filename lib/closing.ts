@@ -2,7 +2,7 @@ interface Closable {
   close(): void;
 }
 
-/** Returns what `work` makes of something open, and closes that however the work ends. */
+/** Returns the result of `work` and closes the resource, even if `work` throws. */
 export async function closeAfter<C extends Closable, T>(open: C, work: (open: C) => Promise<T>): Promise<T> {
   try {
     return await work(open);
@@ -11,7 +11,7 @@ export async function closeAfter<C extends Closable, T>(open: C, work: (open: C)
   }
 }
 
-/** The same for something that is handed on: it is closed only when the work throws. */
+/** Closes the resource only if `work` throws. For a resource that is passed on. */
 export async function closeOnError<T>(open: Closable, work: () => Promise<T>): Promise<T> {
   try {
     return await work();

@@ -3,10 +3,10 @@ import type { Observed, Rule, Scene } from './types';
 
 const hourMs = 3_600_000;
 
-/** A scheduled job's runs are named after it, with digits behind. */
+/** Runs of a scheduled job are named after the job, followed by digits. */
 const nameOf = ({ id }: { id: string }) => id.replace(/\d+$/, '') || id;
 
-/** The background jobs that failed of late, each name once. */
+/** Observes recently failed background jobs, once per job name. */
 export function observeJobs({ facts, now }: Scene, { threshold }: Rule): Observed[] {
   const recent = (facts.failedJobs ?? []).filter(({ at }) => now - at <= (threshold ?? 0) * hourMs);
   const last = new Map(recent.sort((a, b) => a.at - b.at).map((job) => [nameOf(job), job]));

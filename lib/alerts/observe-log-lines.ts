@@ -2,7 +2,7 @@ import type { Observed, Rule, Scene } from './types';
 
 const hourMs = 3_600_000;
 
-/** Lines that were found of late in the logs of nodes. */
+/** Observes lines that recently matched in node logs. */
 export function observeLogLines({ facts, now }: Scene, { threshold }: Rule): Observed[] {
   const recent = (facts.logHits ?? []).filter(({ at }) => now - at <= (threshold ?? 0) * hourMs);
   return recent.map(({ alias, pattern, name, severity, line }) => ({

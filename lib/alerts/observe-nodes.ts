@@ -6,7 +6,7 @@ import { minuteOf } from './format-minute';
 import type { Observed, Rule, Scene } from './types';
 
 const GIB = 1024 ** 3;
-/** How much better than the limit, in points of a hundred, a share must be to call it over. */
+/** How many percentage points better than the limit a value must be for its alert to clear. */
 const BAND = 5;
 
 const nodesOf = ({ status }: Scene): NodeStatus[] => status?.nodes ?? [];
@@ -23,7 +23,7 @@ function downMessage({ alias, host, port, health, evidence }: NodeStatus): Text 
   return evidence ? { en: `${what.en} ${evidence.en}`, zh: `${what.zh}${evidence.zh}` } : what;
 }
 
-/** Nodes without process or without answer; nothing is said of nodes on lost hosts, of starting ones and of those a run works on. */
+/** Observes stopped and unresponsive nodes. Skips nodes on unreachable hosts, starting nodes and nodes that a run is working on. */
 export function observeDown(scene: Scene): Observed[] {
   return nodesOf(scene).flatMap((node): Observed[] => {
     const { alias, health } = node;
@@ -35,7 +35,7 @@ export function observeDown(scene: Scene): Observed[] {
   });
 }
 
-/** Hosts of which no node can be reached. */
+/** Observes hosts on which no node is reachable. */
 export function* observeHosts(scene: Scene): Iterable<Observed> {
   for (const [address, nodes] of groupBy(nodesOf(scene), ({ host }) => host)) {
     const known = nodes.filter(({ health }) => health !== 'unknown');
@@ -59,7 +59,7 @@ export function* observeHosts(scene: Scene): Iterable<Observed> {
 const number = (figure: number | string | null | undefined): number | undefined =>
   figure === null || figure === undefined || !Number.isFinite(Number(figure)) ? undefined : Number(figure);
 
-/** Memory that a node may use in bytes: maxMemSize (GB), or all of its host's where that is not set. */
+/** Returns a node's memory limit in bytes: maxMemSize (GB), or all of the host's memory if that is not set. */
 function memoryLimit(
   { figures, host }: NodeStatus,
   { facts }: Scene,
@@ -72,7 +72,7 @@ function memoryLimit(
 
 const gb = (bytes: number) => `${(bytes / GIB).toFixed(1)} GB`;
 
-/** Memory used by each running node, as a share of what it may use. */
+/** Observes each running node's memory use as a percentage of its limit. */
 export function* observeMemory(scene: Scene, { threshold }: Rule): Iterable<Observed> {
   const limit = threshold ?? 100;
   for (const node of nodesOf(scene)) {
@@ -92,7 +92,7 @@ export function* observeMemory(scene: Scene, { threshold }: Rule): Iterable<Obse
   }
 }
 
-/** A node without volumes reports 0 of 0 bytes, which is no share at all. */
+/** A node without volumes reports 0 of 0 bytes, which has no percentage. */
 function freeShare({ figures }: NodeStatus): number | undefined {
   const capacity = number(figures.diskCapacity);
   const free = number(figures.diskFreeSpace);
@@ -102,7 +102,7 @@ function freeShare({ figures }: NodeStatus): number | undefined {
   return ratio ? ratio * 100 : undefined;
 }
 
-/** Free share of each running node's disks. */
+/** Observes the percentage of free disk space on each running node. */
 export function* observeDisk(scene: Scene, { threshold }: Rule): Iterable<Observed> {
   const limit = threshold ?? 0;
   const band = Math.min(BAND, limit / 5);

@@ -1,7 +1,7 @@
 import { minuteOf } from './format-minute';
 import type { Observed, Scene } from './types';
 
-/** So long the end of a run is news. */
+/** How long a run counts as recently finished. */
 const NEWS_MS = 10 * 60_000;
 
 /** Observes whether the cluster's latest run failed or was interrupted. */
@@ -17,7 +17,7 @@ export function observeFailedRun({ facts: { lastRun } }: Scene): Observed[] {
   return [{ state: bad ? 'bad' : 'good', message, seen: minuteOf(at) }];
 }
 
-/** A run has come to its end just now. */
+/** Observes whether a run has just succeeded. */
 export function observeEndedRun({ facts: { lastRun }, now }: Scene): Observed[] {
   if (!lastRun) return [];
   const { title, status, at } = lastRun;

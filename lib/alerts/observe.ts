@@ -70,7 +70,7 @@ const named: AlertKind[] = [
   'restart-pending',
 ];
 
-/** Returns whether this kind is event-based and its events were read, so that silence means the alert is over. */
+/** Returns whether this kind is event-based and its events were read, so that no event means the alert can clear. */
 const isEvent = (kind: AlertKind, { failedJobs, logHits, protection, connections }: Scene['facts']) =>
   (kind === 'job-failed' && failedJobs) ||
   kind === 'offsite-behind' ||
@@ -79,8 +79,8 @@ const isEvent = (kind: AlertKind, { failedJobs, logHits, protection, connections
   (kind in connectionKinds && connections);
 
 /**
- * Returns a good word for open alerts of which nothing was observed now because their node or host no longer
- * belongs to the cluster, or their job or line has not come again: nothing else would ever end them.
+ * Returns `good` observations for unobserved open alerts whose node or host has left the cluster, or whose job
+ * failure or log line has not recurred. Nothing else would ever clear them.
  */
 export function observeGone(scene: Scene, open: { kind: AlertKind; subject: string }[]): Observation[] {
   const { status } = scene;

@@ -7,7 +7,7 @@ import { activeStatuses } from '@/lib/runs/transitions';
 import { singleton } from '@/lib/singleton';
 import type { ClusterStatus } from '@/lib/status/types';
 
-/** Since when (ms) nodes have been stopped on purpose: by cluster, then by alias. */
+/** When (ms) each node was stopped on purpose: by cluster, then by alias. */
 const Stopped = z.record(z.string(), z.record(z.string(), z.number()));
 type Stopped = z.infer<typeof Stopped>;
 
@@ -15,9 +15,9 @@ const key = 'alerts-stopped-on-purpose';
 
 interface Expectations {
   stopped: Stopped;
-  /** Nodes that a run stops or starts, by cluster; `endedAt` is there once the run has ended. */
+  /** Nodes that a run stops or starts, by cluster. `endedAt` is set once the run has finished. */
   busy: Map<string, { runId: string; aliases: Set<string>; endedAt?: number }>;
-  /** When this process began to look. */
+  /** When this process started monitoring. */
   began: number;
 }
 
@@ -50,7 +50,10 @@ export async function loadExpectations(): Promise<void> {
   for (const { id } of active) await noteRun(id, Date.now());
 }
 
-/** Follows a run: while it is active nothing is concluded about the nodes that it stops or starts, and those it leaves stopped are meant to be. */
+/**
+ * Tracks a run. While it is active, the nodes that it stops or starts are not evaluated. Nodes that it leaves
+ * stopped count as stopped on purpose.
+ */
 export async function noteRun(runId: string, now: number): Promise<void> {
   const run = await db().run.findUnique({
     where: { id: runId },
@@ -67,7 +70,7 @@ export async function noteRun(runId: string, now: number): Promise<void> {
   if (begun.size > 0 && remember(run.clusterId, stopped, started, now)) await save();
 }
 
-/** Returns whether anything became different. */
+/** Returns whether anything changed. */
 function remember(clusterId: string, stopped: string[], started: string[], now: number): boolean {
   const before = memory().stopped[clusterId] ?? {};
   const kept = Object.entries(before).filter(([alias]) => !started.includes(alias));

@@ -10,7 +10,7 @@ export interface WebhookRequest {
   headers: Record<string, string>;
 }
 
-/** Returns `sha256=` and the HMAC-SHA256 in hex of `<timestamp>.<body>`; the receiver computes the same from what it got. */
+/** Returns `sha256=` followed by the hex HMAC-SHA256 of `<timestamp>.<body>`. The receiver recomputes it from the request. */
 export function signature(secret: string, timestamp: string, body: string): string {
   return `sha256=${createHmac('sha256', secret).update(`${timestamp}.${body}`).digest('hex')}`;
 }
@@ -24,7 +24,7 @@ function plain(url: string, body: string, secret: string | undefined, now: numbe
   return { url, body, headers: { ...json, ...signed } };
 }
 
-/** DingTalk wants the HMAC of time and secret, keyed by the secret, in the address. */
+/** DingTalk expects the HMAC of the timestamp and secret, keyed by the secret, in the URL. */
 function dingTalkAddress(url: string, secret: string | undefined, now: number): string {
   if (!secret) return url;
   const signed = new URL(url);
@@ -34,14 +34,14 @@ function dingTalkAddress(url: string, secret: string | undefined, now: number): 
   return signed.href;
 }
 
-/** Feishu wants the HMAC of nothing, keyed by time and secret, in the body. */
+/** Feishu expects the HMAC of an empty string, keyed by the timestamp and secret, in the body. */
 function feishuSign(secret: string | undefined, now: number): { timestamp?: string; sign?: string } {
   if (!secret) return {};
   const timestamp = String(Math.floor(now / 1000));
   return { timestamp, sign: createHmac('sha256', `${timestamp}\n${secret}`).digest('base64') };
 }
 
-/** Makes the request that takes a message to a webhook, in the form that the service behind it expects. `now` in ms. */
+/** Builds the webhook request for a message in the format that the receiving service expects. `now` is in ms. */
 export function webhookRequest(
   preset: Preset,
   target: { url: string; secret?: string },
@@ -59,7 +59,7 @@ export function webhookRequest(
   return request(dingTalkAddress(url, secret, now), { msgtype: 'text', text: { content: text } });
 }
 
-/** Returns whether the service took the message: these firms answer 200 to what they refuse, with a number other than 0 in the body. */
+/** Returns whether the service accepted the message. These services reject one with HTTP 200 and a non-zero code in the body. */
 export function isAccepted(preset: Preset, status: number, body: string): boolean {
   if (status < 200 || status > 299) return false;
   if (preset === 'json' || preset === 'slack') return true;

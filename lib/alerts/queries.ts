@@ -7,7 +7,7 @@ import type { Text } from '@/lib/text';
 import { type AlertKind, type Severity, severities } from './types';
 import type { AlertRow, HistoryFilter, OpenAlerts } from './view';
 
-/** Returns how many alerts are open, in all and by cluster. */
+/** Returns the number of open alerts, in total and by cluster. */
 export async function openAlertCounts(): Promise<{ open: number; byCluster: Record<string, number> }> {
   const groups = await db().alert.groupBy({
     by: ['clusterId'],
@@ -51,7 +51,7 @@ async function rowsOf(alerts: Stored[]): Promise<AlertRow[]> {
 
 const mostOpen = 500;
 
-/** Returns the open alerts, of all clusters or of one: the gravest first, then the newest. */
+/** Returns the open alerts of all clusters or of one, most severe first, then newest first. */
 export async function openAlerts(clusterId?: string | { in: string[] }): Promise<OpenAlerts> {
   const found = await db().alert.findMany({
     where: { clearedAt: null, ...(clusterId !== undefined && { clusterId }) },
@@ -66,7 +66,7 @@ export async function openAlerts(clusterId?: string | { in: string[] }): Promise
 
 const pageSize = 50;
 
-/** Returns one page of alerts that are over or open, newest first; `next` is the `after` of the following page. */
+/** Returns one page of cleared and open alerts, newest first. Pass `next` as `after` to get the next page. */
 export async function alertHistory(
   filter: HistoryFilter,
   access: Access = fullAccess,

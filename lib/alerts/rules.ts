@@ -18,15 +18,15 @@ export const RuleInput = z.object({
   clearS: seconds,
 });
 
-/** A rule as the page of rules shows it. */
+/** A rule as shown on the rules page. */
 export interface RuleRow extends Rule {
-  /** True while it is as Deck brings it. */
+  /** True if the rule has its default settings. */
   isStandard: boolean;
   updatedBy?: string;
   updatedAt?: string;
 }
 
-/** Rules are read at every judgement, so they are kept until one is changed. */
+/** Every evaluation reads the rules, so they are cached until one changes. */
 const kept = () => singleton('alert-rules', () => ({ rules: undefined as Rule[] | undefined }));
 
 /** Returns all rules, in the order of their kinds. */
@@ -42,7 +42,7 @@ export async function listRules(): Promise<RuleRow[]> {
   });
 }
 
-/** Returns the rules that count now; cheap, for each judgement. */
+/** Returns the current rules. Cheap enough to call for every evaluation. */
 export async function currentRules(): Promise<Rule[]> {
   const memory = kept();
   memory.rules ??= await listRules();
@@ -79,7 +79,7 @@ export async function saveRule(rule: Rule, actor: Actor): Promise<void> {
   kept().rules = undefined;
 }
 
-/** Takes a rule back to what Deck brings. */
+/** Resets a rule to its defaults. */
 export async function resetRule(kind: AlertKind, actor: Actor): Promise<void> {
   await db().$transaction(async (tx) => {
     await tx.alertRule.deleteMany({ where: { kind } });

@@ -7,7 +7,7 @@ import { EmailConfig, type Outcome } from './channel-schemas';
 import { composeAnnouncement, composeNotice, type Notice, type NoticeItem } from './compose';
 import { alertsLink, type Channel, send } from './send';
 
-/** An event on its way to one channel. */
+/** An event to be delivered to one channel. */
 interface Delivery<T> {
   id: string;
   item: T;
@@ -19,7 +19,10 @@ const served = () => singleton('alert-mail-served', () => new Map<string, Set<st
 /** Forgets a finished delivery; true when some recipients got it. */
 export const forgetRecipients = (id: string): boolean => served().delete(id);
 
-/** Sends events as one message. Mail goes only to recipients who lack them, and counts as failed while the server defers any. */
+/**
+ * Sends events as one message. Mail goes only to recipients who have not received them, and counts as failed while
+ * the server defers any recipient.
+ */
 async function sendTogether<T>(
   compose: (items: T[], locale: Locale, link: string, sentAt: Date) => Notice,
   channel: Channel,

@@ -5,7 +5,7 @@ import type { Notice } from './compose';
 import { hide } from './hide';
 
 const lineChars = 200;
-/** The whole conversation may take this many times as long as one reply. */
+/** The timeout of the whole SMTP conversation, as a multiple of the timeout of one reply. */
 const CONVERSATION = 4;
 
 interface SmtpError extends Error {
@@ -23,7 +23,7 @@ function failure(error: unknown, timeoutMs: number): string {
   return [code, line].filter(Boolean).join(' · ').slice(0, lineChars);
 }
 
-/** Sends a message by SMTP, one connection a message; `timeoutMs` is for each reply. Returns the server's last line and never throws. */
+/** Sends a message over its own SMTP connection. `timeoutMs` applies to each reply. Returns the server's last line and never throws. */
 export async function sendEmail(
   config: EmailConfig,
   password: string | undefined,

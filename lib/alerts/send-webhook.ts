@@ -9,7 +9,7 @@ import { isAccepted, webhookRequest } from './presets';
 const readBytes = 4096;
 const lineChars = 200;
 
-/** Reads the beginning of an answer and lets the rest go. */
+/** Reads the start of a response and discards the rest. */
 async function beginning(response: Response): Promise<string> {
   const reader = response.body?.getReader();
   let text = '';
@@ -34,7 +34,10 @@ function failure(error: unknown, timeoutMs: number): string {
   return firstLine(message || String(code));
 }
 
-/** Posts a message to a webhook: http and https only, no redirect followed, nothing kept of the answer but its status and first line. Never throws. */
+/**
+ * Posts a message to a webhook (http and https only) without following redirects. Keeps only the response's status
+ * and first line. Never throws.
+ */
 export async function sendWebhook(
   preset: Preset,
   target: { url: string; secret?: string },

@@ -15,12 +15,12 @@ const MAIL_REPLY_MS = 30_000;
 
 export type Channel = Pick<AlertChannel, 'id' | 'kind' | 'language' | 'secretSealed'> & { config: unknown };
 
-/** Returns the address of Deck's page of alerts. */
+/** Returns the URL of Deck's alerts page. */
 export function alertsLink(): string {
   return new URL('/alerts', env().DECK_URL).href;
 }
 
-/** Sends a message to a channel in the channel's language; what goes wrong is an outcome, nothing is thrown. */
+/** Sends a message to a channel in the channel's language. Failures are returned as outcomes, never thrown. */
 export async function send(channel: Channel, noticeIn: (locale: Locale) => Notice): Promise<Outcome> {
   try {
     const secrets = openSecrets(channel);

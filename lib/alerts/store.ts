@@ -5,7 +5,7 @@ import { emitAlertsChange, nudgeDeliveries } from './events';
 import { activeSilences, covers } from './silences';
 import type { AlertEvent, AlertKind } from './types';
 
-/** Alerts that come within this time of each other go into one message. */
+/** Alerts that occur within this time of each other are sent in one message. */
 const gatherMs = 1500;
 
 /** Returns the open alerts of every cluster, for a process that has just started. */
@@ -74,7 +74,7 @@ async function clear(tx: Tx, clusterId: string, kind: AlertKind, subject: string
   }
 }
 
-/** Stores what a judgement decided, with the messages that follow from it, all or nothing; one alert is open for each cluster, rule and subject. */
+/** Atomically stores an evaluation's events and the resulting messages. At most one alert is open per cluster, rule and subject. */
 export async function storeEvents(clusterId: string, events: AlertEvent[], at: Date): Promise<void> {
   if (events.length === 0) return;
   await db().$transaction(async (tx) => {

@@ -6,7 +6,7 @@ import { channelById } from './channels';
 import { testNotice } from './compose';
 import { alertsLink, send } from './send';
 
-/** Sends a test message to a stored channel and gives exactly what came of it; throws NOT-FOUND. */
+/** Sends a test message to a stored channel and returns the exact outcome. Throws NOT-FOUND. */
 export async function testChannel(id: string, actor: Actor): Promise<Outcome> {
   const channel = await channelById(id);
   const outcome = await send(channel, (locale) => testNotice(locale, alertsLink(), new Date()));

@@ -7,7 +7,7 @@ import type { RunStatus } from '@/lib/runs/view';
 import type { ClusterStatus } from '@/lib/status/types';
 import type { Text } from '@/lib/text';
 
-/** From grave to light. */
+/** From most to least severe. */
 export const severities = ['critical', 'warning', 'info'] as const;
 export type Severity = (typeof severities)[number];
 
@@ -49,19 +49,19 @@ export interface Rule {
   severity: Severity;
   /** Limit in the unit of the kind; null where the kind has none. */
   threshold: number | null;
-  /** Seconds that it must last before it is raised. */
+  /** Seconds that the condition must last before the alert is raised. */
   forS: number;
-  /** Seconds that it must be over before it is cleared. */
+  /** Seconds that the condition must be gone before the alert is cleared. */
   clearS: number;
 }
 
-/** How far a host's clock is ahead of Deck's, and how sure that is. */
+/** How far a host's clock is ahead of Deck's, and the uncertainty of that measurement. */
 export interface Clock {
   offsetMs: number;
   uncertaintyMs: number;
 }
 
-/** The newest run of a cluster that has come to an end; `at` in ms since 1970. */
+/** A cluster's most recent finished run. `at` is in ms since 1970. */
 export interface EndedRun {
   title: Text;
   status: RunStatus;
@@ -79,7 +79,7 @@ export interface FailedJob {
   error: string;
 }
 
-/** A line in the log of a node that was looked for; `at` in ms since 1970, when Deck read it. */
+/** A node log line that matched a search pattern. `at` is when Deck read it, in ms since 1970. */
 export interface LogHit {
   alias: string;
   /** The matched pattern and its display name. */
@@ -114,26 +114,26 @@ export interface Facts {
 
 /** The input of one evaluation. */
 export interface Scene {
-  /** Subjects with an open or pending alert. If given, good news about other subjects may be left out. */
+  /** Subjects with an open or pending alert. If given, `good` observations of other subjects may be omitted. */
   tracked?: ReadonlySet<string>;
   /** Absent until the first poll. */
   status?: ClusterStatus;
   facts: Facts;
-  /** Nodes that a run works on at present: nothing is concluded about them. */
+  /** Nodes that a run is working on. They are not evaluated. */
   busy: ReadonlySet<string>;
   /** Nodes stopped on purpose and not started since. */
   stopped: ReadonlySet<string>;
   now: number;
 }
 
-/** What one look says about one subject of a rule; what cannot be known is not observed at all. */
+/** The result of one check for one subject of a rule. An unknown state produces no observation. */
 export interface Observation {
   kind: AlertKind;
   /** An alias, an address, a job, or empty for the cluster itself. */
   subject: string;
-  /** `between`: better than the limit, but not by enough to call it over. */
+  /** `between`: better than the limit, but not by enough to clear the alert. */
   state: 'bad' | 'between' | 'good';
-  /** Where it is not that of the rule. */
+  /** Overrides the rule's severity. */
   severity?: Severity;
   message: Text;
   /** Observed values and names, untranslated. */

@@ -9,7 +9,7 @@ export interface AlertRow {
   severity: Severity;
   cluster: { id: string; name: string } | null;
   subject: string;
-  /** The host of the inventory that the subject is. */
+  /** The inventory host, if the subject is one. */
   hostId?: string;
   message: Text;
   seen: string;
@@ -23,16 +23,16 @@ export interface AlertRow {
 
 export interface OpenAlerts {
   alerts: AlertRow[];
-  /** The server's clock in ms: ages are counted against it. */
+  /** The server's time in ms, from which ages are computed. */
   now: number;
 }
 
-/** What the page of past alerts can be narrowed to. */
+/** Filters of the alert history page. */
 export const HistoryFilter = z.object({
   cluster: z.string().max(60).optional(),
   rule: z.enum(alertKinds).optional(),
   severity: z.enum(severities).optional(),
-  /** Id of the last alert of the page before. */
+  /** Id of the last alert on the previous page. */
   after: z.string().max(60).optional(),
 });
 export type HistoryFilter = z.infer<typeof HistoryFilter>;

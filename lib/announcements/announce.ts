@@ -5,7 +5,7 @@ import type { Text } from '@/lib/text';
 
 const ranks = ['critical', 'warning', 'info'];
 
-/** An event that people should hear of at once, but that is no lasting problem like an alert. */
+/** An event that users should be notified of immediately. Unlike an alert, it is not a lasting problem. */
 export interface Announcement {
   /** A stable name that webhook receivers can match, such as `approval.requested`. */
   event: string;
@@ -22,7 +22,7 @@ export interface Announcement {
 /** An announcement as the queue stores it. `at` is ISO 8601 in UTC. */
 export type AnnouncedEvent = Required<Announcement> & { id: string; at: string };
 
-/** Returns the ids of the enabled channels that take messages of this severity. */
+/** Returns the ids of the enabled channels that accept messages of this severity. */
 export async function channelsFor(tx: Pick<Tx, 'alertChannel'>, severity: string): Promise<string[]> {
   const channels = await tx.alertChannel.findMany({
     where: { enabled: true, severity: { in: ranks.slice(ranks.indexOf(severity)) } },

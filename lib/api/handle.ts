@@ -110,7 +110,7 @@ function errorResponse(error: unknown): Response {
   return status ? new Response(response.body, { status, headers: response.headers }) : response;
 }
 
-/** Answers a request to /api/v1: checks the token and its role, parses the input and converts errors. Never throws. */
+/** Handles a request to /api/v1: checks the token and its role, parses the input and converts errors. Never throws. */
 export async function handleApi(request: Request): Promise<Response> {
   const headers = new Headers({ 'Cache-Control': 'no-store' });
   const response = await dispatch(request, headers).catch(errorResponse);

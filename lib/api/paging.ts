@@ -59,7 +59,7 @@ export function pageList<T>(
 export const pageNewest = <T extends { id: string; createdAt: string }>(all: T[], paging: Paging): Page<T> =>
   pageList(all, paging, ({ createdAt, id }) => `${createdAt} ${id}`, 'desc');
 
-/** Returns the cursor of a list that is sorted by a text. */
+/** Returns the cursor of a list that is sorted by a string. */
 export const textCursor = (paging: Paging): string | undefined => keyIn(paging, z.string());
 
 /** Returns the cursor of a list that is sorted by a number. */

@@ -20,7 +20,7 @@ test('times in files have their zone, days begin by the reader’s clock, and no
   const at = Date.parse('2026-03-29T00:30:00Z');
   expect(zoned(at, 'Asia/Kolkata')).toBe('2026-03-29 06:00:00 +05:30');
   expect(zoned(at, 'America/New_York')).toBe('2026-03-28 20:30:00 -04:00');
-  // The clocks of Berlin go forward on this day.
+  // Daylight saving time starts in Berlin on this day.
   expect(new Date(dayBegins('2026-03-29', 'Europe/Berlin')).toISOString()).toBe('2026-03-28T23:00:00.000Z');
   expect(new Date(dayBegins('2026-03-30', 'Europe/Berlin')).toISOString()).toBe('2026-03-29T22:00:00.000Z');
   expect(['=1+1', '-2', '@x', 'a=1'].map(noFormula)).toEqual(["'=1+1", "'-2", "'@x", 'a=1']);

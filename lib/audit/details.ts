@@ -133,7 +133,7 @@ const words: Record<string, Text> = {
   zone: { en: 'Time zone', zh: '时区' },
 };
 
-/** Words that Deck itself has stored as details. */
+/** Labels of the fixed values that Deck itself stores in details. */
 const stored: Record<string, Text> = {
   manual: { en: 'manual', zh: '手动' },
   scheduled: { en: 'scheduled', zh: '定时' },
@@ -146,11 +146,11 @@ const stored: Record<string, Text> = {
 };
 const ofBackups = new Set(['kind', 'consistency', 'how']);
 
-/** Returns a detail of an action on backups in words, where Deck has stored a word of its own; else the detail. */
+/** Returns the label of a fixed value in a backup action's details. Other values are returned unchanged. */
 export const ownWord = (action: string, key: string, value: unknown): unknown =>
   (action.startsWith('backup.') && ofBackups.has(key) && stored[String(value)]) || value;
 
-/** Returns what a detail is called; one without a word of its own is spelt out. */
+/** Returns the label of a detail. An unknown key is split into words. */
 export function detailWords(key: string): Text {
   const known = words[key];
   if (known) return known;
@@ -168,7 +168,7 @@ export const changedWords = (names: unknown[], locale: Locale): string =>
     locale,
   );
 
-/** Returns a detail as words: lists with commas, a part with its name; empty for nothing. */
+/** Formats a detail's value: lists with commas, object fields with their names, and a missing value as ''. */
 export function valueWords(value: unknown, locale: Locale): string {
   if (value === null || value === undefined) return '';
   if (typeof value === 'boolean') {

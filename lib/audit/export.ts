@@ -41,7 +41,7 @@ async function* linesOf(filter: AuditFilter, locale: Locale, access?: Access): A
   }
 }
 
-/** Returns every row that the filter finds as CSV in the reader's language, some at a time; leaves an audit row, which is not among them. */
+/** Streams the matching rows as CSV in the user's language, in batches. Audits the export, but does not include that row. */
 export async function auditCsv(
   filter: AuditFilter,
   locale: Locale,

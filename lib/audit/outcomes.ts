@@ -1,6 +1,6 @@
 import type { Text } from '@/lib/text';
 
-/** What came of an action, in words. */
+/** Labels of audit outcomes. */
 export const outcomeWords: Record<string, Text> = {
   ok: { en: 'done', zh: '成功' },
   refused: { en: 'rejected', zh: '已拒绝' },

@@ -11,11 +11,11 @@ export const AuditFilter = z.object({
   text: z.string().max(200).optional(),
   action: z.string().max(100).optional(),
   outcome: z.enum(['ok', 'refused', 'failed', 'begun']).optional(),
-  /** Back from now; `from` and `to` count where none is named. */
+  /** A period that ends now. `from` and `to` apply only if this is absent. */
   range: z.enum(['day', 'week', 'month']).optional(),
   from: z.iso.date().optional(),
   to: z.iso.date().optional(),
-  /** Where the reader's days begin. */
+  /** The user's time zone, which sets the day boundaries. */
   zone: z.string().max(60).refine(isZone).optional(),
   before: z.coerce.number().int().optional(),
 });
@@ -65,7 +65,7 @@ function where(filter: AuditFilter) {
   };
 }
 
-/** Returns one page of the audit log, newest first; `next` is the `before` of the following page. */
+/** Returns one page of the audit log, newest first. Pass `next` as `before` to get the next page. */
 export async function auditPage(
   filter: AuditFilter,
   access: Access = fullAccess,

@@ -1,7 +1,7 @@
 import { type Locale, pick, type Text } from '@/lib/text';
 import { changedWords, detailWords, ownWord, valueWords } from './details';
 
-/** What each action is called; `{…}` stands for the object's name or one of the details. The outcome is said beside it. */
+/** The label of each action. `{…}` is replaced by the object's name or a detail. The outcome is shown separately. */
 const sentences = {
   'account.create': { en: 'Create account {account}', zh: '创建账户 {account}' },
   'account.delete': { en: 'Delete account {account}', zh: '删除账户 {account}' },
@@ -198,7 +198,7 @@ const sentences = {
   'work.stop-query': { en: 'Stop {user}’s query on {node}', zh: '终止 {user} 在 {node} 上的查询' },
 } satisfies Record<string, Text>;
 
-/** What can be in the audit, in the form `host.create`; remedies are named by the finding that offers them. */
+/** An audit action, such as `host.create`. A host fix is named after the finding that offers it. */
 export type AuditAction = keyof typeof sentences | `host.fix.${string}`;
 
 interface Happened {
@@ -223,7 +223,7 @@ export function auditSentence({ action, objectName, details = {} }: Happened, lo
   });
 }
 
-/** Returns what else is known, as pairs of words; what the sentence says already is left out. */
+/** Returns the remaining details as label and value pairs, omitting those already in the sentence. */
 export function auditPairs({ action, details = {} }: Happened, locale: Locale): [string, string][] {
   const said = new Set([...sentenceOf(action).en.matchAll(placeholder)].map(([, key]) => key));
   return Object.entries(details).flatMap(([key, value]) => {

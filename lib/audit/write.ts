@@ -10,7 +10,7 @@ export interface Actor {
   /** For display only. It also names the API token, if one was used. */
   userName: string;
   token?: { id: string; name: string };
-  /** Absent where Deck acts by itself, which entitles to nothing. */
+  /** Absent when Deck acts on its own, which grants no permissions. */
   role?: RoleName;
   /** Roles on all clusters. `role` is the one on the cluster that the request is about. */
   access?: Access;
@@ -35,7 +35,7 @@ export const about = (objectType: string, objectId: string, objectName?: string)
   objectName,
 });
 
-/** Adds one audit row inside the caller's transaction, so that a change and its trace are stored together or not at all; returns its id. */
+/** Adds an audit row in the caller's transaction, so that it is stored atomically with the change. Returns its id. */
 export async function writeAudit(
   tx: Pick<Tx, 'auditEntry'>,
   actor: Actor,

@@ -9,7 +9,7 @@ import { actorOf, requireUser, type SessionUser } from './session';
 
 export type ActionResult<T> = { ok: true; data: T } | { ok: false; error: PublicError };
 
-/** Makes a server action: parses the input, checks the user's role where `on` says, and turns anything thrown into a public error. */
+/** Creates a server action that parses the input, checks the user's role in the scope `on`, and turns anything thrown into a public error. */
 export function defineAction<S extends z.ZodType, T>(
   needed: RoleName,
   schema: S,

@@ -34,7 +34,7 @@ const beginSession = createAuthEndpoint(
 );
 
 function build() {
-  // A hash keeps a processor busy for a tenth of a second; many at once would keep those waiting who are signed in.
+  // A hash takes a tenth of a second of CPU time. Many at once would slow down signed-in users.
   const inTurn = turns();
   return betterAuth({
     appName: 'DolphinDB Deck',
@@ -75,7 +75,7 @@ function build() {
   });
 }
 
-/** Returns the sign-in library's one instance; it keeps users, password hashes (scrypt) and sessions in Deck's database. */
+/** Returns the auth library's singleton, which stores users, password hashes (scrypt) and sessions in Deck's database. */
 export function auth(): ReturnType<typeof build> {
   return singleton('auth', build);
 }

@@ -11,7 +11,7 @@ import { countTry, forgetTries } from './throttle';
 export const ChangeOwnPasswordInput = z.object({ current: z.string().min(1).max(200), next: Password });
 export type ChangeOwnPasswordInput = z.infer<typeof ChangeOwnPasswordInput>;
 
-/** Changes the signed-in user's own password and ends all their sessions; throws PASSWORD-WRONG when the present one is not right. */
+/** Changes the signed-in user's own password and ends all their sessions. Throws PASSWORD-WRONG if the current password is wrong. */
 export async function changeOwnPassword(
   userId: string,
   raw: ChangeOwnPasswordInput,

@@ -62,7 +62,7 @@ export async function needsFirstUser(): Promise<boolean> {
   return (await db().user.count()) === 0;
 }
 
-/** Adds the first administrator; throws SETUP-DONE when someone was faster. */
+/** Adds the first administrator. Throws SETUP-DONE if someone else has already done so. */
 export async function createFirstAdministrator(raw: Omit<CreateUserInput, 'role'>): Promise<void> {
   const input = CreateUserInput.parse({ ...raw, role: 'administrator' });
   const hash = await hashPassword(input.password);

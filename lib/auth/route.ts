@@ -12,13 +12,13 @@ interface RouteContext {
   request: Request;
   user: SessionUser;
   actor: Actor;
-  /** Aborted when the reader leaves or is signed out. */
+  /** Aborted when the client disconnects or the user is signed out. */
   signal: AbortSignal;
 }
 
 type Handler = (request: Request, context?: { params: Promise<object> }) => Promise<Response>;
 
-/** A name that comes several times has all its values. */
+/** A repeated parameter keeps all its values. */
 function queryOf(request: Request): object {
   const { searchParams } = new URL(request.url);
   const entries = [...new Set(searchParams.keys())].map((name) => {
@@ -28,7 +28,7 @@ function queryOf(request: Request): object {
   return Object.fromEntries(entries);
 }
 
-/** What one account may read belongs into no cache. */
+/** Responses are specific to one account and must not be cached. */
 function unkept(response: Response): Response {
   const before = response.headers.get('Cache-Control');
   response.headers.set(
@@ -39,9 +39,10 @@ function unkept(response: Response): Response {
 }
 
 /**
- * Makes a route handler. It parses query, JSON body and path parameters as one input (the path wins), checks the user's
- * role where `on` says, and turns anything thrown into a public error. The result of `answer` is sent as JSON unless it
- * is a Response. With `raw`, `answer` reads the body itself. scripts/front.mjs has already rejected foreign origins.
+ * Creates a route handler. It parses query, JSON body and path parameters as one input (the path wins), checks the
+ * user's role in the scope `on`, and turns anything thrown into a public error. The result of `answer` is sent as
+ * JSON unless it is a Response. With `raw`, `answer` reads the body itself. scripts/front.mjs has already rejected
+ * foreign origins.
  */
 export function defineRoute<S extends z.ZodType>(
   needed: RoleName,
@@ -63,7 +64,7 @@ export function defineRoute<S extends z.ZodType>(
         request,
         user,
         actor: await actorOf(user),
-        // Made only for those who ask: a signal of signals stays with the longest of them.
+        // Created lazily, because a combined signal stays in memory as long as its longest-lived source.
         get signal() {
           return AbortSignal.any([request.signal, signedIn]);
         },

@@ -27,7 +27,7 @@ export const currentUser = cache(async (): Promise<SessionUser | undefined> => {
   const session = await auth()
     .api.getSession({ headers: await headers(), query: { disableRefresh: full } })
     .catch((error) => {
-      // A session that is over cannot be deleted then.
+      // An expired session cannot be deleted while the disk is full.
       if (full) return null;
       throw error;
     });
@@ -47,13 +47,13 @@ export async function requireUser(needed: RoleName): Promise<SessionUser> {
   return user;
 }
 
-/** Returns the address of the request's sender: the connection's, or what a declared proxy appended last (scripts/server-preload.mjs). */
+/** Returns the client's address: the connection's, or the last one appended by a configured proxy (scripts/server-preload.mjs). */
 export async function requestAddress(): Promise<string | undefined> {
   const forwarded = (await headers()).get('x-forwarded-for');
   return forwarded?.split(',').at(-1)?.trim() || undefined;
 }
 
-/** Returns the actor for audit rows of the present request. */
+/** Returns the actor for the current request's audit rows. */
 export async function actorOf(user: SessionUser): Promise<Actor> {
   const address = await requestAddress();
   const { id, name, role, access } = user;

@@ -4,7 +4,7 @@ import { headers } from 'next/headers';
 import { env } from '@/lib/env';
 import { AppError } from '@/lib/errors';
 
-/** Another site can have a name of its own lead to this machine, but neither an address nor the name that the administrator has set. */
+/** Another site can point its own name at this machine, but cannot control an IP address or the name that the administrator has set. */
 function isSafe(host: string): boolean {
   if (!URL.canParse(`http://${host}`)) return false;
   const { hostname } = new URL(`http://${host}`);

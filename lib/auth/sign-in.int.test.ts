@@ -10,7 +10,7 @@ import { deleteUser, updateUser } from './update-user';
 
 const hashing = vi.hoisted(() => ({ now: 0, most: 0, verified: 0 }));
 vi.mock('better-auth/crypto', async (original) => {
-  // The real hash would make this the slowest test of all; what counts here is when it is asked for.
+  // Real hashing would make this the slowest test, and only the timing of the calls matters here.
   const hashed = async (password: string) => {
     hashing.most = Math.max(hashing.most, ++hashing.now);
     await new Promise(setImmediate);
@@ -66,7 +66,7 @@ test('an unknown name and a wrong password are told apart by nobody, and both ar
   ]);
 });
 
-/** A session of the account, in which the next questions are asked. */
+/** Signs in, so that the following requests use this account's session. */
 async function begin(username: string): Promise<void> {
   const { headers } = await auth().api.signInUsername({ body: { username, password }, returnHeaders: true });
   const cookie = headers.getSetCookie().map((each) => each.split(';')[0]);

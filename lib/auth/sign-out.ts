@@ -12,6 +12,6 @@ export async function signOut(): Promise<void> {
   await auth().api.signOut({ headers: await headers() });
   if (!user) return;
   await writeAudit(db(), await actorOf(user), { action: 'session.sign-out' });
-  // Last, so that the page that signs out has left before its own streams would ask again.
+  // Done last, so that the page that signs out has navigated away before its streams reconnect.
   endStreamsOfSession(user);
 }

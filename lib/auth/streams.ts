@@ -10,7 +10,7 @@ interface Reader {
 /** By user, then by session. */
 const open = () => singleton('streams-of-users', () => new Map<string, Map<string, AbortController>>());
 
-/** Returns a signal that is aborted when the session is ended: a stream asks who reads it only when it begins. */
+/** Returns a signal that aborts when the session ends. A stream checks its user only when it opens. */
 export function whileSignedIn({ id, sessionId }: Reader): AbortSignal {
   const sessions = open().get(id) ?? new Map<string, AbortController>();
   const found = sessions.get(sessionId) ?? new AbortController();
@@ -18,7 +18,7 @@ export function whileSignedIn({ id, sessionId }: Reader): AbortSignal {
   return found.signal;
 }
 
-/** Ends everything that is read in one session, in whichever tab; other browsers with the same account read on. */
+/** Closes a session's streams in all tabs. Other sessions of the same account are not affected. */
 export function endStreamsOfSession({ id, sessionId }: Reader): void {
   open().get(id)?.get(sessionId)?.abort();
   open().get(id)?.delete(sessionId);

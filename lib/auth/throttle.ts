@@ -7,7 +7,7 @@ import { singleton } from '@/lib/singleton';
 const freeTries = 5;
 const longestWaitSeconds = 15 * 60;
 
-/** Waiting time in seconds after so many failures in a row: none for the first five, then doubling from 5 s up to 15 min. */
+/** Returns the wait in seconds after this many consecutive failures: none for the first five, then doubling from 5 s up to 15 min. */
 export function waitSeconds(failures: number): number {
   if (failures < freeTries) return 0;
   return Math.min(5 * 2 ** (failures - freeTries), longestWaitSeconds);
@@ -44,7 +44,7 @@ export function countTry(keys: string[], now = new Date()): Promise<void> {
   });
 }
 
-/** Takes back an attempt whose password could not be checked. */
+/** Removes an attempt from the count when its password could not be checked. */
 export async function refundTry(keys: string[]): Promise<void> {
   await db().signInThrottle.updateMany({
     where: { key: { in: keys }, failures: { gt: 0 } },
@@ -52,10 +52,10 @@ export async function refundTry(keys: string[]): Promise<void> {
   });
 }
 
-/** Forgets the tries of the keys. */
+/** Resets the attempt counts of the keys. */
 export async function forgetTries(keys: string[], tx: Tx = db()): Promise<void> {
   await tx.signInThrottle.deleteMany({ where: { key: { in: keys } } });
 }
 
-/** Returns the key under which tries with a user name are counted. */
+/** Returns the key under which a user name's attempts are counted. */
 export const triesOf = (username: string) => `user:${username.toLowerCase()}`;

@@ -20,8 +20,8 @@ const managedElsewhere = () =>
   });
 
 /**
- * Changes a user's roles, password or disabled state. Disabling and a new password end their sessions, and a new password
- * also ends the wait after wrong ones. Throws USER-LAST-ADMIN and USER-EXTERNAL.
+ * Changes a user's roles, password or disabled state. Disabling the user or setting a password ends their sessions.
+ * A new password also resets the sign-in throttle. Throws USER-LAST-ADMIN and USER-EXTERNAL.
  */
 export async function updateUser(raw: UpdateUserInput, actor: Actor): Promise<void> {
   const { id, role, clusters, disabled, password } = UpdateUserInput.parse(raw);
@@ -82,7 +82,7 @@ export interface UserRow {
   createdAt: string;
 }
 
-/** Returns all users in order of their names, without any secret. */
+/** Returns all users sorted by name, without secrets. */
 export async function listUsers(): Promise<UserRow[]> {
   const users = await db().user.findMany({ include: { grants: true }, orderBy: { username: 'asc' } });
   return users.map((u) => ({

@@ -51,7 +51,7 @@ test('a request made in a freeze is approved for later and starts once, after th
   const stale = await db().changeRequest.findUniqueOrThrow({ where: { id: which.id } });
   await tickAt('15:00');
   expect((await lastRun()).status).toBe('succeeded');
-  // As a second Deck would, which read the request before the first one started it.
+  // Simulates a second Deck that read the request before the first one started it.
   await startDue(stale);
   expect(await outcome(approveRequest(which, scene.ada))).toBe('CHANGE-NOT-OPEN');
   expect(await runs()).toMatchObject([{ requestedBy: 'olga' }]);

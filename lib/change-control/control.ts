@@ -15,7 +15,7 @@ import { withRole } from './rights';
 import type { Control } from './schemas';
 import type { Subject } from './subject';
 
-/** Half a minute for each step that runs after another, or the longest of the cluster's last three such runs if that is longer. */
+/** Estimates a run's duration: 30 seconds per sequential step, or the longest of the cluster's last three such runs if that is longer. */
 export async function estimateMs(clusterId: string, { kind, stages }: Plan): Promise<number> {
   const runs = await db().run.findMany({
     where: { clusterId, kind, status: 'succeeded', attempt: 1 },
@@ -60,7 +60,7 @@ function freezeFindings(control: Control, at: number, zone: string): Finding[] {
   ];
 }
 
-/** Returns what a review says about change control for a run that starts at `at`. */
+/** Returns the change control findings for the review of a run that starts at `at`. */
 export function controlFindings(control: Control, at: number, zone: string): Finding[] {
   const approval = finding.info('CHANGE-APPROVAL-NEEDED', {
     en: 'A second user must approve changes to this cluster.',

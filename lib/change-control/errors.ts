@@ -3,7 +3,7 @@ import { zoned } from '@/lib/format/zones';
 import type { Text } from '@/lib/text';
 import type { Freeze } from './calendar';
 
-/** Says how long a freeze lasts. */
+/** Describes how long a freeze lasts. */
 export function frozenText({ to }: Freeze, zone: string): Text {
   if (to === null)
     return {

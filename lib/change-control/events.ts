@@ -8,7 +8,7 @@ import { requestPath, rulesPath } from './words';
 
 type Event = Pick<AuditRecord, 'action' | 'outcome' | 'details'> & { clusterId: string; requestId?: string };
 
-/** Events that need nobody's attention. They reach only the channels that take notes. */
+/** Events that need no attention. They reach only the channels that accept `info` messages. */
 const minor: AuditRecord['action'][] = [
   'change.schedule',
   'change.started',

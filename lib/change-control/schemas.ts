@@ -36,7 +36,7 @@ export const StartOptions = z.object({
 });
 export type StartOptions = z.infer<typeof StartOptions>;
 
-/** With `ask`, a page gets the review back instead of a refusal or a request, and can ask the user how to go on. */
+/** With `ask`, a page gets the review back instead of a rejection or a request, so it can ask the user how to continue. */
 export const PageOptions = StartOptions.extend({ ask: z.boolean().optional() });
 export type PageOptions = z.infer<typeof PageOptions>;
 

@@ -40,7 +40,7 @@ export async function reviewOperation(
   return reviewSubject(await examineIntent(intent, actor), actor, at);
 }
 
-/** Decides whether a run must wait, and rejects early what a freeze would block. `changeGuard` has the last word. */
+/** Decides whether a run must wait, and rejects early what a freeze would block. `changeGuard` makes the final decision. */
 async function termsOf(subject: Subject, options: StartOptions, actor: Actor) {
   const { clusterId, plan } = subject;
   const startAt = startTimeOf(options.startAt);

@@ -20,7 +20,7 @@ function targetOf(given: string | undefined, dataDir: string): string {
   return target;
 }
 
-/** Writes a backup of Deck and prints its path. Takes no lock, so Deck may run. */
+/** Writes a backup of Deck and prints its path. Takes no lock, so Deck can keep running. */
 export async function backup({ argument, flags, locale }: Invocation): Promise<number> {
   const dataDir = existingDataDirectory(flags);
   keepOwner(dataDir);

@@ -53,7 +53,7 @@ function chownTree(file: string, uid: number, gid: number): void {
   if (found?.isDirectory()) for (const name of readdirSync(file)) chownTree(path.join(file, name), uid, gid);
 }
 
-/** Returns what a command run with sudo creates to the directory's owner at exit, or the service could not start again. */
+/** At exit, gives the files created under sudo to the directory's owner. Otherwise the service could not start again. */
 export function keepOwner(directory: string): void {
   if (process.getuid?.() !== 0 || !existsSync(directory)) return;
   const { uid, gid } = statSync(directory);

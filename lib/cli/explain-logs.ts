@@ -10,7 +10,7 @@ export interface Trouble extends Omit<LogFinding, 'line' | 'lineNumber'> {
   file: string;
   /** The number of the last line that shows it, from 1. */
   line: number;
-  /** That line. */
+  /** The text of that line. */
   seen: string;
 }
 

@@ -12,7 +12,7 @@ const work = dirForFile('deck-cli-');
 const source = 'lib/cli/main.ts';
 const bundle = () => path.join(work, 'deck.mjs');
 
-// Translating the sources takes most of a call's time, so it is done once for all.
+// Compiling the sources takes most of a call's time, so it is done once for all tests.
 beforeAll(async () => {
   const banner = {
     js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",

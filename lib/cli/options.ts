@@ -4,6 +4,6 @@ export interface Options {
   json: boolean;
   locale: Locale;
   out: string | undefined;
-  /** Where the files are for containers: the image, and the project's directory on the hosts. */
+  /** For containers: the image, and the project's directory on the hosts. */
   containers?: { image: string; dir: string };
 }

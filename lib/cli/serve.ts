@@ -36,7 +36,7 @@ export async function serve({ flags }: Invocation): Promise<number> {
   // Next's standalone server listens on HOSTNAME.
   Object.assign(process.env, { HOSTNAME: settings.HOST, NODE_ENV: 'production' });
   if (settings.DECK_DATABASE_URL) {
-    // A Deck that loses its lease ends and needs something to start it again.
+    // A Deck that loses its lease exits, so something must restart it.
     const preload = pathToFileURL(path.join(appDir, 'scripts/server-preload.mjs')).href;
     supervise(['--import', preload, 'server.js'], { cwd: appDir, env: process.env });
     return 0;

@@ -36,7 +36,7 @@ const ends = (status: number, words: string) => ({ status, said: expect.stringCo
 const keyOf = (dir: string) => readFileSync(path.join(dir, 'key'), 'utf8');
 const sealed = (dir: string) => query(dir, 'SELECT passwordSealed FROM Credential');
 
-/** A Deck that runs: it holds the lock, has a commit in its log only, and is in the middle of a transaction. */
+/** Simulates a running Deck: it holds the lock, has a commit that is only in the WAL, and has an open transaction. */
 async function running() {
   const code = `import Database from 'libsql'; import { lockDirectory } from './prisma/engine/lock.mjs';
     lockDirectory(${JSON.stringify(data)}); globalThis.kept = new Database(${JSON.stringify(`${data}/deck.db`)});

@@ -43,7 +43,7 @@ export const serverCommands: Record<string, Command> = {
   },
 };
 
-/** Runs one of them. A flag of another command is an error: `backup --dir X` must not quietly use the default directory. */
+/** Runs a server command. A flag of another command is an error: `backup --dir X` must not silently use the default directory. */
 export async function runServerCommand(
   [name = '', ...args]: string[],
   flags: Flags,

@@ -6,7 +6,7 @@ import type { Invocation } from './invocation';
 import { settingsFrom } from './serve';
 import { UsageError } from './usage-error';
 
-/** Variables of the caller that the service gets. DECK_NEW_KEY is for one start only. */
+/** The caller's environment variables that are passed to the service. DECK_NEW_KEY is for one start only. */
 const PASSED_ON = /^(DECK_(?!NEW_KEY$|LAUNCHER$|TOKEN$)\w+|NODE_EXTRA_CA_CERTS)$/;
 
 /** Any user can read a unit file, so these go into a file that only root can read. */
@@ -20,7 +20,10 @@ function quote(word: string): string {
   return /^[\w%+,./:=@-]+$/.test(text) ? text : `"${text.replace(/["\\]/g, '\\$&')}"`;
 }
 
-/** The path as it was called, links included: pointing a link at a newer release is the upgrade. */
+/**
+ * Uses the path as invoked, without resolving links, so that pointing a link at a newer release upgrades the
+ * service.
+ */
 function command(): string[] {
   if (!isBuilt) return [process.execPath, path.join(installDir, 'scripts/start.mjs')];
   const launcher = process.env.DECK_LAUNCHER;

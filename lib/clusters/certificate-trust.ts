@@ -2,7 +2,7 @@ import { DdbError } from '@/lib/dolphindb/errors';
 import type { Certificate } from '@/lib/dolphindb/tls';
 import type { Text } from '@/lib/text';
 
-/** How a node answered: with this certificate, or unencrypted. */
+/** How a node responded: with this certificate, or unencrypted. */
 export type Transport = Certificate | 'plain';
 
 /** What Deck knows about a node when it connects. */
@@ -23,7 +23,7 @@ export type Trust = 'allow' | 'pin' | 'forget' | 'block';
 export const fingerprintOf = (transport: Transport): string =>
   transport === 'plain' ? transport : transport.fingerprint;
 
-/** Decides whether a password may be sent to a node that answered this way. */
+/** Decides whether a password may be sent to a node that responded with this transport. */
 export function trustOf(
   { trusted, wasConfigured, configured, awaitsRestart }: Expectation,
   seen: Transport,
@@ -36,7 +36,7 @@ export function trustOf(
   return !configured || awaitsRestart ? 'allow' : 'block';
 }
 
-/** Says why a node gets no password. */
+/** Explains why no password is sent to a node. */
 export function blockedText(node: string, seen: Transport): Text {
   return seen === 'plain'
     ? {

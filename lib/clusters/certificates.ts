@@ -41,7 +41,7 @@ export async function isPinned(node: { clusterId: string; site: string }): Promi
   return typeof transportIn((await stored(node))?.trusted) === 'object';
 }
 
-/** Stores what is trusted from now on; nothing removes the row. */
+/** Stores the transport to trust from now on. `undefined` removes the row. */
 async function trust(
   node: Omit<ConnectedNode, 'awaitsRestart'>,
   transport: Transport | undefined,
@@ -74,7 +74,7 @@ async function note(node: ConnectedNode, row: NodeCertificate | null, offered?: 
   });
 }
 
-/** Compares how a node answered with what is pinned, and records the outcome. Returns the error if it must not get a password. */
+/** Compares a node's transport with the pinned one and records the outcome. Returns an error if no password may be sent to it. */
 export function checkTransport(node: ConnectedNode, seen: Transport): Promise<DdbError | undefined> {
   return inTurn()(`${node.clusterId} ${node.site}`, async () => {
     const row = await stored(node);

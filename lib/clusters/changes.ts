@@ -2,15 +2,15 @@ import 'server-only';
 import { singleton } from '@/lib/singleton';
 
 interface Follower {
-  /** Clusters, hosts or marks are others now; resolves when they were read again. */
+  /** Clusters, hosts or restart marks have changed. Resolves once they are reloaded. */
   inventory(): Promise<void>;
-  /** A cluster has another version or licence. */
+  /** A cluster's version or licence has changed. */
   facts(clusterId: string): void;
 }
 
 const followers = () => singleton('cluster-changes', () => new Set<Follower>());
 
-/** Calls `follower` after Deck itself has changed something about clusters; returns the function that ends it. */
+/** Calls `follower` after Deck itself changes a cluster. Returns a function that unsubscribes. */
 export function onOwnChange(follower: Follower): () => void {
   followers().add(follower);
   return () => {

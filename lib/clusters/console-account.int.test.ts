@@ -76,7 +76,7 @@ test('an operator who changes a draft’s addresses does not get the stored pass
   expect(await ask(id, alias)).toBe('CLUSTER-ACCOUNT-ADDRESS');
   expect(visits).toBe(0);
   expect((await getCluster(id)).unconfirmed).toEqual(['10.0.0.81', '127.0.0.1']);
-  // Saving something else by an administrator says nothing about addresses.
+  // An unrelated change by an administrator does not confirm any address.
   await updateDraft({ id, revision: (await getCluster(id)).revision, name: 'renamed' }, anna);
   expect(await ask(id, alias)).toBe('CLUSTER-ACCOUNT-ADDRESS');
 

@@ -89,18 +89,18 @@ export function typedPassword(clusterId: string, password: string, consoleAddres
   };
 }
 
-/** Returns the column for the password that a deployment is to set. */
+/** Returns the column for the password that a deployment should set. */
 export function requestedPassword(clusterId: string, password: string) {
   return { nextPasswordSealed: seal(password, context(clusterId)) };
 }
 
-/** Returns the password that a deployment is to set; nothing once it is set, or another one was typed. */
+/** Returns the password that a deployment should set. Undefined once it is set or another one was typed. */
 export async function nextPassword(clusterId: string): Promise<string | undefined> {
   const { nextPasswordSealed: sealed } = await db().cluster.findUniqueOrThrow({ where: { id: clusterId } });
   return sealed ? unseal(sealed, context(clusterId)) : undefined;
 }
 
-/** Returns where the password may go after the nodes have changed: where it might before, and to what an administrator has added just now. */
+/** Returns the addresses that may receive the password after a node change: the previous ones, plus any that an administrator has just added. */
 export function addressesAfter(
   { spec, consoleAddresses }: Pick<Cluster, 'spec' | 'consoleAddresses'>,
   after: ClusterSpec,

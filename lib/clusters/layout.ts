@@ -5,14 +5,14 @@ import { installationsOf } from '@/lib/topology/render';
 import type { ClusterSpec, NodeSpec, Role } from '@/lib/topology/spec';
 import { type InstallPaths, installedAt, type NodeArgs, type Start, startAmong } from './node';
 
-/** An installation with its place: which host of the inventory, which directory, which nodes run from it. */
+/** An installation with its inventory host, its directory and the nodes that run from it. */
 export interface ResolvedInstallation {
   hostId: string;
   address: string;
   /** 1-based among the installations of its host. */
   number: number;
   dir: string;
-  /** Absent: as in a package that was unpacked into `dir`. */
+  /** If absent, the paths are those of a package unpacked into `dir`. */
   places?: InstallPaths;
   /** It runs in containers of the Docker Compose project in this directory. */
   project?: string;
@@ -31,10 +31,10 @@ const DIRECTORY = /^(\/[A-Za-z0-9_][A-Za-z0-9._+-]*)+$/;
 const SYSTEM =
   /^\/(bin|boot|dev|etc|home|lib|lib32|lib64|media|mnt|opt|proc|root|run|sbin|srv|sys|tmp|usr|var)$/;
 
-/** Returns whether a directory can be an installation's own: DolphinDB can run there, and the system does not need it. */
+/** Returns whether a directory can hold an installation: DolphinDB can run there, and it is not a system directory. */
 export const canBeOwn = (dir: string): boolean => DIRECTORY.test(dir) && !SYSTEM.test(dir);
 
-/** Returns the installation directory without a slash at its end; throws PLAN-DIRECTORY when DolphinDB could not run there. */
+/** Returns the installation directory without a trailing slash. Throws PLAN-DIRECTORY if DolphinDB could not run there. */
 export function installDirectory(text: string): string {
   const dir = text.replace(/\/+$/, '');
   if (canBeOwn(dir)) return dir;
@@ -85,7 +85,7 @@ const projectOf = ({ start }: Pick<StoredInstallation, 'start'>) =>
 /** Returns whether an installation runs in containers. */
 export const isContained = (at: Pick<StoredInstallation, 'start'>): boolean => projectOf(at) !== undefined;
 
-/** An installation in containers is a project of its own; one that is there already keeps its services. */
+/** Each container installation is its own Compose project. An existing one keeps its services. */
 function inContainers(at: StoredInstallation): StoredInstallation {
   if (at.watchedOnly) return at;
   const project = projectOf(at) ?? at.dir;
@@ -94,7 +94,7 @@ function inContainers(at: StoredInstallation): StoredInstallation {
   return { ...at, places: at.places ?? containerPaths(at.dir), start };
 }
 
-/** The first of its role in an installation that was laid out by hand finds no script that would start it there. */
+/** A manually laid out installation has no start script for its first controller or agent. */
 function seated(at: StoredInstallation, role: 'controller' | 'agent', alias?: string): StoredInstallation {
   const isFirst = alias && !at[role] && !at.start?.[role] && !isContained(at);
   const start = isFirst && at.places && { ...at.start, [role]: startAmong(at.places, role) };
@@ -126,7 +126,7 @@ function layOutHost(
     .filter(({ controller, agent }) => controller ?? agent);
 }
 
-/** One more installation of a host, in a directory that none of the others has. */
+/** Returns a new installation for a host, in a directory that no other installation uses. */
 function nextOn(
   known: StoredInstallation[],
   count: number,
@@ -140,7 +140,7 @@ function nextOn(
   return { hostId, number, dir };
 }
 
-/** On another host there is neither the unit nor the changed script that started it: only what these run. */
+/** Another host has neither the systemd unit nor the edited start script, so only their command is kept. */
 function elsewhere({ start, ...at }: StoredInstallation): StoredInstallation {
   const by = (own?: Start) => (own?.command ? { command: own.command } : own);
   return start ? { ...at, start: { controller: by(start.controller), agent: by(start.agent) } } : at;
@@ -243,7 +243,7 @@ export function resolveInstallations(
   });
 }
 
-/** What all steps on one cluster share. */
+/** The context shared by all steps on one cluster. */
 export interface ClusterContext {
   owner: { clusterId: string; clusterName: string };
   installations: ResolvedInstallation[];

@@ -2,7 +2,7 @@ import { AppError } from '@/lib/errors';
 import { sha256 as hashOf } from '@/lib/sha256';
 import { sources } from './sources';
 
-/** Returns the content of a stored licence; throws LICENCE-CHANGED when it is not the one that was planned. */
+/** Returns the content of a stored licence. Throws LICENCE-CHANGED if it differs from the planned one. */
 export async function licenceBytes({
   licenceId,
   sha256,

@@ -9,7 +9,7 @@ import { unknownNameAsAdvice } from '@/lib/lint/unknown-name';
 import { type Claims, ofClusters } from '@/lib/topology/claims';
 import { ClusterSpec } from '@/lib/topology/spec';
 
-/** What the rules know besides the configuration: licence, package version, the facts of the hosts and what others have on them. */
+/** Returns what the lint rules need besides the configuration: licence, package version, host facts and others' claims on the hosts. */
 export async function lintContext(clusterId: string, claimsOf: (id: string) => Promise<Claims> = readClaims) {
   const [cluster, claims] = await Promise.all([
     db().cluster.findUniqueOrThrow({
@@ -21,12 +21,12 @@ export async function lintContext(clusterId: string, claimsOf: (id: string) => P
   const facts = cluster.hosts.flatMap(({ host }) => lintFacts(host) ?? []);
   return {
     cluster,
-    // The engine sets the limit of containers.
+    // The container engine sets the open-file limit.
     hosts: cluster.package?.image ? facts.map(({ openFiles: _, ...rest }) => rest) : facts,
     ...(cluster.licence ? { licence: cluster.licence.details as unknown as Licence } : {}),
     ...(cluster.package ? { version: cluster.package.version } : {}),
     installDirs: [cluster.installDir],
-    // A program at a port of a cluster that is on the hosts may be its own node.
+    // Once deployment has started, a process on one of the cluster's ports may be its own node.
     claims: claims.begun ? ofClusters(claims) : claims,
   };
 }
@@ -38,7 +38,10 @@ export function lintSpec(spec: ClusterSpec, context: LintContext): Finding[] {
   return lintCluster({ ...context, spec, now: new Date() });
 }
 
-/** Returns all findings on a stored draft or deployed cluster; in one whose configuration was changed since, unknown names are advice, as they were in that change. */
+/**
+ * Returns all findings for a stored draft or deployed cluster. After an applied config change, unknown names are
+ * only advice, as they were in that change.
+ */
 export async function lintDraft(clusterId: string): Promise<Finding[]> {
   const context = await lintContext(clusterId, readClaimsOnOwnHosts);
   const findings = lintSpec(ClusterSpec.parse(context.cluster.spec), context);

@@ -4,7 +4,7 @@ import { z } from 'zod';
 export const InstallPaths = z.object({
   /** The directory of the executable. */
   programs: z.string(),
-  /** Where controller and agent are started. */
+  /** The working directory of the controller and agent. */
   work: z.string(),
   config: z.string(),
   data: z.string(),
@@ -21,7 +21,7 @@ export const fileAmong = ({ files, config, log }: InstallPaths, name: string): s
 /** An installation in a step's arguments: the directory of Deck's own files, and its paths. */
 export const InstalledAt = z.object({
   dir: z.string(),
-  /** Absent: as in a package that was unpacked into `dir`. */
+  /** If absent, the paths are those of a package unpacked into `dir`. */
   places: InstallPaths.optional(),
   /** Its binaries are in the image named by the Docker Compose project in this directory. */
   project: z.string().startsWith('/').optional(),
@@ -33,15 +33,15 @@ export function installedAt({ dir, places, project }: InstalledAt): InstalledAt 
   return { dir, ...(places && { places }), ...(project && { project }) };
 }
 
-/** How a controller or an agent is started where the package's script alone does not say it. */
+/** How to start a controller or agent when the package's standard script is not enough. */
 export const Start = z.object({
-  /** By this systemd unit. */
+  /** Started by this systemd unit. */
   unit: z.string().optional(),
   /** Started by the package's script, which a user has edited. */
   script: z.literal(true).optional(),
-  /** What runs then, in the working directory; by itself where neither unit nor script is there. */
+  /** The command that the unit or script runs in the working directory. Run directly if there is neither. */
   command: z.array(z.string()).min(1).optional(),
-  /** As this service of the Docker Compose project in the directory `project`. */
+  /** Started as this service of the Docker Compose project in the directory `project`. */
   service: z.string().optional(),
   project: z.string().optional(),
 });

@@ -1,7 +1,7 @@
 import { type Parameter, parametersFor } from '@/lib/config/catalogue';
 import type { Text } from '@/lib/text';
 
-/** What the browser needs of a parameter. */
+/** The fields of a parameter that the browser needs. */
 export interface ParameterChoice {
   name: string;
   type: string;

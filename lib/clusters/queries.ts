@@ -42,7 +42,7 @@ function summary(cluster: Omit<Stored, 'hosts'>, hosts: number): ClusterSummary 
   };
 }
 
-/** Returns all clusters and drafts in order of names. */
+/** Returns all clusters and drafts, sorted by name. */
 export async function listClusters(access: Access = fullAccess): Promise<ClusterSummary[]> {
   const clusters = await db().cluster.findMany({
     where: { id: visibleClusters(access) },
@@ -52,7 +52,7 @@ export async function listClusters(access: Access = fullAccess): Promise<Cluster
   return clusters.map((cluster) => summary(cluster, cluster._count.hosts));
 }
 
-/** Returns the deployed clusters with the aliases of their nodes, in order of names. */
+/** Returns the deployed clusters with their node aliases, sorted by name. */
 export async function clusterNodes(
   access: Access = fullAccess,
 ): Promise<{ id: string; name: string; nodes: string[] }[]> {

@@ -13,7 +13,7 @@ import { hasLimitedReaders } from './limited-readers';
 /** The arguments read from the step that records a node change. */
 const Joining = z.object({ wish: z.object({ add: z.array(NodeSpec.omit({ settings: true })) }) });
 
-/** Returns the nodes that a change of nodes adds; none of another plan. */
+/** Returns the nodes that a node change adds. Other plans add none. */
 export function joiningNodes({ stages }: Pick<Plan, 'stages'>): KnownCluster['joining'] {
   return stages.flatMap(({ steps }) =>
     steps.flatMap(({ action, args }) =>
@@ -31,7 +31,7 @@ async function readHosts(on: Reader) {
   return (await on.host.findMany({ select })).map(forNodes);
 }
 
-/** Returns what others have on the hosts of the inventory, as this cluster has to see it; without an id, as a new one. */
+/** Returns others' claims on the inventory hosts from this cluster's point of view, or from a new cluster's if there is no id. */
 export async function readClaims(clusterId?: string, on: Reader = db()): Promise<Claims> {
   return claimsAmong(clusterId, on, await readHosts(on), {});
 }

@@ -127,7 +127,7 @@ export async function allowHostRetry(ids: string[]): Promise<void> {
   await allowRetry(...hosts.map(hostScope));
 }
 
-/** Says in one sentence what was rejected. */
+/** Describes a rejected login in one sentence. */
 export function rejectedText({ kind, name, user, credential }: RejectedLogin): Text {
   if (kind === 'dolphindb')
     return {

@@ -16,11 +16,11 @@ import {
   storedOf,
 } from './layout';
 
-/** A cluster with the places of its installations. */
+/** A cluster with the locations of its installations. */
 export interface ResolvedCluster {
   id: string;
   name: string;
-  /** For installations that are new. */
+  /** For new installations. */
   installDir: string;
   spec: ClusterSpec;
   hosts: { id: string; address: string }[];
@@ -65,7 +65,8 @@ export async function resolveCluster(clusterId: string): Promise<ResolvedCluster
 }
 
 /**
- * Returns a cluster as it is to be, with these hosts: installations that it has stay where they are, others are laid out; `earlier` as in `carried`.
+ * Returns a cluster's planned layout on these hosts. Existing installations stay where they are, and new ones are
+ * laid out. For `earlier`, see `carried`.
  * Throws PLAN-DIRECTORY, PLAN-HOST-MISSING and SpecError.
  */
 export function resolveLayout(
@@ -108,12 +109,12 @@ export async function storeInstallations(
   });
 }
 
-/** Returns what planners need of a placed cluster. */
+/** Returns the planner context of a resolved cluster. */
 export function contextOf({ id, name, installations }: ResolvedCluster): ClusterContext {
   return { owner: { clusterId: id, clusterName: name }, installations };
 }
 
-/** Returns the error for an id that no cluster has. */
+/** Returns the error for an unknown cluster id. */
 export function noSuchCluster(): AppError {
   return new AppError('NOT-FOUND', { en: 'There is no such cluster.', zh: '集群不存在。' });
 }

@@ -10,7 +10,7 @@ export const InstallDir = z
 
 export const ClusterName = z.string().trim().min(1).max(60);
 
-/** Which cluster something is asked of. */
+/** Identifies the cluster that a request is about. */
 export const OfCluster = z.object({ clusterId: z.string().max(100) });
 
 export const CreateDraftInput = z.object({ name: ClusterName, hostIds: z.array(z.string()).min(1).max(50) });
@@ -18,7 +18,7 @@ export type CreateDraftInput = z.infer<typeof CreateDraftInput>;
 
 export const UpdateDraftInput = z.object({
   id: z.string(),
-  /** Revision the change was made on; a newer one in the database refuses the change. */
+  /** The revision that the change is based on. The change is rejected if the database has a newer one. */
   revision: z.number().int(),
   name: ClusterName.optional(),
   installDir: InstallDir.optional(),

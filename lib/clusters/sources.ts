@@ -1,6 +1,6 @@
 import { singleton } from '@/lib/singleton';
 
-/** What actions need that a plan may not hold: files, licence content and secrets, looked up when a step runs. */
+/** Data that actions need but a plan must not contain: files, licence content and secrets. Looked up when a step runs. */
 export interface Sources {
   /** Returns the local path of an uploaded package; throws when the file is gone. */
   packageFile(packageId: string): Promise<{ path: string; sizeBytes: number; sha256: string }>;
@@ -15,7 +15,7 @@ export interface Sources {
 
 const held = () => singleton<{ sources?: Sources }>('run-sources', () => ({}));
 
-/** Says where the actions look things up. */
+/** Sets the look-up functions that actions use. */
 export function setSources(sources: Sources): void {
   held().sources = sources;
 }

@@ -1,13 +1,13 @@
 import { AppError } from '@/lib/errors';
 import type { Text } from '@/lib/text';
 
-/** What to do where consent is missing that no page has asked for. */
+/** The remedy for a missing confirmation that the page did not ask for. */
 export const reviewAgain = {
   en: 'Confirm the operation in the dialog. If the dialog shows no confirmation field or checkbox, it is out of date. Close it and open it again.',
   zh: '若对话框中没有用于确认的输入框，说明打开对话框后操作内容已有变化。请关闭对话框后重新打开。',
 };
 
-/** Returns what to do before something that must not happen by a slip of the hand. */
+/** Returns the prompt to type a name, which guards against accidental actions. */
 export const typeName = (name: string): Text => ({
   en: `To confirm, type the cluster name “${name}”.`,
   zh: `请输入集群名称 ${name} 以确认。`,

@@ -16,7 +16,7 @@ const { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, statSyn
 const root = dirForFile("deck commands ' ");
 
 const sh = (command: string, input?: Buffer) => spawnSync('sh', ['-c', command], { input, encoding: 'utf8' });
-/** Ends a process group, if there still is one. */
+/** Kills a process group if it still exists. */
 function endGroup(pid: number): void {
   try {
     process.kill(-pid, 'SIGTERM');

@@ -3,23 +3,23 @@ import { quote } from './quote';
 export interface DirectoryState {
   path: string;
   exists: boolean;
-  /** Not a directory, although something is there. */
+  /** The path exists but is not a directory. */
   other: boolean;
   /** The first few names in it. */
   entries: string[];
   writable: boolean;
   /** The path with all symbolic links resolved. */
   realPath: string;
-  /** The nearest directory above that exists, or the directory itself. */
+  /** The directory itself if it exists, otherwise its nearest existing ancestor. */
   nearest: string;
-  /** The user may make the directory or write into it. */
+  /** The user may create the directory or write to it. */
   nearestWritable: boolean;
   freeBytes: number | null;
   freeInodes: number | null;
   fsType: string | null;
   /** The file system is mounted noexec. */
   noexec?: boolean;
-  /** Id of the cluster that Deck's own marker in the directory names. */
+  /** The cluster id in Deck's marker in the directory. */
   cluster?: string;
 }
 
@@ -42,7 +42,7 @@ export function describeDirectories(paths: string[]): string {
   ].join('\n');
 }
 
-/** Reads what `describeDirectories` printed; lines of another kind are passed over. */
+/** Parses the output of `describeDirectories`, skipping other lines. */
 export function parseDirectories(text: string): DirectoryState[] {
   return text.split('\n').flatMap((line) => {
     const [

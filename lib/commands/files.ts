@@ -1,27 +1,30 @@
 import { quote } from './quote';
 
-/** The shell function `deck_hash`, which hashes standard input: openssl where it is (three times as fast), else sha256sum, else shasum. */
+/** The shell function `deck_hash`, which hashes standard input with openssl if available (three times as fast), else sha256sum, else shasum. */
 const HASH_FUNCTION = [
   'deck_hash() {',
   'if command -v openssl >/dev/null 2>&1; then openssl dgst -sha256 -r; elif command -v sha256sum >/dev/null 2>&1; then sha256sum; else shasum -a 256; fi',
   '}',
 ].join('\n');
 
-/** Returns the command that prints the free kilobytes that an ordinary user has in a directory. */
+/** Returns the command that prints the free kilobytes available to an ordinary user in a directory. */
 export function freeKilobytes(directory: string): string {
   return `LC_ALL=C df -Pk -- ${quote(directory)} | awk 'NR==2{print $4}'`;
 }
 
 export interface ReceiveOptions {
   file: string;
-  /** A name in the same directory, under which the content arrives. */
+  /** A temporary name in the same directory, to which the content is written first. */
   temporary: string;
   /** Hex SHA-256 of the content. */
   sha256: string;
   mode: number;
 }
 
-/** Returns the command that takes a small file from standard input: flushed to disk, hash compared (`deck-hash SEEN`, exit 76), renamed. */
+/**
+ * Returns the command that receives a small file on standard input, flushes it to disk, verifies its hash
+ * (`deck-hash SEEN` and exit 76 on a mismatch) and renames it.
+ */
 export function receiveFile({ file, temporary, sha256, mode }: ReceiveOptions): string {
   const temp = quote(temporary);
   return [
@@ -50,8 +53,8 @@ const PYTHON_RECEIVER = [
 ].join('\n');
 
 /**
- * Returns the command that takes a large file from standard input. It prints `deck-ready` when the content may be sent,
- * `deck-space FREE_KB` (exit 75) when it does not fit, `deck-hash SEEN` (exit 76) when something else arrived.
+ * Returns the command that receives a large file on standard input. It prints `deck-ready` when the content may be
+ * sent, `deck-space FREE_KB` (exit 75) if it does not fit, and `deck-hash SEEN` (exit 76) on a hash mismatch.
  */
 export function receiveUpload({
   file,
@@ -78,7 +81,7 @@ export function receiveUpload({
   ].join('\n');
 }
 
-/** A second signal must not end the `rm` that the first one has begun. */
+/** A second signal must not interrupt the `rm` that the first one started. */
 function removeOnExit(temp: string): string[] {
   const remove = `trap "" TERM HUP INT PIPE; rm -f -- "$_t"`;
   return [`_t=${temp}`, `trap '${remove}' EXIT`, `trap '${remove}; exit 143' TERM HUP INT PIPE`];

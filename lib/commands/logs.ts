@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { quote } from './quote';
 
-/** A log file: its path and, where a certain one is meant, its identity `device.inode`. */
+/** A log file's path and, to select one specific file, its identity `device.inode`. */
 export interface LogFile {
   path: string;
   identity?: string;
@@ -36,7 +36,10 @@ function locate({ path: file, identity }: LogFile): string[] {
   ].filter(Boolean);
 }
 
-/** Returns the command that prints where the file is and how long (read by `parseLogParts`), then the ranges one after the other, compressed where the host can, in base64. */
+/**
+ * Returns the command that prints the file's identity and size (read by `parseLogParts`), then the ranges in order,
+ * in base64. They are compressed if the host has gzip.
+ */
 export function readLogParts(file: LogFile, ranges: ByteRange[]): string {
   const reads = ranges.flatMap(({ from, length }) => [
     `o=${whole(from)}; [ "$o" -ge 0 ] || o=$((s + o)); [ "$o" -ge 0 ] || o=0`,
@@ -93,7 +96,7 @@ export type LogFileState =
       identity: string;
       /** Identity of the file now at the path. */
       present: string;
-      /** The host's clock in ms since 1970, and its minutes ahead of UTC. */
+      /** The host's time in ms since 1970, and its UTC offset in minutes. */
       now: number;
       zoneMinutes: number;
     };
@@ -104,7 +107,7 @@ function zoneMinutes(zone: string): number {
   return (found[1] === '-' ? -1 : 1) * (Number(found[2]) * 60 + Number(found[3]));
 }
 
-/** Reads the first line that `readLogParts` and `searchLog` print; undefined when it is something else. */
+/** Parses the first line that `readLogParts` and `searchLog` print. Returns undefined for any other line. */
 export function parseLogState(line: string): LogFileState | undefined {
   if (line === 'missing' || line === 'denied' || line === 'gone') return { state: line };
   const [word, size, identity, present, now, zone] = line.split(' ');
@@ -120,10 +123,10 @@ export function parseLogState(line: string): LogFileState | undefined {
 }
 
 export interface LogSearchOrder {
-  /** Looked for as it is, byte by byte; '' for any line. */
+  /** Matched literally, byte by byte. '' matches any line. */
   text: string;
   ignoreCase: boolean;
-  /** Only lines of these levels; lines without a time stamp are given too, because they belong to a line above. */
+  /** Only lines of these levels. Lines without a timestamp are included too, because they continue an earlier line. */
   levels: readonly string[];
   otherLevels: readonly string[];
   from: number;
@@ -144,7 +147,10 @@ function grep({ text, ignoreCase, levels, otherLevels }: LogSearchOrder): string
   return `${found} | grep -a -v -E -e ${quote(`^[0-9]+:${STAMP}${either(otherLevels)}`)}`;
 }
 
-/** Returns the command that looks for lines in a range of the file and prints its state, `hits COUNT BYTES` and the byte offsets of at most `limit` of them; `broken` when the host's grep cannot do it. */
+/**
+ * Returns the command that searches a range of the file. It prints the file's state, `hits COUNT BYTES` and the
+ * byte offsets of at most `limit` matching lines, or `broken` if the host's grep lacks the needed options.
+ */
 export function searchLog(file: LogFile, order: LogSearchOrder): string {
   const limit = Math.max(1, Math.trunc(order.limit));
   const awk =
@@ -167,7 +173,7 @@ export interface LogHits {
   offsets: number[];
 }
 
-/** Reads the lines after the first that `searchLog` printed; undefined when the host's tools could not do it. */
+/** Parses the output of `searchLog` after its first line. Returns undefined if the host's tools could not search. */
 export function parseHits(lines: string[], from: number): LogHits | undefined {
   const [, count, bytes] = /^hits (\d+) (\d+)$/.exec(lines[0] ?? '') ?? [];
   if (count === undefined || bytes === undefined) return undefined;

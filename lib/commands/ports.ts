@@ -1,4 +1,4 @@
-/** One listening TCP port, with its owner where the host lets this user see it. */
+/** A listening TCP port, with its owner if this user may see it. */
 export interface ListeningPort {
   address: string;
   port: number;
@@ -6,7 +6,7 @@ export interface ListeningPort {
   process?: string;
 }
 
-/** Returns the command that prints the listening TCP ports for `parsePorts`: by `ss`, or from /proc where there is none. */
+/** Returns the command that prints the listening TCP ports for `parsePorts`. It uses `ss`, or /proc if that is missing. */
 export function listListening(): string {
   return [
     'if command -v ss >/dev/null 2>&1; then ss -ltnp 2>/dev/null; else',
@@ -17,7 +17,7 @@ export function listListening(): string {
   ].join('\n');
 }
 
-/** Reads what `listListening` printed, in both of its forms; one entry for an address and port. */
+/** Parses either output format of `listListening`. Returns one entry per address and port. */
 export function parsePorts(text: string): ListeningPort[] {
   const lines = text.split('\n');
   const ports = lines.some((line) => line.startsWith('hex ')) ? parseProc(lines) : lines.flatMap(parseSsLine);

@@ -1,6 +1,6 @@
 import path from 'node:path';
 
-/** A process whose command line speaks of dolphindb, as /proc shows it. */
+/** A process whose command line contains "dolphindb", as /proc shows it. */
 export interface ServerProcess {
   pid: number;
   user: string;
@@ -8,7 +8,7 @@ export interface ServerProcess {
   startedAt: string;
   /** Stopped by a signal or a debugger (states T and t of proc(5)). */
   halted?: true;
-  /** Empty where the host does not let this user see it. */
+  /** Empty if this user may not see it. */
   exe: string;
   cwd: string;
   args: string[];
@@ -18,11 +18,11 @@ export interface ServerProcess {
   localSite?: string;
   /** The directory that contains `server`, if known. */
   installDir?: string;
-  /** It runs in a container: its paths are those inside. */
+  /** It runs in a container, so its paths are container paths. */
   container?: true;
 }
 
-/** Ticks of a second in /proc, on every processor that DolphinDB runs on. */
+/** Clock ticks per second in /proc, on every processor that DolphinDB supports. */
 export const TICKS = 100;
 
 /** Returns a command that prints the host's uptime and every process with "dolphindb" in its command line, including itself and its callers. It runs every second while nodes start, so it forks equally often for one process or a hundred. */
@@ -37,18 +37,18 @@ export function listProcesses(): string {
   ].join('\n');
 }
 
-/** A line of `grep`, or one of `ls` with the owner; what a link points to is not shown to everybody. */
+/** A line from `grep`, or one from `ls` with the owner. Link targets are not visible to every user. */
 const SHOWN =
   /^(?:l\S+ +\d+ +(\S+) .*? )?\/proc\/(\d+|self)\/(cmdline|stat|cwd|exe|ns\/pid)(?::| -> |$)(.*)$/;
 
-/** Reads what `listProcesses` printed; lines of another kind are passed over. */
+/** Parses the output of `listProcesses`, skipping other lines. */
 export function parseProcesses(output: string): ServerProcess[] {
   const seen = new Map<string, Record<string, string>>();
   for (const line of output.split('\n')) {
     const [, user, pid, file, text] = SHOWN.exec(line) ?? [];
     if (!pid || !file || text === undefined) continue;
     const known = seen.get(pid) ?? {};
-    // a word with line breaks takes several lines
+    // An argument with line breaks spans several lines.
     known[file] = known[file] === undefined ? text : `${known[file]} ${text}`;
     seen.set(pid, user ? { ...known, user } : known);
   }
@@ -75,7 +75,10 @@ export function parseProcesses(output: string): ServerProcess[] {
 export const isServer = ({ exe, args: [first = ''] }: ServerProcess): boolean =>
   path.posix.basename(exe || first) === 'dolphindb';
 
-/** Returns the command that sends TERM to processes, each only while its start time is still the one seen (a reused pid is left alone); exit 1 where that is not allowed. */
+/**
+ * Returns the command that sends TERM to each process whose start time is unchanged, so a reused pid is left alone.
+ * Exits with 1 if not permitted.
+ */
 export function terminateProcesses(processes: Pick<ServerProcess, 'pid' | 'startedAt'>[]): string {
   const lines = processes.map(
     ({ pid, startedAt }) =>
@@ -84,7 +87,7 @@ export function terminateProcesses(processes: Pick<ServerProcess, 'pid' | 'start
   return ['r=0', ...lines, 'exit $r'].join('\n');
 }
 
-/** Returns the word behind a flag. */
+/** Returns the argument after a flag. */
 export function valueAfter(args: string[], flag: string): string | undefined {
   const at = args.indexOf(flag);
   return at < 0 ? undefined : args[at + 1];

@@ -18,13 +18,16 @@ export function quoteAll(args: string[]): string {
   return args.map(quote).join(' ');
 }
 
-/** Returns a text as part of one line: control characters, which could end a comment, become blanks. */
+/** Replaces control characters, which could end a comment, with spaces so that the text fits on one line. */
 export function oneLine(text: string): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what is taken out.
   return text.replace(/[\u0000-\u001f\u007f]+/g, ' ');
 }
 
-/** Makes a command of a template: a value becomes one quoted word, a list several; behind a `#` of the template they are text of the same line. */
+/**
+ * Builds a command from a template. A value becomes one quoted word, and a list several. After a `#` in the
+ * template, values become single-line comment text.
+ */
 export function shell(
   texts: TemplateStringsArray,
   ...values: (string | number | readonly string[])[]

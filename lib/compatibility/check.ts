@@ -52,7 +52,7 @@ async function inspect(clusterId: string): Promise<CompatibilityReport> {
   return { checkedAt, ...leader };
 }
 
-/** Checks the leader and one data node, read-only, and stores the report. Throws when no leader responds; the last report then stays. */
+/** Checks the leader and one data node, read-only, and stores the report. Throws if no leader responds, and keeps the last report. */
 export function checkCompatibility(clusterId: string): Promise<CompatibilityReport> {
   return inTurn(clusterId, async () => {
     const found = await inspect(clusterId);
@@ -72,7 +72,10 @@ export async function storedReport(clusterId: string): Promise<CompatibilityRepo
   return row ? (row.report as unknown as CompatibilityReport) : undefined;
 }
 
-/** Returns what the server's capabilities hold against a plan. A report that blocks it is renewed first, because the server may have changed. */
+/**
+ * Returns a plan's compatibility findings. If the stored report blocks the plan, the check is repeated first,
+ * because the server may have changed.
+ */
 export async function compatibilityFindings(clusterId: string, plan: Plan): Promise<Finding[]> {
   const stored = planFindings(await storedReport(clusterId), plan);
   if (!stored.some(forbids)) return stored;

@@ -5,7 +5,7 @@ import { type CompatibilityReport, describeDifference } from './report';
 
 interface Feature {
   title: Text;
-  /** One without a fallback disables the feature when it differs. */
+  /** A difference in a function that has no fallback disables the feature. */
   functions: ServerFunctionName[];
   /** A plan with one of these actions needs the feature. */
   actions?: string[];
@@ -204,7 +204,7 @@ const table = {
 
 export type FeatureName = keyof typeof table;
 
-/** What users do with Deck, and the server functions behind it. */
+/** Deck's user-facing features and the server functions that they need. */
 export const features: Record<FeatureName, Feature> = table;
 export const featureNames = Object.keys(table) as FeatureName[];
 
@@ -225,7 +225,7 @@ export function featureState(report: CompatibilityReport | undefined, feature: F
     results(name).flatMap(({ differences }) => differences.map((difference) => ({ name, difference }))),
   );
   const blocking = all.filter(({ name, difference }) => difference.breaking && !capabilities[name].fallback);
-  // A column that the version never had is no loss.
+  // A column that this version never had does not limit the feature.
   const lesser = all.filter(({ difference }) => difference.breaking || !difference.expected);
   const shown = blocking.length > 0 ? blocking : lesser;
   const sentences = shown.map(({ name, difference }) => describeDifference(name, difference));

@@ -7,7 +7,7 @@ import type { Text } from '@/lib/text';
 import { type FeatureName, featureNames, featureState, features } from './features';
 import type { CompatibilityReport } from './report';
 
-/** These bring a cluster up, down or back, which a report about its last state must not prevent. */
+/** These start, stop or restore a cluster, which a report about its previous state must not prevent. */
 const NEVER_BLOCKED = ['deploy', 'start', 'stop', 'restore', 'upgrade-rollback'];
 
 const remedy: Text = {
@@ -29,7 +29,7 @@ export function disabledFindings(report: CompatibilityReport | undefined, featur
   ];
 }
 
-/** Returns a warning for each version that Deck does not support in full. Takes numbers or answers of `version()`. */
+/** Returns a warning for each version that Deck does not fully support. Accepts version numbers or results of `version()`. */
 export function oldVersionFindings(versions: Iterable<string>): Finding[] {
   const numbers = new Set([...versions].flatMap((text) => /^\d+(\.\d+)+/.exec(text)?.[0] ?? []));
   return [...numbers]
@@ -63,7 +63,7 @@ function newerArgumentFindings(report: CompatibilityReport | undefined, steps: P
     );
 }
 
-/** Returns what a report holds against a plan, and warnings about old versions that it installs or upgrades. */
+/** Returns a report's findings for a plan, and warnings about old versions that the plan installs or upgrades. */
 export function planFindings(report: CompatibilityReport | undefined, plan: Plan): Finding[] {
   const steps = planSteps(plan);
   const installed = steps

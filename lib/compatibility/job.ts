@@ -11,7 +11,7 @@ const NEW_SERVER = ['take-over', 'deploy', 'upgrade', 'upgrade-rollback', 'upgra
 /** After these, nodes may respond that were down during the last check. */
 const STARTING = ['start', 'restart', 'rolling-restart', 'setup'];
 
-/** Checks a cluster if this run has succeeded and calls for it. Throws as `checkCompatibility`. */
+/** Checks a cluster if this run succeeded and requires a new check. Throws as `checkCompatibility`. */
 export async function checkAfterRun(runId: string): Promise<void> {
   const run = await db().run.findFirst({
     where: { id: runId, status: 'succeeded', cluster: { deployedAt: { not: null } } },

@@ -4,7 +4,7 @@ import { askInTurn } from '@/lib/dolphindb/turns';
 import type { DdbColumn, DdbValue } from '@/lib/dolphindb/value';
 import { texts } from '@/lib/dolphindb/values';
 
-/** A read-only call that shows the shape of a function's result; undefined when there is nothing to ask about. */
+/** A read-only call that shows the shape of a function's result. Returns undefined if there is nothing to query. */
 type Probe = (session: DdbSession, options: CallOptions) => Promise<DdbValue | undefined>;
 
 /** The only calls that the check makes besides `version`, `defs` and `funcByName`. Results that can be large are cut on the server. */

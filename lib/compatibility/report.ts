@@ -2,20 +2,20 @@ import { capabilityOf, type ValueKind } from '@/lib/dolphindb/capabilities';
 import type { DdbColumn } from '@/lib/dolphindb/value';
 import type { Text } from '@/lib/text';
 
-/** One way in which a server function is not what Deck calls or reads. */
+/** One way in which a server function differs from what Deck expects. */
 export type Difference = (
   | { kind: 'missing' }
   | { kind: 'arguments'; count: number }
   | { kind: 'column'; column: string }
   | { kind: 'type'; column: string; type: string; wanted: ValueKind }
 ) & {
-  /** Deck cannot use the function like this. */
+  /** The difference prevents Deck from using the function. */
   breaking: boolean;
-  /** The server's version is known to be like this. */
+  /** The difference is known for this server version. */
   expected: boolean;
 };
 
-/** What one node showed about one function. */
+/** The check result of one function on one node. */
 export interface FunctionResult {
   name: string;
   node: string;
@@ -26,7 +26,7 @@ export interface FunctionResult {
   listed: boolean;
   /** Names and types of its result, never values. Absent when it was not called. */
   columns?: DdbColumn[];
-  /** Why a read call could not be checked: an error code, or `NO-SAMPLE` when there was nothing to ask about. */
+  /** Why a read call could not be checked: an error code, or `NO-SAMPLE` if there was nothing to query. */
   unread?: string;
 }
 

@@ -3,7 +3,7 @@ import data from './parameters.json';
 export type ParameterType = 'int' | 'long' | 'double' | 'bool' | 'enum' | 'string' | 'path' | 'list';
 export type CfgName = 'controller.cfg' | 'agent.cfg' | 'cluster.cfg' | 'dolphindb.cfg';
 
-/** One configuration parameter of DolphinDB, from its documents; descriptions in both languages. */
+/** A DolphinDB configuration parameter from its documentation, with descriptions in both languages. */
 export interface Parameter {
   name: string;
   files: CfgName[];
@@ -72,7 +72,7 @@ export function isKnownName(name: string): boolean {
   return byName.has(name) || LEGACY.has(name);
 }
 
-/** Returns the parameters that belong into one file, in catalogue order (by category). */
+/** Returns the parameters that belong in one file, in catalogue order (by category). */
 export function parametersFor(file: CfgName): Parameter[] {
   return parameters.filter((item) => item.files.includes(file));
 }

@@ -33,7 +33,7 @@ export function parseEntry(text: string, line: number): CfgEntry | undefined {
   return { line, key, qualifier: key.slice(0, dot).trim(), name: key.slice(dot + 1).trim(), value };
 }
 
-/** Returns the lines of a `.cfg` file; never throws, what cannot be read is of kind `unknown`. */
+/** Parses the lines of a `.cfg` file. Never throws: an unparsable line has kind `unknown`. */
 export function parseCfg(text: string): CfgFile {
   const source = splitLines(text);
   return { bom: source.bom, lines: source.lines.map(readLine) };

@@ -1,6 +1,6 @@
 import type { Text } from '@/lib/text';
 
-/** Characters that an input method, a word processor or a web page puts where ASCII was meant. */
+/** Characters that an input method, a word processor or a web page substitutes for ASCII. */
 const LOOKALIKE =
   /[\u00a0\u2000-\u200f\u2018\u2019\u201c\u201d\u202f\u2060\u3000-\u3002\ufeff\uff01-\uff5e\u2013\u2014]/;
 const ASCII: Record<string, string> = {
@@ -14,7 +14,7 @@ const ASCII: Record<string, string> = {
   '—': '-',
 };
 
-/** Returns a name for the first character of a text that only looks like ASCII, with what to type instead. */
+/** Describes the first ASCII lookalike character in a text, and what to type instead. */
 export function lookalikeIn(text: string): Text | undefined {
   const [found] = LOOKALIKE.exec(text) ?? [];
   if (found === undefined) return undefined;

@@ -1,6 +1,6 @@
 import path from 'node:path';
 
-/** Settings that say where nodes write; what comes with the package (`pluginDir`, `moduleDir`, `marketHolidayDir`) is not among them. */
+/** Settings for paths that nodes write to. Excludes directories that ship with the package (`pluginDir`, `moduleDir`, `marketHolidayDir`). */
 const WRITTEN = new Set(
   `volumes coldVolumes chunkMetaDir dfsMetaDir redoLogDir TSDBRedoLogDir PKEYMetaLogDir PKEYRedoLogDir IMOLTPRedoFilePath
   IMOLTPCheckpointFilePath recoverLogDir persistenceDir persistenceOffsetDir persistOffsetDir streamingHADir streamingHALogDir mvccTableHADir
@@ -12,7 +12,10 @@ const WRITTEN = new Set(
 const withSibling = (name: string, location: string) =>
   name === 'TSDBRedoLogDir' ? [location, `${location}/../TSDBMeta`] : [location];
 
-/** Returns the absolute places that a setting has a node write to, relative ones from its home; none for a setting that names no such place. */
+/**
+ * Returns the absolute paths that a node writes to because of this setting, resolving relative ones against its
+ * home. Empty for other settings.
+ */
 export function writtenBy({ name, value }: { name: string; value: string }, home: string): string[] {
   if (!WRITTEN.has(name)) return [];
   return value

@@ -3,7 +3,7 @@ import type { Text } from '@/lib/text';
 
 export type DocumentKind = 'controller.cfg' | 'agent.cfg' | 'cluster.cfg' | 'cluster.nodes';
 
-/** One configuration document of a cluster; `cluster.cfg` and `cluster.nodes` exist once, the two others once a node. */
+/** A config file of a cluster. There is one `cluster.cfg` and one `cluster.nodes`; the other two kinds are per node. */
 export interface ConfigDocument {
   /** `cluster.cfg`, `cluster.nodes`, `controller.cfg:<alias>` or `agent.cfg:<alias>`. */
   key: string;
@@ -11,31 +11,31 @@ export interface ConfigDocument {
   /** The node that a controller.cfg or agent.cfg belongs to. */
   alias?: string;
   text: string;
-  /** Of the file that it was read from. Not stored: a write takes the encoding from the file. */
+  /** The encoding of the source file. Not stored: a write takes the encoding from the file. */
   encoding?: Encoding;
 }
 
-/** A document as it is now: held by the Raft group, read from a host, or, where neither could be asked, as last stored. */
+/** A config file's current content: from the Raft group, from a host or, if neither could be queried, as last stored. */
 export interface CurrentDocument extends ConfigDocument {
   source: 'group' | 'file' | 'stored';
-  /** Hex SHA-256 of `text`; a change names the hash that it started from. */
+  /** Hex SHA-256 of `text`. A change includes the hash that it is based on. */
   hash: string;
   /** Why the live file could not be read, or why its content may be outdated. */
   problem?: Text;
-  /** Secret values are hidden from this reader; such a text cannot be edited. */
+  /** Secret values are masked for this user, so the text cannot be edited. */
   hidden?: boolean;
 }
 
-/** What a user wants the documents to be. */
+/** A user's requested change to the config files. */
 export interface ConfigChange {
   clusterId: string;
   documents: { key: string; text: string; baseHash: string }[];
   note: string;
-  /** Restart exactly the affected nodes right after the change, one after the other, or leave them marked. */
+  /** Restart only the affected nodes one at a time right after the change, or leave them marked for restart. */
   restart: 'later' | 'rolling';
-  /** Also set in the running nodes what can be set there; nodes that need nothing else are then neither restarted nor marked. */
+  /** Also apply settings to running nodes where possible. Nodes that need nothing else are then neither restarted nor marked. */
   online?: boolean;
-  /** Number of the revision that this change brings back. */
+  /** The number of the revision that this change restores. */
   revertOf?: number;
   /** Raft-owned config files whose copies on the hosts are to be restored. */
   copies?: string[];

@@ -3,28 +3,28 @@ import type { ConfigChange, CurrentDocument, DocumentKind } from './document';
 import { entriesIn, removeEntry, setEntry } from './edit';
 import { entryChanges } from './merge';
 
-/** A document that is being edited: what it was when the edit began, and what it is to be. */
+/** A config file being edited: its text when the edit started, and its new text. */
 export interface Draft {
   base: string;
   baseHash: string;
   text: string;
 }
 
-/** Everything typed in the configuration pages of one cluster; it lives in the tab. */
+/** All pending edits on one cluster's configuration pages. Kept in the browser tab. */
 export interface Session {
   drafts: Record<string, Draft>;
   note: string;
   restart: 'later' | 'rolling';
-  /** Also set in the running nodes what can be set there. */
+  /** Also apply settings to running nodes where possible. */
   online: boolean;
-  /** Number of the revision that the edits bring back. */
+  /** The number of the revision that the edits restore. */
   revertOf?: number;
 }
 
-/** What a tab keeps before anything is edited. */
+/** A tab's session before any edit. */
 export const emptySession: Session = { drafts: {}, note: '', restart: 'later', online: false };
 
-/** Returns the session with a document's new text; a text that is the present one again ends the edit. */
+/** Returns the session with a config file's new text. Restoring the original text discards the edit. */
 export function withText(session: Session, document: CurrentDocument, text: string): Session {
   const { [document.key]: before, ...others } = session.drafts;
   const draft: Draft = before ? { ...before, text } : { base: document.text, baseHash: document.hash, text };
@@ -32,7 +32,7 @@ export function withText(session: Session, document: CurrentDocument, text: stri
   return ended({ ...session, drafts: others });
 }
 
-/** Returns the session without the edits of one document, or of all. */
+/** Returns the session without the edits of one config file, or of all. */
 export function without(session: Session, key?: string): Session {
   if (key === undefined) return emptySession;
   const { [key]: _gone, ...drafts } = session.drafts;
@@ -57,7 +57,7 @@ export function rebased(
   return { ...session, drafts: { ...session.drafts, [key]: draft } };
 }
 
-/** Returns the session without edits that the cluster has by now. */
+/** Returns the session without the edits that the cluster already has. */
 export function settled(session: Session, documents: readonly CurrentDocument[]): Session {
   return documents.reduce(
     (left, { key, text, source }) =>
@@ -66,17 +66,17 @@ export function settled(session: Session, documents: readonly CurrentDocument[])
   );
 }
 
-/** Returns the kind of a document from its key. */
+/** Returns the kind of a config file from its key. */
 export function kindOf(key: string): DocumentKind {
   return key.split(':')[0] as DocumentKind;
 }
 
-/** Returns the values of a document by their keys; of a key that stands several times the last. */
+/** Returns a config file's values by key. For a repeated key, the last value wins. */
 export function entryMap(key: string, text: string): Map<string, string> {
   return new Map(entriesIn(kindOf(key), text).map((entry) => [entry.key, entry.value]));
 }
 
-/** Returns a text with one entry set or, without a value, taken out. An entry that comes back returns to its old place. */
+/** Returns the text with one entry set, or removed if there is no value. A re-added entry returns to its old position. */
 export function withEntry(
   key: string,
   base: string,
@@ -105,7 +105,7 @@ function remarks(key: string, text: string): string {
     .join('\n');
 }
 
-/** Returns the change that a session asks for. */
+/** Converts a session to a config change. */
 export function changeOf(clusterId: string, session: Session): ConfigChange {
   const { drafts, note, restart, online, revertOf } = session;
   return {
@@ -118,7 +118,7 @@ export function changeOf(clusterId: string, session: Session): ConfigChange {
   };
 }
 
-/** Returns the session that edits the present documents into a given change. */
+/** Returns a session whose edits to the current config files produce the given change. */
 export function sessionOf(change: ConfigChange, documents: readonly CurrentDocument[]): Session {
   const { note, restart, online = false, revertOf } = change;
   const drafts = change.documents.map(({ key, text, baseHash }): [string, Draft] => [
@@ -141,12 +141,12 @@ export function replaced(
   change: ConfigChange,
   documents: readonly CurrentDocument[],
 ): Session | undefined {
-  // What the cluster has by now goes without anybody's doing.
+  // Edits that the cluster already has are dropped automatically, so that does not count as a user's edit.
   if (!dequal(settled(now, documents), settled(asked, documents))) return undefined;
   return sessionOf(change, documents);
 }
 
-/** Returns how many entries are edited in how many documents; an edit of comments or order only counts as one. */
+/** Returns the number of edited entries and files. A file in which only comments or order changed counts as one change. */
 export function countChanges(session: Session): { changes: number; documents: number } {
   const drafts = Object.entries(session.drafts);
   const counts = drafts.map(([key, { base, text }]) =>

@@ -2,7 +2,7 @@ import type { DocumentKind } from './document';
 import { type KeyedLine, keyedLines } from './keyed-lines';
 import { joinLines } from './lines';
 
-/** One entry of a document, with the 1-based line that it stands on. */
+/** A config file entry with its 1-based line number. */
 export interface Entry {
   line: number;
   key: string;
@@ -11,7 +11,7 @@ export interface Entry {
 
 const EMPTY = '# no settings\n';
 
-/** Returns the entries of a document in file order: `key=value`, or rows of cluster.nodes by site (the header by `localSite`). */
+/** Returns a config file's entries in file order: `key=value`, or rows of cluster.nodes by site (the header by `localSite`). */
 export function entriesIn(kind: DocumentKind, text: string): Entry[] {
   return keyedLines(kind, text).lines.flatMap(({ number, entry }) =>
     entry ? [{ line: number, key: entry.key, value: entry.value }] : [],
@@ -28,7 +28,7 @@ function change(
   return changed ? joinLines({ bom, lines: changed }) : text;
 }
 
-/** The line named, else the last of its key: that is the one which counts. */
+/** Finds the given line, or else the key's last line, which is the one that takes effect. */
 function find(lines: KeyedLine[], key: string, line?: number): number {
   if (line !== undefined) return lines[line - 1]?.entry?.key === key ? line - 1 : -1;
   return lines.findLastIndex((each) => each.entry?.key === key);
@@ -38,7 +38,10 @@ function replaced(lines: KeyedLine[], at: number, text: string): KeyedLine[] {
   return lines.map((line, index) => (index === at ? { ...line, text } : line));
 }
 
-/** Returns the text with another value of one entry, its spacing kept; adds the entry where there is none. Line breaks are taken out of the value. */
+/**
+ * Returns the text with one entry's value replaced and its spacing kept. Adds the entry if it is missing. Line
+ * breaks are removed from the value.
+ */
 export function setEntry(
   kind: DocumentKind,
   text: string,
@@ -56,7 +59,7 @@ export function setEntry(
   return change(kind, text, (all) => replaced(all, at, next));
 }
 
-/** Returns the text with one more entry behind the last line that is not blank, in the document's own line ends; a missing last line end stays missing. */
+/** Returns the text with an entry added after the last non-blank line, using the file's line endings. A missing final newline stays missing. */
 export function addEntry(kind: DocumentKind, text: string, key: string, value: string): string {
   const mark = kind === 'cluster.nodes' ? ',' : '=';
   return change(kind, text, (lines) => {
@@ -70,7 +73,7 @@ export function addEntry(kind: DocumentKind, text: string, key: string, value: s
   });
 }
 
-/** Returns the text without one entry; of a key that stands several times the line named, else all of them. */
+/** Returns the text without one entry. For a repeated key, removes the given line, or else all of them. */
 export function removeEntry(kind: DocumentKind, text: string, key: string, line?: number): string {
   const result = change(kind, text, (lines) => {
     const keep = lines.filter(
@@ -85,7 +88,10 @@ export function removeEntry(kind: DocumentKind, text: string, key: string, line?
   return result.trim() === '' && text.trim() !== '' && kind !== 'cluster.nodes' ? EMPTY : result;
 }
 
-/** Returns the text with another key of one entry, for example another qualifier; its value, place and spacing stay. */
+/**
+ * Returns the text with one entry's key replaced, for example to change its qualifier. Its value, position and
+ * spacing are kept.
+ */
 export function renameEntry(
   kind: DocumentKind,
   text: string,

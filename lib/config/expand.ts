@@ -1,4 +1,4 @@
-/** One line of cluster.cfg as far as its expansion needs it. */
+/** The parts of a cluster.cfg line that expansion needs. */
 export interface Setting {
   qualifier?: string;
   name: string;
@@ -7,19 +7,22 @@ export interface Setting {
   line?: number;
 }
 
-/** Which form of line decided a value. */
+/** How the line that set a value matched the node. */
 export type Match = 'alias' | 'wildcard' | 'all';
 
-/** What one node gets for one name, and the line that gave it. */
+/** A node's effective value of one parameter, and the line that set it. */
 export interface Effective {
   name: string;
-  /** With `<ALIAS>` put in where the macro works. */
+  /** With `<ALIAS>` expanded where the macro is supported. */
   value: string;
   match: Match;
   setting: Setting;
 }
 
-/** Longest qualifier or alias that is matched; longer ones match nothing, so that a hostile file costs no time. */
+/**
+ * The longest qualifier or alias that is matched. Longer ones never match, so a malicious file cannot slow matching
+ * down.
+ */
 export const LONGEST_ALIAS = 256;
 const MACRO = '<ALIAS>';
 
@@ -51,7 +54,7 @@ export function matchesAlias(qualifier: string, alias: string): boolean {
   return q === qualifier.length;
 }
 
-/** Returns in which form a line is for the node `alias`; nothing when it is not. */
+/** Returns how a line matches the node `alias`, or undefined if it does not. */
 export function matchOf(setting: Pick<Setting, 'qualifier'>, alias: string): Match | undefined {
   if (setting.qualifier === undefined) return 'all';
   if (setting.qualifier === alias) return 'alias';
@@ -62,7 +65,8 @@ const RANK: Record<Match, number> = { all: 0, wildcard: 1, alias: 2 };
 
 /**
  * Returns the settings that one data or compute node gets from cluster.cfg, by name.
- * Assumed, no document says it: a line for the exact alias wins over a wildcard, a wildcard over a line for all, and of equals the later.
+ * The precedence is assumed, not documented: exact alias, then wildcard, then a line for all nodes. In a tie, the
+ * later line wins.
  */
 export function expandForNode(settings: readonly Setting[], alias: string): Map<string, Effective> {
   const effective = new Map<string, Effective>();

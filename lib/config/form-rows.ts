@@ -5,7 +5,7 @@ import { entryMap } from './edit-session';
 /** Category of parameters that the catalogue does not know. */
 export const otherCategory = 'other';
 
-/** One file of the same kind, as edited and as it is. */
+/** One of the form's files, with its edited and current text. */
 export interface FormDocument {
   key: string;
   alias: string;
@@ -19,7 +19,7 @@ export interface FormRow {
   category: string;
   parameter?: Parameter;
   values: { key: string; alias: string; value?: string; present?: string }[];
-  /** The value, where all files have the same one; absent where it is not set everywhere. */
+  /** The value shared by all files. Absent unless it is set in all of them. */
   value?: string;
   /** Whether the files have different values. */
   differs: boolean;

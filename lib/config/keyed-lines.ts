@@ -2,13 +2,13 @@ import type { DocumentKind } from './document';
 import { isComment, type SourceLine, splitLines } from './lines';
 import { fieldsOf, separatorOf } from './nodes-file';
 
-/** A line with the place of its value, so that the value can be replaced and the rest stays. */
+/** A line with the position of its value, so that the value alone can be replaced. */
 export interface KeyedLine extends SourceLine {
-  /** Absent for comments, blank lines and lines of no form. */
+  /** Absent for comments, blank lines and malformed lines. */
   entry?: { key: string; value: string; start: number; end: number };
 }
 
-/** Returns the lines of a document; an entry's key is the whole left side, or the first field of a row of cluster.nodes. */
+/** Returns a config file's lines. An entry's key is the whole left side, or the first field of a cluster.nodes row. */
 export function keyedLines(kind: DocumentKind, text: string): { bom: boolean; lines: KeyedLine[] } {
   const { bom, lines } = splitLines(text);
   return { bom, lines: lines.map((line) => ({ ...line, ...entryOf(line.text, kind === 'cluster.nodes') })) };

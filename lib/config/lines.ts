@@ -1,4 +1,4 @@
-/** One line of a configuration file with what ended it. */
+/** A config file line with its line ending. */
 export interface SourceLine {
   /** 1-based. */
   number: number;
@@ -13,7 +13,7 @@ export interface SourceText {
 
 const BOM = '\uFEFF';
 
-/** Returns the lines of a text with their ends, so that `joinLines` gives the text back byte for byte. */
+/** Splits a text into lines with their endings, so that `joinLines` restores it byte for byte. */
 export function splitLines(text: string): SourceText {
   const bom = text.startsWith(BOM);
   const lines: SourceLine[] = [];

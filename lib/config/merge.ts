@@ -2,7 +2,10 @@ import type { DocumentKind } from './document';
 import { addEntry, entriesIn, removeEntry, setEntry } from './edit';
 import { keyedLines } from './keyed-lines';
 
-/** One entry that two texts do not share; absent = not in that text. A key that stands several times has its values joined by line ends. */
+/**
+ * An entry that differs between two texts. An absent value means that text lacks the entry. The values of a
+ * repeated key are joined by newlines.
+ */
 export interface EntryChange {
   name: string;
   before?: string;
@@ -26,7 +29,7 @@ export interface Merge {
 /** Name under which all lines without a key (comments, blank lines) are compared as one. */
 const OTHER_LINES = '#';
 
-/** Returns the values of a document by their keys; those of a key that stands several times are joined by line ends. */
+/** Returns a config file's values by key. The values of a repeated key are joined by newlines. */
 export function valuesIn(kind: DocumentKind, text: string): Map<string, string> {
   const values = new Map<string, string>();
   for (const { key, value } of entriesIn(kind, text))
@@ -34,7 +37,7 @@ export function valuesIn(kind: DocumentKind, text: string): Map<string, string> 
   return values;
 }
 
-/** Returns the entries that differ between two texts of a document, in the order of the first, then those that only the second has. */
+/** Returns the entries that differ between two versions of a config file: in the order of the first, then those only in the second. */
 export function entryChanges(kind: DocumentKind, before: string, after: string): EntryChange[] {
   const [a, b] = [valuesIn(kind, before), valuesIn(kind, after)];
   return [...new Set([...a.keys(), ...b.keys()])].flatMap((name) => {
@@ -44,7 +47,7 @@ export function entryChanges(kind: DocumentKind, before: string, after: string):
   });
 }
 
-/** Everything but keys' values: comments, blank lines and the order of keys. */
+/** Everything except the values: comments, blank lines and the order of keys. */
 function shape(kind: DocumentKind, text: string): string {
   return keyedLines(kind, text)
     .lines.map(({ text: line, entry }) => (entry ? `=${entry.key}` : `#${line}`))
@@ -73,7 +76,7 @@ function put(kind: DocumentKind, text: string, name: string, wanted: string | un
   return values.reduce((now, value) => addEntry(kind, now, name, value), without);
 }
 
-/** Both sides' lines without a key: the side that changed them carries the result. */
+/** Returns the text to merge into: the side that changed the lines without a key. Undefined if they conflict. */
 function carrier(kind: DocumentKind, base: string, mine: string, theirs: string): string | undefined {
   if (shape(kind, theirs) === shape(kind, base)) return mine;
   const [was, ours, others] = [base, mine, theirs].map((text) => otherLines(kind, text));
@@ -82,8 +85,9 @@ function carrier(kind: DocumentKind, base: string, mine: string, theirs: string)
 }
 
 /**
- * Merges two changes of one document by entry; where both sides changed an entry to different values, `choices` decides by its name, and without a choice
- * nothing is merged. Lines without a key count as one entry named `#`. Nothing that either side added or changed is lost.
+ * Merges two edits of a config file entry by entry. If both sides changed an entry to different values, `choices`
+ * decides by entry name; without a choice, nothing is merged. Lines without a key count as one entry named `#`.
+ * Nothing that either side added or changed is lost.
  */
 export function mergeTexts(
   kind: DocumentKind,

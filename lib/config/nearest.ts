@@ -4,7 +4,7 @@ import { knownNames } from './catalogue';
 const LONGEST = 64;
 const NAMES = knownNames().map((name) => ({ name, lower: name.toLowerCase() }));
 
-/** Returns the parameter that a misspelled name most likely means: same letters in another case, or at most two slips (three in long names). */
+/** Returns the parameter that a misspelled name most likely means, ignoring case. Allows one to three typos, depending on the name's length. */
 export function nearestName(name: string): string | undefined {
   if (name.length > LONGEST || name.length < 3) return undefined;
   const lower = name.toLowerCase();

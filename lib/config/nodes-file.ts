@@ -20,7 +20,7 @@ export interface NodeRow {
 }
 
 export interface NodesFile extends SourceText {
-  /** Absent when the first line is a row already. */
+  /** Absent when the first line is a data row. */
   header?: { line: number; columns: string[] };
   rows: NodeRow[];
 }

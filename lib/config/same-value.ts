@@ -1,4 +1,4 @@
-/** Spellings of a value that is on. */
+/** Spellings of an enabled value. */
 export const YES = /^(1|true)$/i;
 
 /** Returns whether two spellings mean the same value: `8` and `8.0`, `1` and `true`. */

@@ -4,35 +4,38 @@ import { entriesIn, setEntry } from './edit';
 
 const HIDDEN = '***';
 
-/** How a name looks that holds a secret, for those that the catalogue does not know: of other versions, of plugins, misspelt ones. */
+/** Matches secret-looking names that are not in the catalogue: from other versions, from plugins, or misspelt. */
 const LOOKS_SECRET = /passw|pwd|secret|token|credential|(?:access|private|api|encrypt\w*)_?key/i;
 
-/** Fields that say what the parameter named beside them is. */
+/** Fields that hold a value of the parameter named in the same object. */
 const VALUES = new Set(['value', 'stored', 'group', 'base', 'mine', 'theirs', 'before', 'after']);
 
-/** Returns a parameter's name without the node that it is for: `dn1.workerNum` is `workerNum`. */
+/** Returns a parameter's name without its node qualifier: `dn1.workerNum` becomes `workerNum`. */
 const nameOf = (key: string) => key.slice(key.lastIndexOf('.') + 1).trim();
 
-/** Returns whether the values of a parameter are secret (passwords, tokens, access keys), by the catalogue, else by its name; the key may begin with a node's alias. */
+/**
+ * Returns whether a parameter's values are secret (passwords, tokens, access keys), from the catalogue or else from
+ * its name. The key may start with a node alias.
+ */
 export function isSecret(key: string): boolean {
   const name = nameOf(key);
   const known = parameter(name);
   return known ? known.sensitive !== undefined : LOOKS_SECRET.test(name);
 }
 
-/** Returns a text that is another one whenever other names count as secret. */
+/** Returns a string that changes whenever the set of secret names changes. */
 export function secretRule(): string {
   return [LOOKS_SECRET.source, ...knownNames().filter(isSecret)].join(' ');
 }
 
-/** Returns a parameter's value for people, hidden when it is a secret. */
+/** Returns a parameter's value for display, masked if it is a secret. */
 export function shownValue(key: string, value: string): string {
   return isSecret(key) ? HIDDEN : value;
 }
 
 /**
- * Returns JSON with every string changed but the names in it. `name` is the parameter or property whose value the string is; texts have names of their own in
- * their lines.
+ * Maps every string in a JSON value except `name` fields. `change` also gets the name of the parameter or property
+ * that the string is the value of. Config texts have their own names in their lines.
  */
 export function mapStrings<T>(value: T, change: (text: string, name: string) => string): T {
   const walk = (item: unknown, name: string, about?: string): unknown => {
@@ -73,8 +76,8 @@ function inLine(line: string, replace: Replace): string {
 }
 
 /**
- * Returns documents, specs, plans, differences or any other JSON with every secret value replaced, wherever it stands: in a line `name=value` of a text, under
- * its name, or beside it. Nothing else changes.
+ * Replaces every secret value in config files, specs, plans, diffs or any other JSON: in a `name=value` line of a
+ * text, under a property with its name, or in a field next to its name. Nothing else changes.
  */
 export function replaceSecrets<T>(from: T, replace: Replace): T {
   return mapStrings(from, (text, name) => {
@@ -84,7 +87,7 @@ export function replaceSecrets<T>(from: T, replace: Replace): T {
   });
 }
 
-/** Returns the same with `***` for every secret value. */
+/** Replaces every secret value with `***`. */
 export function hideSecrets<T>(from: T): T {
   return replaceSecrets(from, () => HIDDEN);
 }
@@ -98,13 +101,13 @@ function withHiddenLines(edited: string, now: string): string {
     const masked = hideSecrets(line);
     if (masked !== line) originals.set(masked, [...(originals.get(masked) ?? []), line]);
   }
-  // If a repeated line was added or removed, nothing says which of the values it stands for.
+  // If a repeated line was added or removed, there is no way to know which value it represents.
   const count = (line: string) => [...edited.matchAll(LINE)].filter(([each]) => each === line).length;
   for (const [masked, lines] of originals) if (count(masked) !== lines.length) originals.delete(masked);
   return edited.replace(LINE, (line) => originals.get(line)?.shift() ?? line);
 }
 
-/** Returns an edited document with the secrets that are there `now` where it has only `***`: a text may come from where they are hidden. */
+/** Replaces each `***` in an edited config file with the secret from `now`. The edit may be based on masked text. */
 export function withHidden(kind: DocumentKind, edited: string, now: string): string {
   const present = new Map(entriesIn(kind, now).map(({ key, value }) => [key, value]));
   const restored = withHiddenLines(edited, now);
@@ -120,7 +123,7 @@ export function maskedKeys(kind: DocumentKind, text: string): string[] {
     .map(({ key }) => key);
 }
 
-/** Returns the secret values that documents, specs or plans hold, each once. */
+/** Returns the distinct secret values in config files, specs or plans. */
 export function secretsIn(from: unknown): string[] {
   const found = new Set<string>();
   replaceSecrets(from, (value) => {

@@ -21,7 +21,7 @@ export function parseSite(text: string): Site | undefined {
   };
 }
 
-/** Returns the site in `localSite` of a node's own file; servers take it also with the node's mode behind, as rows of cluster.nodes have it. */
+/** Parses `localSite` in a node's own file. Servers also accept it followed by the node's mode, as in a cluster.nodes row. */
 export function parseOwnSite(text: string): Site | undefined {
   return parseSite(text.split(',', 1)[0] ?? '');
 }

@@ -9,7 +9,7 @@ export interface ConfigFile {
   path: string;
   dir: string;
   kind: FileKind;
-  /** What `controller2.cfg` has before `.cfg`, here `2`; empty for the ordinary name. */
+  /** The suffix before `.cfg`, such as `2` in `controller2.cfg`. Empty for the standard name. */
   number: string;
   text: string;
   cfg?: CfgFile;
@@ -18,7 +18,7 @@ export interface ConfigFile {
 
 const NAME = /^(controller|agent|cluster|dolphindb)([-_]?\d[\w-]{0,63}|[-_][\w-]{1,63})?\.(cfg|nodes)$/;
 
-/** Returns kind, directory and number of a configuration file by its path, or nothing for any other file. */
+/** Returns a config file's kind, directory and number from its path, or undefined for any other file. */
 export function classify(path: string): Pick<ConfigFile, 'dir' | 'kind' | 'number'> | undefined {
   const slash = path.lastIndexOf('/');
   const match = NAME.exec(path.slice(slash + 1));
@@ -87,7 +87,7 @@ export function controllerCopies(tree: readonly ConfigFile[], kind: 'nodes' | 'c
   return read.length > 0 ? read : all;
 }
 
-/** Returns the copy that most controllers have, the first of equals: the one that speaks for the cluster. */
+/** Returns the copy that represents the cluster: the one that most controllers have, or the first in a tie. */
 export function referenceCopy(copies: readonly ConfigFile[]): ConfigFile | undefined {
   const counts = new Map<string, number>();
   for (const { text } of copies) counts.set(text, (counts.get(text) ?? 0) + 1);

@@ -4,7 +4,7 @@ import { show } from './show';
 
 export interface ValueProblem {
   text: Text;
-  /** False when the node starts anyway, or may: a fraction for a whole number, another case, no value at all. */
+  /** False if the node starts anyway, or might: a fraction for an integer, different letter case, or no value. */
   certain: boolean;
   /** The value to write instead. */
   suggested?: string;

@@ -91,8 +91,8 @@ async function inspect(clusterId: string): Promise<DataList> {
 const checks = () => singleton('data-looks', () => new Map<string, Promise<DataList>>());
 
 /**
- * Returns the tables of a cluster with their sizes; who asks while the nodes are being asked shares the
- * answer. Throws NOT-FOUND, as `consoleAccount`, and what the first data node answers.
+ * Returns a cluster's tables with their sizes. Concurrent callers share one result. Throws NOT-FOUND, the errors of
+ * `consoleAccount`, and the first data node's error.
  */
 export function dataOf(clusterId: string): Promise<DataList> {
   const underWay = checks().get(clusterId);
@@ -108,8 +108,8 @@ const pathIn = ({ database, mark }: TableRef, { ownChunks }: Pick<TableSchema, '
 });
 
 /**
- * Returns rows, partitions and engine of some tables, in their order. What is not known after ten seconds is
- * left out; any other failure is the table's `problem`.
+ * Returns the row count, partition count and engine of the given tables, in order. Values still unknown after ten
+ * seconds are omitted. Any other failure becomes the table's `problem`.
  */
 export async function figuresOf(clusterId: string, tables: TableRef[]): Promise<TableFigures[]> {
   const deadline = performance.now() + ASK_MS;
@@ -141,7 +141,7 @@ export async function figuresOf(clusterId: string, tables: TableRef[]): Promise<
       for (const [i, table] of tables.entries()) {
         const { schema } = found[i] as (typeof found)[number];
         if (!schema) continue;
-        // Without a mark no node holds a row of it.
+        // A table without a mark has no rows on any node.
         const states =
           schema.ownChunks && !table.mark
             ? {}
@@ -155,7 +155,7 @@ export async function figuresOf(clusterId: string, tables: TableRef[]): Promise<
 
 const sum = (numbers: number[]) => numbers.reduce((all, one) => all + one, 0);
 
-/** Returns what a table is made of and what each data node holds of it. */
+/** Returns a table's structure and each data node's share of it. */
 export async function tableDetail(clusterId: string, table: TableRef): Promise<TableDetail> {
   const asked = await dataNodes(clusterId);
   const { schema, rows } = await onData(asked, async (session) => ({
@@ -173,7 +173,7 @@ export async function tableDetail(clusterId: string, table: TableRef): Promise<T
   return { schema, rows, nodes, missed, ...(first && schema.ownChunks && { mark: markOf(first.example) }) };
 }
 
-/** Returns some of a table's partitions with their copies; `mark` as `tableDetail` has given it. */
+/** Returns some of a table's partitions with their replicas. Pass the `mark` that `tableDetail` returned. */
 export async function partitionsOf(
   clusterId: string,
   table: TableRef,

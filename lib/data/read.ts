@@ -4,14 +4,14 @@ import { pathOf } from '@/lib/dolphindb/dfs-path';
 import type { PartitionRow, TablePath, TabletSum } from '@/lib/dolphindb/tables';
 import type { ChunkLocation, OnlyThere, Partition, ReplicaState, TableLine } from './types';
 
-/** The last part of a chunk's path, which stands for its table. */
+/** Returns the last part of a chunk's path, which identifies its table. */
 export const markOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 const folderOf = (database: string) => pathOf(database).split('/')[1] ?? '';
 
 /**
- * Returns all tables, the largest first; sizes of tables that share first folder and name with one of another
- * database are left out, because nodes add them up.
+ * Returns all tables, largest first. Sizes are omitted for tables with the same top folder and name as a table in
+ * another database, because nodes report their sum.
  */
 export function tableLines(tree: DatabaseEntry[], sums: TabletSum[]): TableLine[] {
   const found = new Map<string, { bytes: number; mark: string }>();
@@ -61,7 +61,7 @@ export function readPartition(
   };
 }
 
-/** Names the tables of chunks that only one node can give, those with the most first; a path whose table is unknown stays a path. */
+/** Returns the tables of chunks that only one node can serve, most chunks first. A path whose table is unknown is shown as a path. */
 export function onlyThere(locations: ChunkLocation[], tables: TableLine[]): OnlyThere[] {
   const known = new Map(tables.map((table) => [`${folderOf(table.database)}/${table.mark}`, table]));
   const hit: OnlyThere[] = locations

@@ -9,7 +9,7 @@ const plain = z
   .max(500)
   .regex(/^[^"'\\\p{Cc}]+$/u);
 
-/** A stored table, and what ends the paths of its partitions where that is known. */
+/** A stored table, and the last part of its partitions' paths if known. */
 export const TableRef = z.object({
   database: plain.startsWith('dfs://'),
   name: plain,
@@ -21,7 +21,7 @@ export const TableRef = z.object({
 export type TableRef = z.infer<typeof TableRef>;
 
 export interface TableLine extends TableRef {
-  /** On all disks, copies included; absent while unknown. */
+  /** On all disks, including replicas. Absent while unknown. */
   bytes?: number;
 }
 
@@ -32,14 +32,14 @@ interface Missed {
 
 /** All tables of a cluster, the largest first. */
 export interface DataList extends Missed {
-  /** How many data nodes run. */
+  /** The number of running data nodes. */
   nodes: number;
   tables: TableLine[];
   /** Databases without a table. */
   empty: string[];
 }
 
-/** What takes a question for each table; absent where that failed or took too long. */
+/** Metrics that need one query per table. Absent if the query failed or timed out. */
 export interface TableFigures {
   rows?: number;
   partitions?: number;
@@ -57,11 +57,11 @@ export interface Partition {
   replicas: { node: string; state: ReplicaState }[];
 }
 
-/** Everything about one table but its rows. */
+/** Everything about one table except its rows. */
 export interface TableDetail extends Missed {
   schema: TableSchema;
   rows: number;
-  /** What each running data node holds of it. */
+  /** Each running data node's share of the table. */
   nodes: { node: string; rows: number; bytes: number; partitions: number }[];
   mark?: string;
 }
@@ -73,14 +73,14 @@ export interface PartitionPage {
   partitions: Partition[];
 }
 
-/** Chunks by the first and the last part of their paths, which stand for database and table. */
+/** Chunks grouped by the first and last parts of their paths, which identify the database and table. */
 export interface ChunkLocation {
   folder: string;
   mark: string;
   count: number;
 }
 
-/** A table of which some partitions could not be read without one node. */
+/** A table with partitions that would be unreadable without one particular node. */
 export interface OnlyThere {
   label: string;
   table?: TableRef;

@@ -15,8 +15,8 @@ async function holdsSecrets(): Promise<boolean> {
 }
 
 /**
- * Throws SECRET-KEY, SECRET-KEY-MISSING or SECRET-KEY-OTHER when the database holds sealed secrets that the key file, or the new one that would be made, could not
- * open, unless DECK_NEW_KEY=1 says that this is meant.
+ * Throws SECRET-KEY, SECRET-KEY-MISSING or SECRET-KEY-OTHER if the database has secrets that the key file, or a
+ * newly generated one, could not decrypt. DECK_NEW_KEY=1 allows the mismatch.
  */
 export async function refuseOtherKey(): Promise<void> {
   const known = await db().setting.findUnique({ where: { key: MARK } });

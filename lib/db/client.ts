@@ -11,20 +11,23 @@ import { postgresqlAdapter } from './postgresql/adapter';
 import { defaultOrder } from './postgresql/default-order';
 import { sealing } from './sealing';
 
-/** The client inside a transaction: await nothing but queries there. */
+/** The client inside a transaction. Await only queries there. */
 export type Tx = Parameters<Parameters<PrismaClient['$transaction']>[0]>[0];
 
-/** How long a change waits for a lock of another process, and a transaction for those before it and for a slow disk. */
+/** How long a write waits for another process's lock, and how long a transaction waits for earlier ones and for a slow disk. */
 const waitMs = { lock: 15_000, transaction: 20_000 };
 
-/** SQLite gives the files beside the database the mode of the database; a backup that was put back may have wider ones. */
+/** SQLite gives its side files the database's permissions, and a restored backup may have wider ones. */
 function keepFromOthers(file: string): void {
   for (const suffix of ['', '-wal', '-shm']) {
     if (existsSync(file + suffix)) chmodSync(file + suffix, 0o600);
   }
 }
 
-/** Makes a client's interactive transactions known to everything that their callbacks call; returns the function that says whether one is running. */
+/**
+ * Tracks a client's interactive transactions through everything that their callbacks call. Returns a function that
+ * reports whether the caller is inside one.
+ */
 function watchTransactions(client: PrismaClient): () => boolean {
   const callback = new AsyncLocalStorage<{ running: boolean }>();
   const start = client.$transaction.bind(client) as (work: unknown, options?: object) => Promise<unknown>;
@@ -56,12 +59,15 @@ function connect(): PrismaClient {
 }
 
 function open() {
-  // Sealing changes no type.
+  // The encryption extension changes no types.
   const client = connect().$extends(sealing) as unknown as PrismaClient;
   return { client, isInside: watchTransactions(client) };
 }
 
-/** Returns the one database client of this process; throws inside a transaction, where a write past the transaction's own client would wait for its end (ADR 022). */
+/**
+ * Returns this process's database client. Throws inside a transaction, where a write that bypasses the
+ * transaction's client would wait for it to finish (ADR 022).
+ */
 export function db(): PrismaClient {
   const { client, isInside } = singleton('db', open);
   if (isInside()) throw new Error('Inside a transaction, use its own client.');

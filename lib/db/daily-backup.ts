@@ -9,7 +9,7 @@ import { backupsToKeep, listBackups } from '@/prisma/engine/backup.mjs';
 import { db } from './client';
 
 const DAY_MS = 86_400_000;
-/** Not at once: the first minute belongs to resuming the live status. */
+/** Delayed, to leave the first minute for resuming the live status. */
 const FIRST_MS = 60_000;
 const CHECK_MS = 15 * 60_000;
 
@@ -19,7 +19,7 @@ export interface DailyBackupState {
   failure?: string;
 }
 
-/** Returns how the daily backup of Deck's own data stands. */
+/** Returns the state of the daily backup of Deck's own data. */
 export const dailyBackupState = (): DailyBackupState => singleton('daily-backup', () => ({}));
 
 /** Returns the path of the new backup. */

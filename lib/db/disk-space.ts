@@ -2,7 +2,7 @@ import 'server-only';
 import { statfsSync } from 'node:fs';
 import { dataPath } from '@/lib/env';
 
-/** Less is gone with the next lines of a run's log. */
+/** Anything less would be used up by the next lines of a run's log. */
 const NEEDED_BYTES = 1024 * 1024;
 
 /** Returns whether the data directory's disk has enough free space. */

@@ -12,7 +12,7 @@ const actor = { userId: 'u', userName: 'anna', role: 'administrator' } as const;
 const stored = () =>
   db().installation.findMany({ orderBy: [{ clusterId: 'asc' }, { hostId: 'asc' }, { number: 'asc' }] });
 
-/** Takes the database back to what it was before installations were stored, and migrates it. */
+/** Reverts the database to its state before installations were stored, and migrates it. */
 async function migrateAgain(): Promise<void> {
   await db().$disconnect();
   const file = join(process.env.DECK_DATA ?? '', 'deck.db');

@@ -5,17 +5,18 @@ import { PrismaLibSql } from '@prisma/adapter-libsql';
 import type { SqlDriverAdapter, SqlDriverAdapterFactory, SqlQuery } from '@prisma/driver-adapter-utils';
 import Database from 'libsql';
 
-/** SQLite's own wait stops the event loop. It is left for the short moments in which another process opens or closes the file. */
+/** SQLite's own wait blocks the event loop. It is used only for the short moments when another process opens or closes the file. */
 const openingMs = 5000;
 const retryMs = 20;
 
 const isBusy = (error: unknown) => String((error as { code?: unknown }).code).startsWith('SQLITE_BUSY');
 
-/** Takes the write lock; waits while another process has it, a backup or a shell. */
+/** Takes the write lock. Waits while another process, such as a backup or a shell, holds it. */
 async function lock(database: Database.Database, waitMs: number): Promise<void> {
   for (const until = performance.now() + waitMs; ; await sleep(retryMs)) {
     try {
-      // A prepared statement that finds the lock taken stays unfinished, and what the connection writes afterwards is acknowledged but never committed. This one is finished.
+      // A prepared statement that finds the lock taken stays unfinished, and the connection's later writes are
+      // acknowledged but never committed. `exec` always finishes its statement.
       database.exec('BEGIN IMMEDIATE');
       return;
     } catch (error) {

@@ -47,7 +47,7 @@ async function prepare(file: string): Promise<{ mark: string | undefined; upload
   }
 }
 
-/** Returns whether the backup's key has to be put at `keyFile`; throws when no key at hand opens the database. */
+/** Returns whether the backup's key must be installed at `keyFile`. Throws if no available key matches the database. */
 function needsBackupKey(keyFile: string, backupKey: Buffer | undefined, mark: string | undefined): boolean {
   const fits = (key: Buffer | undefined): key is Buffer =>
     key !== undefined && (mark === undefined || markOf(key) === mark);
@@ -71,7 +71,7 @@ function moveAside(dataDir: string, names: string[]): string | undefined {
   return aside;
 }
 
-/** The key is replaced last, so that a refused restore leaves it alone. */
+/** The key is replaced last, so that a rejected restore leaves it unchanged. */
 async function intoPostgresql(
   scratch: string,
   dataDir: string,

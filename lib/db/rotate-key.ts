@@ -10,7 +10,7 @@ import { beginPlainSql, type PlainSql } from './plain-sql';
 
 export interface Rotation {
   values: number;
-  /** `Table.column` of values that the old key did not open. */
+  /** `Table.column` of values that the old key could not decrypt. */
   unreadable: string[];
   /** Rejected logins that Deck will retry. */
   retried: number;
@@ -44,7 +44,7 @@ async function reencryptAll(
   return { values, unreadable: [...unreadable] };
 }
 
-/** Writes a key so that it survives a power cut, for the owner of the key file `like`. */
+/** Writes a key so that it survives a power cut, with the same owner as the key file `like`. */
 function writeKey(file: string, text: string, like: string): void {
   writeFileSync(file, text, { mode: 0o600, flush: true });
   if (process.getuid?.() === 0) chownSync(file, statSync(like).uid, statSync(like).gid);

@@ -47,7 +47,7 @@ export async function sealStored(): Promise<void> {
     try {
       await sql.scrub();
     } catch (err) {
-      // It needs as much free space as the database has; without it Deck works all the same.
+      // Scrubbing needs as much free disk space as the database's size. Deck still works without it.
       logger().warn({ err }, 'old contents stay in free pages of the database until the next start');
       return;
     }

@@ -24,7 +24,7 @@ const onDisk = () =>
     .join('');
 const leaked = () => keys.filter((key) => onDisk().includes(key));
 
-/** As versions wrote it that did not seal: past the door. */
+/** Stores clear text as versions without encryption did, bypassing the encryption extension. */
 async function storeInClear(): Promise<void> {
   const now = new Date().toISOString();
   await db()

@@ -7,7 +7,7 @@ const PLAIN = new Set<string>(['NodeSample', 'RunLog']);
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
-/** The columns of all tables; no relation has the name of one. */
+/** The column names of all tables. No relation shares a name with a column. */
 const COLUMNS = new Set(
   Object.entries(Prisma).flatMap(([name, value]) =>
     name.endsWith('ScalarFieldEnum') ? Object.keys(value as object) : [],
@@ -38,8 +38,8 @@ function sealed<A>(args: A): A {
 }
 
 /**
- * The door of the database: secret values in JSON columns (specs, documents, plans, differences, errors) are sealed when a row is written and opened when it is read,
- * whichever table or query it is.
+ * Encrypts secret values in JSON columns (specs, config files, plans, diffs, errors) on write and decrypts them on
+ * read, for every table and query.
  */
 export const sealing = Prisma.defineExtension({
   name: 'sealing',

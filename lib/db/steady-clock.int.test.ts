@@ -17,7 +17,7 @@ import { withDatabase } from '@/lib/testing/runs/with-database';
 import { db } from './client';
 import { keepSteadyTime, steadyNow } from './steady-clock';
 
-/** This machine stands for the host. */
+/** This machine acts as the host. */
 const here = vi.hoisted(() => ({}) as HostConnection);
 vi.mock('@/lib/revisions/read-files', () => ({
   onHost: (_: string, work: (conn: HostConnection) => unknown) => work(here),
@@ -31,7 +31,7 @@ const context = {
   signal: new AbortController().signal,
 } as unknown as ActionContext;
 
-/** Starts a process that is a controller by its command line; returns the function that ends it. */
+/** Starts a process with a controller's command line. Returns a function that stops it. */
 async function startNode(): Promise<() => Promise<unknown>> {
   const binary = path.join(node.dir, 'server/dolphindb');
   const child = spawn(binary, ['-mode', 'controller'], { stdio: ['pipe', 'pipe', 'inherit'] });

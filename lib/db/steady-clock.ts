@@ -7,7 +7,7 @@ import { db } from './client';
 const KEY = 'steady-clock';
 
 const sinceBoot = () => os.uptime() * 1000;
-/** When this machine started, as its clock said when Deck first looked. */
+/** This machine's boot time, according to its clock when Deck first read it. */
 const boot = () => singleton('steady-clock', () => ({ at: Date.now() - sinceBoot() }));
 boot();
 

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { AppError } from '@/lib/errors';
 import { BACKUP_FORMAT, MANIFEST, PACKAGE_ENTRY, sha256OfFile } from '@/prisma/engine/backup.mjs';
 
-/** The promise side of yauzl 3, which its published types do not have. */
+/** The promise API of yauzl 3, which its published types lack. */
 interface Zip {
   eachEntry(): AsyncIterable<yauzl.Entry>;
   openReadStreamPromise(entry: yauzl.Entry): Promise<Readable>;
@@ -21,7 +21,7 @@ const Manifest = z.object({
   sha256: z.record(z.string(), z.string()),
 });
 
-/** Only names that a backup has are written, so no entry can lead out of `directory`. */
+/** Only the file names of a backup are extracted, so no entry can escape `directory`. */
 async function extract(file: string, directory: string): Promise<string[]> {
   const zip = await openPromise(file, { autoClose: false });
   const names: string[] = [];

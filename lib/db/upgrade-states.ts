@@ -7,5 +7,5 @@ export type StoredState =
   | 'rolled-back'
   | 'ended';
 
-/** Stored states of an upgrade that holds its cluster no longer: finalized, rolled back, or ended as it was. */
+/** Stored states of an upgrade that no longer locks its cluster: finalized, rolled back, or closed without rollback. */
 export const overStates: StoredState[] = ['finalized', 'rolled-back', 'ended'];

@@ -21,13 +21,13 @@ beforeAll(async () => {
 const put = (key: string, client = db()) => client.setting.create({ data: { key, value: 1 } });
 const exists = async (key: string) => (await db().setting.findUnique({ where: { key } })) !== null;
 
-/** Arguments of Node for statements on the same file in another process. */
+/** Node arguments that run statements on the same file in another process. */
 const elsewhere = (code: string) => [
   '-e',
   `const db = new (require('libsql'))(${JSON.stringify(file)}); ${code}`,
 ];
 
-/** Has another process hold the write lock; returns the function that ends it. */
+/** Holds the write lock in another process. Returns a function that stops that process. */
 async function foreignLock(): Promise<() => Promise<unknown>> {
   const holder = spawn(
     process.execPath,
@@ -53,7 +53,7 @@ const onDisk = (keys: string) =>
     ),
   );
 
-/** Begins a transaction that writes `key` and stays open; returns the function that has it rolled back. */
+/** Starts a transaction that writes `key` and stays open. Returns a function that rolls it back. */
 async function openTransaction(key: string): Promise<() => Promise<void>> {
   let end = () => {};
   let transaction: Promise<unknown> | undefined;

@@ -143,7 +143,7 @@ export const configSignatures: Signature[] = [
         zh: '请修正该行指出的参数后重新启动节点。',
       },
     ),
-    // Functions complain about their arguments in the same words.
+    // Functions report bad arguments with the same message.
     accepts: (name) => name === '' || isKnownName(name),
   },
   sign(

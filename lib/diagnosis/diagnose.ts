@@ -8,7 +8,7 @@ const tableOrder = signatures.map(({ code }) => code);
 const ENTRY_LINES = 20;
 const VAGUE = new Set(['START-DATA-NODE-FAILED', 'START-CONTROLLER-FAILED']);
 
-/** Lower is more likely the cause: what is fatal, then what a node can survive, then messages without a known reason. */
+/** A lower rank is more likely the cause: fatal problems, then those a node can survive, then messages without a known reason. */
 function rank({ code, impact, refId }: LogFinding): number {
   const tier = impact === 'stop' ? 3 : VAGUE.has(code) ? 2 : impact === 'obstacle' ? 1 : 0;
   return tier * 1000 + (refId ? 0 : 1 + tableOrder.indexOf(code));
@@ -20,14 +20,14 @@ function likeliestFirst(lines: readonly string[], running: boolean): LogFinding[
   return scanner.finish().sort((a, b) => rank(a) - rank(b));
 }
 
-/** Finds why a start failed in what the node has written since; undefined when nothing known is there. */
+/** Returns why a start failed, from the node's output since that start. Undefined if no known problem is found. */
 export function diagnose(output: string): LogFinding | undefined {
   return likeliestFirst(output.split(/\r?\n/), false).find(
     ({ impact }) => impact !== 'runtime' && impact !== 'routine',
   );
 }
 
-/** Finds what ended a node that had been running, or its next start, in its last lines. Errors that a node survives never count. */
+/** Returns why a running node exited, or why its next start failed, from its last log lines. Errors that a node survives never count. */
 export function diagnoseExit(lastLines: readonly string[]): LogFinding | undefined {
   return likeliestFirst(lastLines, true).find(({ impact }) => impact === 'fatal' || impact === 'startup');
 }

@@ -24,7 +24,7 @@ const HEAD = /^.{0,160}?<(DEBUG|INFO|WARN(?:ING)?|ERROR)> ?:? ?/;
 const PREFIX = /^(?:[\w.-]+ +\| |\w{3} [ \d]\d [\d:]{8} \S+ \S+\[\d+\]: )/;
 /** INFO lines quote configuration values and scripts, which may hold any text. */
 const PROBLEM_LEVELS = ['WARNING', 'ERROR', ''];
-/** Whatever error these messages wrap has stopped the start. */
+/** Any error wrapped in these messages has made the start fail. */
 const START_FAILED =
   /^(?:Failed to unmarshall the job|The ChunkNode failed to init|Failed to start DFSMaster)/;
 

@@ -16,10 +16,10 @@ export const crashRemedy: Text = {
   zh: '请将 core 文件和日志提供给 DolphinDB 技术支持，并检查插件版本是否与 server 一致。',
 };
 
-/** The kernel logs the end of every program; a renamed executable usually keeps one of these words. */
+/** The kernel logs this for any program. A renamed executable usually keeps one of these words. */
 const isDolphinDb = (program: string): boolean => program === '' || /dolphin|ddb/i.test(program);
 
-/** Messages of the shell, the loader, the kernel and Docker, and the server's complaints about its host. */
+/** Messages of the shell, the loader, the kernel and Docker, and the server's errors about its host. */
 export const hostSignatures: Signature[] = [
   sign(
     'START-LIBRARY-MISSING',

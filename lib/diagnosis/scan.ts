@@ -2,7 +2,7 @@ import { explainEntry, levelOf } from './explain';
 import type { Explanation } from './signature';
 import { completesStart, showsStarting } from './start-phase';
 
-/** A known problem at a place in a log. */
+/** A known problem at a position in a log. */
 export interface LogFinding extends Explanation {
   /** The first line of the entry, counted from 1. */
   lineNumber: number;

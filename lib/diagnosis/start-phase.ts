@@ -1,4 +1,4 @@
-/** The line that ends a start; older builds use the second wording. */
+/** The line that marks a completed start. Older builds use the second wording. */
 export const START_COMPLETE = [
   'Job scheduler initialization completed',
   'Job schedule initialized successfully',

@@ -3,9 +3,9 @@ import type { CallOptions, DdbSession } from './session';
 import type { Cell, DdbValue } from './value';
 import { records, texts } from './values';
 
-/** What an account may do, or may not; without `objects` it is about everything. */
+/** A permission granted or denied to an account. Without `objects` it applies to everything. */
 export interface AccountRight {
-  /** The server's name of it, e.g. `TABLE_READ`. */
+  /** The server's name for it, e.g. `TABLE_READ`. */
   right: string;
   allowed: boolean;
   objects: string[];
@@ -39,7 +39,7 @@ const list = (cell: Cell | undefined): string[] => {
   return parts.map((part) => part.trim()).filter(Boolean);
 };
 
-/** Reads the rights from a row of `getUserAccess`: servers of other versions have other columns, all named in the same way. */
+/** Parses the permissions in a row of `getUserAccess`. The columns vary by server version but follow one naming pattern. */
 export function readRights(row: Record<string, Cell>): AccountRight[] {
   return Object.entries(row).flatMap(([column, cell]): AccountRight[] => {
     // DB_OWNER is also `allow` when it is limited to prefixes.
@@ -101,8 +101,8 @@ export async function catalogSchemas(
 }
 
 /**
- * Returns an account or a group a right by its number, denies it, or takes back either; `object` is a path,
- * `*`, or empty for rights that are about the cluster.
+ * Grants, denies or revokes a permission, given by its number, for an account or group. `object` is a path, `*`, or
+ * empty for cluster-wide permissions.
  */
 export async function changeServerRight(
   session: DdbSession,
@@ -125,7 +125,7 @@ export async function createServerGroup(session: DdbSession, name: string, membe
   await session.call('createGroup', members.length > 0 ? [name, members] : [name]);
 }
 
-/** Adds accounts to a group, or takes them out. */
+/** Adds accounts to a group, or removes them. */
 export async function changeServerMembers(
   session: DdbSession,
   how: 'addGroupMember' | 'deleteGroupMember',
@@ -135,12 +135,12 @@ export async function changeServerMembers(
   if (accounts.length > 0) await session.call(how, [accounts, group]);
 }
 
-/** Deletes a group; its members keep their own rights. */
+/** Deletes a group. Its members keep their own permissions. */
 export async function deleteServerGroup(session: DdbSession, name: string): Promise<void> {
   await session.call('deleteGroup', [name]);
 }
 
-/** Returns an account another password. */
+/** Sets a new password for an account. */
 export async function resetServerPassword(
   session: DdbSession,
   name: string,
@@ -149,7 +149,7 @@ export async function resetServerPassword(
   await session.call('resetPwd', [name, password]);
 }
 
-/** Deletes an account with its rights. */
+/** Deletes an account and its permissions. */
 export async function deleteServerAccount(session: DdbSession, name: string): Promise<void> {
   await session.call('deleteUser', [name]);
 }

@@ -18,9 +18,9 @@ export interface Capability {
   fallback?: Text;
   /** Result columns or dictionary keys that Deck cannot work without. */
   columns?: Record<string, ValueKind>;
-  /** Those that Deck reads when they are there. `a|b` is one column with two spellings. */
+  /** Columns or keys that Deck reads if present. `a|b` is one column with two spellings. */
   optional?: Record<string, ValueKind>;
-  /** When optional columns arrived. */
+  /** The versions that introduced optional columns. */
   columnsSince?: Record<string, Since>;
 }
 

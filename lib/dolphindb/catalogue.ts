@@ -22,8 +22,8 @@ async function listOrError(
 }
 
 /**
- * Returns the databases and their tables that the session's user may see, sorted; ask a data or compute node. Rights may allow only one of the two
- * lists, so each may fail alone; throws when both do.
+ * Returns the databases and tables that the session's user may see, sorted. Call on a data or compute node.
+ * Permissions may allow only one of the two lists, so this throws only if both fail.
  */
 export async function databaseTree(session: DdbSession, options: CallOptions = {}): Promise<DatabaseEntry[]> {
   const tables = await listOrError(session, 'getClusterDFSTables', options);

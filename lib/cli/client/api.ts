@@ -41,7 +41,7 @@ function unreachable({ host }: URL, error: NodeJS.ErrnoException): Failure {
   return failure(untrusted, EXIT.noAccess);
 }
 
-/** Redirects are not followed, because they would take the token elsewhere. */
+/** Redirects are not followed, because they would send the token elsewhere. */
 function notDeck({ origin }: URL, { statusCode = 0, headers }: IncomingMessage): Failure {
   const error = new AppError('CLIENT-RESPONSE', {
     en: `The response from ${origin} did not come from Deck’s API.`,

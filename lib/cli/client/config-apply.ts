@@ -17,7 +17,7 @@ import { EXIT, Failure, failure } from './failure';
 import { finish } from './follow';
 import { startOperation } from './start';
 
-/** With --base, the files there say what the cluster should have now. A pipeline then need not commit the lock file. */
+/** With --base, the files there are the cluster's expected current state. A pipeline then need not commit the lock file. */
 async function withBase(comparison: Comparison, base: string | undefined): Promise<Comparison> {
   if (base === undefined) return comparison;
   const files = await Promise.all(

@@ -14,7 +14,7 @@ import type { Context } from './context';
 
 const LOCK_FILE = 'deck-lock.json';
 
-/** What the cluster's files were when the directory last matched them. The hashes are of masked text, so they reveal no secret. */
+/** The cluster's file hashes when the directory last matched them. They are hashes of masked text, so they reveal no secret. */
 const Lock = z.object({ cluster: z.string(), files: z.record(z.string(), z.string()) });
 type Lock = z.infer<typeof Lock>;
 

@@ -30,7 +30,7 @@ export async function pull(directory: string, context: Context): Promise<number>
   const { out, flags } = context;
   const { lock, files, extra } = await compare(directory, context, true);
   const differing = files.filter(({ same }) => !same);
-  // Files that Deck never wrote are not its to delete.
+  // Delete only files that Deck wrote.
   const removed = extra.filter(({ file }) => Object.hasOwn(lock.files, file));
   const clashes = [...differing.filter(({ moved }) => moved), ...removed].filter(({ edited }) => edited);
   if (clashes.length > 0 && !flags.force)

@@ -2,7 +2,7 @@ import type { Flags } from '../usage';
 import type { Api } from './api';
 import type { Output } from './output';
 
-/** What every client command works with. */
+/** The context shared by all client commands. */
 export interface Context {
   api: Api;
   out: Output;

@@ -99,7 +99,7 @@ function describe({ id, state, startAt, comment }: RequestSummary): Text {
   };
 }
 
-/** Reports what a start did. With --wait it waits for approval and for the run. With `follow` it waits for a run that has started. */
+/** Reports the result of a start. With --wait it waits for approval and for the run. With `follow` it waits for a run that has started. */
 export async function followStart(
   started: Started,
   clusterId: string,

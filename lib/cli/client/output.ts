@@ -31,7 +31,7 @@ export class Output {
     return host && !text.includes(host) ? `${text} (${host})` : text;
   }
 
-  /** Prints for people only. */
+  /** Prints human-readable output only. */
   line(text: Text | string): void {
     if (!this.json) process.stdout.write(printable(this.t(text)));
   }
@@ -47,7 +47,7 @@ export class Output {
     process.stderr.write(printable(this.t(text)));
   }
 
-  /** Prints for programs only. */
+  /** Prints machine-readable output only. */
   result(value: unknown): void {
     if (this.json) process.stdout.write(`${JSON.stringify(hideSecrets(value), null, 2)}\n`);
   }

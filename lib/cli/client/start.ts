@@ -72,7 +72,8 @@ export async function startOperation(
   if (flags['dry-run']) return preview(path, input, review, context);
   const accepted = review.findings.filter(({ rule }) => flags.accept?.includes(rule)).map(({ key }) => key);
   const body = { input, consent: { accepted, word: flags.confirm }, ...startOptions(flags) };
-  // Deck decides, even after a bad review: it audits the refusal, and it replays a start that this key has already made.
+  // Send it even after a failed review: Deck audits the rejection, and replays a start that this key has already
+  // made.
   const started = await api
     .post<Started>(`${path}/start`, body, idempotencyKey(flags))
     .catch((error: unknown) => {

@@ -11,7 +11,7 @@ import { clientClass, clientConfig, WRITE_LOCK } from '@/prisma/engine/postgresq
 
 const READERS = 6;
 const QUERY_MS = 30_000;
-/** A paused or cut-off Deck must lose the write lock before its lease ends. */
+/** A paused or disconnected Deck must lose the write lock before its lease expires. */
 const IDLE_IN_TRANSACTION_MS = 15_000;
 
 const plain = (sql: string): SqlQuery => ({ sql, args: [], argTypes: [] });
@@ -27,7 +27,7 @@ const portable = (query: SqlQuery): SqlQuery => ({
 /** SQLSTATE classes for a lost connection, a shutdown and a server that has become read-only. */
 const OUTAGE_STATES = /^(08|57P0|25P03|25006|53300)/;
 
-/** Only errors with an SQLSTATE come from a server that works. */
+/** Only errors with an SQLSTATE come from a working server. */
 function rethrow(error: unknown): never {
   const { kind, originalCode } = (error as { cause?: { kind?: string; originalCode?: string } }).cause ?? {};
   const isOutage = originalCode ? OUTAGE_STATES.test(originalCode) : kind !== 'UnsupportedNativeDataType';

@@ -28,7 +28,7 @@ async function ownTables(client: Client): Promise<string[]> {
 
 export interface LoadOptions {
   root: string;
-  /** Called when the database has users. Without it, such a database is refused. */
+  /** Called when the database has users. Without it, such a database is rejected. */
   beforeReplacing?: () => Promise<void>;
   /** Called after the copy is verified and before it is committed. */
   beforeCommit?: (client: Client) => Promise<void> | void;

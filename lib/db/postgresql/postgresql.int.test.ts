@@ -114,7 +114,7 @@ test('one Deck holds the lease, and the writes of the previous one are rejected'
   await set('owner', 'a');
   expect(await store.acquire(b, 600_000)).toBeUndefined();
   expect(await store.extend(old, 0)).toBe(true);
-  // A write that has passed its check ends before the takeover.
+  // A write that has passed its check finishes before the takeover.
   await db().$transaction(async () => expect(await store.acquire(b, 0)).toBeUndefined());
   expect((await store.acquire(b, 0)).epoch).toBeGreaterThan(old.epoch);
   expect(await store.extend(old, 600_000)).toBe(false);
