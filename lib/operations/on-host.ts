@@ -5,38 +5,38 @@ import { CHECK_MS } from '@/lib/installations/remote';
 import type { ActionContext, HostContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
 
-/** Runs a command that takes a moment at most; returns what it printed, and throws when it fails. */
+/** Runs a short command and returns its output. Throws if it fails. */
 export async function run(ctx: HostContext, command: string, label?: string) {
   return (await ctx.conn.exec(command, { timeoutMs: CHECK_MS, signal: ctx.signal, label })).stdout;
 }
 
-/** As `run`, for a command that may take as long as its step. */
+/** Like `run`, but with the step's full timeout. */
 export async function runLong(ctx: HostContext, command: string, label?: string) {
   return (await ctx.conn.exec(command, { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label })).stdout;
 }
 
-/** As `runLong`, but gives how it ended instead of throwing; `seen` is the end of what it complained of, or else printed. */
+/** Like `runLong`, but returns the exit code instead of throwing. `seen` is the tail of stderr, or of stdout if stderr is empty. */
 export async function tryLong(ctx: HostContext, command: string, label: string) {
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label, check: false };
   const { exitCode, stdout, stderr } = await ctx.conn.exec(command, options);
   return { exitCode, stdout, seen: (stderr || stdout).trim().slice(-1000) };
 }
 
-/** Returns whether a command that only looks ends with 0. */
+/** Returns whether a read-only command exits with 0. */
 export async function succeeds(ctx: HostContext, command: string) {
   return (
     (await ctx.conn.exec(command, { timeoutMs: CHECK_MS, signal: ctx.signal, check: false })).exitCode === 0
   );
 }
 
-/** Returns the text of a small file; undefined when it is not there. */
+/** Returns the text of a small file; undefined if it does not exist. */
 export async function readText(ctx: HostContext, path: string) {
   return readConfigText(ctx, path);
 }
 
 type Owner = Parameters<typeof ownMarker>[3];
 
-/** Returns Deck's marker in a directory of this cluster; throws as `ownMarker`. */
+/** Returns Deck's marker in a directory of this cluster. Throws the errors of `ownMarker`. */
 export async function ownMarkerIn(ctx: HostContext, dir: string, owner: Owner) {
   return ownMarker(ctx.conn.address, dir, await inspectDirectory(ctx, dir), owner);
 }

@@ -13,7 +13,7 @@ vi.mock('@/lib/runs/preview');
 const anna = { userName: 'anna' };
 const input = { clusterId: 'c' };
 const text = (en: string) => ({ en, zh: en });
-/** What the next look finds. */
+/** The findings that the next check returns. */
 let found: Finding[] = [];
 const record = vi.fn(async () => {});
 

@@ -21,40 +21,46 @@ import type { RunPolicy } from '@/lib/runs/policy';
 import { preflightPlan } from '@/lib/runs/preflight';
 import type { Text } from '@/lib/text';
 
-/** What every input has. */
+/** Fields common to every input. */
 type Asked = { clusterId: string };
 
-/** Everything that decides an operation: its pure parts get nothing else, so the same case always gives the same plan. */
+/** All inputs of an operation. Its pure functions get nothing else, so the same case always produces the same plan. */
 export interface Case<I, F> {
-  /** For the row that comes with the run, such as a backup. */
+  /** The id of the row created with the run, such as a backup. */
   id: string;
-  /** Steady ISO time of the look: only a younger process counts as restarted. */
+  /**
+   * ISO time, from the steady clock, at which the facts were gathered. Only a process started later counts as
+   * restarted.
+   */
   at: string;
   cluster: ResolvedCluster;
   input: I;
   facts: F;
 }
 
-/** One thing that can be asked of a cluster: `I` is asked, `F` was seen, `S` is shown beside findings and plan. */
+/**
+ * An operation on a cluster. `I` is the input, `F` the gathered facts, and `S` what is shown beside the findings
+ * and plan.
+ */
 export interface Operation<I extends Asked, F, S = undefined> {
   /** Kind of its runs. */
   kind: RunKind;
   policy: RunPolicy;
   input: z.ZodType<I>;
   title(it: Case<I, F>): Text;
-  /** Asks cluster, hosts and database, and changes nothing; who does not answer is a fact, not an error. */
+  /** Queries the cluster, hosts and database. Read-only. A failure to respond is recorded as a fact, not thrown. */
   gatherFacts(cluster: ResolvedCluster, input: I): Promise<F>;
   /** Returns blockers, findings to confirm, and notes. Pure. */
   validate(it: Case<I, F>): Finding[];
   /** Returns the stages, assuming that every confirmation is given. Pure. */
   plan(it: Case<I, F>): PlanStage[];
-  /** It works on clusters in containers too; without this it is refused there. */
+  /** Also supports clusters in containers. Without this flag, the operation is rejected for them. */
   contained?: true;
-  /** Returns whether its run makes a cluster of a draft. Pure. */
+  /** Returns whether the run turns a draft into a deployed cluster. Pure. */
   complete?(it: Case<I, F>): boolean;
-  /** For the operation's own part of the dialog. Pure. */
+  /** Returns the data for the operation-specific part of the dialog. Pure. */
   show?(it: Case<I, F>): S;
-  /** Stores rows with the run or not at all. */
+  /** Stores rows in the transaction that creates the run. */
   record?(tx: Tx, it: Case<I, F>, run: { id: string; actor: Actor }): Promise<void>;
 }
 
@@ -66,9 +72,9 @@ export interface Consent {
 
 export interface Review<S> {
   findings: Finding[];
-  /** Has to be typed. */
+  /** The word that the user must type to confirm. */
   word?: string;
-  /** Empty while something forbids it. */
+  /** Empty while there is a blocker. */
   stages: StageOutline[];
   shown?: S;
 }
@@ -106,7 +112,7 @@ function watchedOnly({ installations }: ResolvedCluster, stages: PlanStage[]): F
   );
 }
 
-/** Judges a case and plans it; the plan has no stages while something forbids it. Pure. */
+/** Validates a case and plans it. The plan has no stages while there is a blocker. Pure. */
 export function decide<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   it: Case<I, F>,
@@ -143,7 +149,7 @@ async function examine<I extends Asked, F, S>(operation: Operation<I, F, S>, inp
   return { it, findings, word: wordFor(findings, cluster.name), plan };
 }
 
-/** Returns what another operation's unfinished work holds against this run. */
+/** Returns the findings that block this run because of another operation's unfinished work. */
 async function guardFindings(clusterId: string, kind: RunKind, plan: Plan): Promise<Finding[]> {
   try {
     await guardCreate(clusterId, kind, plan);
@@ -154,7 +160,7 @@ async function guardFindings(clusterId: string, kind: RunKind, plan: Plan): Prom
   }
 }
 
-/** As `examine`, and then checks the plan as a whole: against the guards, the server's capabilities and what its steps need from the hosts. */
+/** Like `examine`, then checks the whole plan against the guards, the server's capabilities and what its steps need from the hosts. */
 export async function examineWhole<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
@@ -175,12 +181,15 @@ export async function examineWhole<I extends Asked, F, S>(
   };
 }
 
-/** The one shape of "no". A finding that was only left unaccepted asks the user to review again. */
+/**
+ * Returns the standard error for a rejected operation. For a finding that was merely not accepted, it asks the user
+ * to review again.
+ */
 export function refusal(findings: Finding[]): AppError {
   return refusalOf(findings.map((each) => (each.accept ? { remedy: reviewAgain, ...each } : each)));
 }
 
-/** Says what an operation would do, or why not; changes nothing. Throws as `resolveCluster` and the operation's look. */
+/** Returns what an operation would do, or what blocks it. Read-only. Throws the errors of `resolveCluster` and `gatherFacts`. */
 export async function review<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
@@ -188,7 +197,7 @@ export async function review<I extends Asked, F, S>(
   return reviewOf(operation, await examineWhole(operation, input));
 }
 
-/** Returns what the user is shown of an examined operation. Pure. */
+/** Returns the review that the user sees for an examined operation. Pure. */
 export function reviewOf<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   { it, findings, word, plan }: Examined<I, F>,
@@ -197,7 +206,7 @@ export function reviewOf<I extends Asked, F, S>(
   return { findings, stages: outlineOf(plan), ...(word && { word }), ...(shown && { shown }) };
 }
 
-/** Returns the plan of an operation. Throws the rule of the first finding that forbids it. */
+/** Returns an operation's plan. Throws with the rule of the first blocking finding. */
 export async function planOf<I extends Asked, F, S>(operation: Operation<I, F, S>, input: I): Promise<Plan> {
   const { findings, plan } = await examine(operation, input);
   const against = findings.filter(forbids);
@@ -205,7 +214,7 @@ export async function planOf<I extends Asked, F, S>(operation: Operation<I, F, S
   return plan;
 }
 
-/** Returns the dry run: what every step would do now. Throws as `planOf`. */
+/** Returns the dry run: what every step would do now. Throws the errors of `planOf`. */
 export async function dryRun<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
@@ -221,7 +230,7 @@ export function blockingFindings(findings: Finding[], consent: Consent, word?: s
   return [...findings.filter(forbids), ...findings.filter(isOpen)];
 }
 
-/** Throws and audits the rule of a blocking or unaccepted finding. */
+/** If a finding is blocking or unaccepted, audits the rejection and throws with that finding's rule. */
 export async function requireConsent<I extends Asked, F, S>(
   { kind }: Operation<I, F, S>,
   { it, findings, word, plan }: Examined<I, F>,
@@ -235,7 +244,10 @@ export async function requireConsent<I extends Asked, F, S>(
   throw refused;
 }
 
-/** Starts the run of an operation that has passed `requireConsent`, and returns its id. Throws as `createRun`. */
+/**
+ * Starts the run of an operation that has passed `requireConsent`, and returns its id. Throws the errors of
+ * `createRun`.
+ */
 export function startExamined<I extends Asked, F, S>(
   { kind, record }: Operation<I, F, S>,
   { it, plan }: Examined<I, F>,

@@ -78,7 +78,7 @@ async function requireOwnPaths(
   if (theirs.length === 0) return;
   const added = stringsIn(input).flatMap(([field, text]) => (field === 'alias' ? [text] : []));
   const overlaps = (path: string) => theirs.some((other) => contains(other, path) || contains(path, other));
-  // A path that the cluster already uses stays allowed, but not for a node that would give it a new meaning.
+  // A path that the cluster already uses stays allowed, unless a new node's alias expands it to a new location.
   for (const path of new Set([...wanted, ...own.paths])) {
     const isNew = !own.paths.includes(path);
     if (!isNew && !/<ALIAS>/i.test(path)) continue;

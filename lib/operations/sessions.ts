@@ -9,12 +9,15 @@ import { openNode } from '@/lib/installations/sessions/open-node';
 
 type Work<T> = (session: DdbSession) => Promise<T>;
 
-/** Runs `work` on a proven node without signing in, and closes the session. Throws as `openNode`. */
+/** Runs `work` on a verified node without signing in, and closes the session. Throws the errors of `openNode`. */
 export async function asGuest<T>(node: NodeArgs, timeoutMs: number, work: Work<T>): Promise<T> {
   return closeAfter(await openNode(node, timeoutMs), work);
 }
 
-/** Runs `work` on a cluster's leader with the console account; `timeoutMs` is also how long an election is waited for. Throws as `onProvenLeader`. */
+/**
+ * Runs `work` on a cluster's leader with the console account. `timeoutMs` also limits the wait for an election.
+ * Throws the errors of `onProvenLeader`.
+ */
 export async function onLeaderOf<T>(cluster: ResolvedCluster, timeoutMs: number, work: Work<T>): Promise<T> {
   const controllers = controllersOf(cluster);
   const account = await consoleAccount(cluster.id, controllers);

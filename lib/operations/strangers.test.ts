@@ -15,20 +15,20 @@ vi.mock('@/lib/db/client', () => ({
   },
 }));
 
-/** Hash of the empty files that the sources give. */
+/** Hash of the empty files that the sources return. */
 const NOTHING = createHash('sha256').digest('hex');
 
 let peer: Awaited<ReturnType<typeof fakePeer>>;
 let asked: string[] = [];
 const askers: string[] = [];
 
-/** Names the stranger's address wherever an argument names a node's. */
+/** Substitutes the foreign node's address wherever an argument takes a node's address. */
 function strange(name: string, { pattern }: Schema): unknown {
   if (String(pattern).includes('{64}')) return NOTHING;
   return { address: '127.0.0.1', dir: '/opt/ours', port: peer.port }[name];
 }
 
-/** A host where nothing is and every command works. */
+/** An empty host on which every command succeeds. */
 const host = {
   address: '127.0.0.1',
   alive: true,

@@ -11,7 +11,7 @@ import type { KnownStop, Outage } from './types';
 /** Only this many recent runs can explain an outage. */
 const RUNS = 10;
 
-/** What a run did last to a node that it left out of service. */
+/** A run's last action on a node that it left out of service. */
 export type RunOutage = Omit<Outage, 'lines'> & { completed?: boolean };
 
 const unplanned: Pick<Outage, 'why' | 'remedy'> = {
@@ -40,7 +40,7 @@ async function lastRuns(where: Prisma.RunWhereInput) {
   });
 }
 
-/** Gives, by alias, the nodes whose last run stopped them or did not bring them back. */
+/** Returns, by alias, the nodes that their last run stopped or failed to restart. */
 export async function stoppedByRuns(clusterId: string): Promise<Map<string, RunOutage>> {
   const decided = new Map<string, RunOutage | undefined>();
   for (const { id, plan, by, byKey, lost } of await lastRuns({ clusterId })) {
@@ -79,7 +79,7 @@ function notBack(error: RunError | null): Pick<Outage, 'why' | 'remedy'> {
   return { why: error.text, ...(error.remedy && { remedy: error.remedy }) };
 }
 
-/** Returns when the last runs of a cluster have stopped nodes, so that a shutdown in a log can be put down to one. */
+/** Returns when a cluster's recent runs stopped nodes, so that a shutdown in a log can be attributed to a run. */
 export async function stopsByRuns(clusterId: string): Promise<KnownStop[]> {
   const steps = { some: { key: { startsWith: 'stop-' }, attempt: { gt: 0 } } };
   return (await lastRuns({ clusterId, steps })).flatMap(({ id, plan, by, byKey }) =>

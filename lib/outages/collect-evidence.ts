@@ -12,7 +12,7 @@ import { logPath, type ResolvedNode } from '@/lib/logs/nodes';
 /** Evidence about a host. Times are epoch ms on Deck's clock. */
 export interface HostEvidence {
   bootedAt: number;
-  /** What its kernel says of DolphinDB's processes; absent where the login may not read that. */
+  /** Kernel messages about DolphinDB processes; absent if the login may not read them. */
   kernel?: { at: number; text: string }[];
 }
 
@@ -20,7 +20,7 @@ export interface HostEvidence {
 export interface NodeEvidence {
   /** The last sign of life in its log. */
   wroteAt?: number;
-  /** What it has written since its last start: its log, newest last, then what it printed, which may be of earlier starts. */
+  /** Its log since its last start, newest last, then its console output, which may be from earlier starts. */
   output: string[];
   /** The lines of its log alone. */
   log: string[];
@@ -35,7 +35,7 @@ export interface NodeEvidence {
 const DATED = /^\d{4}-\d\d-\d\d /;
 const KERNEL_EVENTS = '/dolphindb/ && /segfault|[Oo]ut of memory|oom-kill|[Kk]illed process/';
 
-/** Prints DENIED when the log, or a directory above it, is closed to the login. */
+/** Prints DENIED if the login cannot access the log or a directory above it. */
 function deniedCommand(log: string): string {
   return `LC_ALL=C head -c 1 ${quote(log)} 2>&1 >/dev/null | grep -q 'Permission denied' && echo DENIED`;
 }
@@ -82,7 +82,7 @@ function nodeEvidence(
   return observed;
 }
 
-/** Reads the output of `hostFactsCommand`, which came at `now` (ms). */
+/** Parses the output of `hostFactsCommand`, received at `now` (ms). */
 export function parseHostFacts(
   output: string,
   nodes: ResolvedNode[],

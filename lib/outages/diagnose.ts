@@ -9,7 +9,7 @@ import type { Outage } from './types';
 type Found = Pick<Outage, 'died' | 'at' | 'why' | 'remedy'>;
 type Gone = Pick<NodeStatus, 'health' | 'since' | 'witnessed' | 'evidence' | 'port'>;
 
-/** Clocks of hosts, Deck's interval of looking and whole seconds blur what came first. */
+/** Tolerance when ordering events, to allow for host clocks, Deck's polling interval and whole-second timestamps. */
 const BLUR_MS = 30_000;
 
 const LAST_WORDS = 12;
@@ -34,7 +34,7 @@ const crashed = (name: string): Pick<Outage, 'died' | 'why' | 'remedy'> => ({
   remedy: crashRemedy,
 });
 
-/** A process that is there has not ended, whatever its port says. */
+/** An existing process has not exited, whatever the state of its port. */
 function alive({ port, health, evidence }: Gone, { pid, portTaken }: NodeEvidence): Found | undefined {
   if (pid === undefined) {
     if (!portTaken) return undefined;
@@ -75,7 +75,7 @@ function byKernel({ since }: Gone, { kernel = [] }: HostEvidence, wroteAt: numbe
   };
 }
 
-/** What its own last lines say: a shutdown that it was asked for, or a crash that it noticed. */
+/** Checks the log's last lines for a requested shutdown or a logged crash. */
 function byShutdown(log: string[], at: number): Found | undefined {
   const last = log.slice(-LAST_WORDS).join('\n');
   const signal = /Received signal (\d+)/.exec(last)?.[1];

@@ -33,7 +33,7 @@ async function ask({ hostId }: ResolvedNode, command: string): Promise<string> {
   const connection = await pool().get(await targetFor(hostId), { timeoutMs: CONNECT_MS });
   const options = { timeoutMs: CHECK_MS, label: 'find out why nodes ended' };
   try {
-    // Only root may see everybody's processes, and on many systems the kernel's log.
+    // Only root may see all users' processes and, on many systems, the kernel log.
     return (await connection.exec(command, { ...options, root: true })).stdout;
   } catch (error) {
     if (!isNoRoot(error)) throw error;
@@ -82,7 +82,7 @@ async function inspectAt(clusterId: string, away: [Away, ...Away[]]): Promise<Fo
 
 interface Kept {
   found: Promise<Found | undefined>;
-  /** As `performance.now()`. */
+  /** On the `performance.now()` clock. */
   until: number;
 }
 
@@ -130,7 +130,7 @@ export async function outagesOf(clusterId: string): Promise<Outage[]> {
     const status = gone.find(({ alias }) => alias === found.alias);
     if (!byRun || !status || ranSince(byRun, wroteAt, status)) return found;
     const { completed: __, ...stop } = byRun;
-    // The host knows better why a node crashed. The run only says when.
+    // The host has better evidence of why a node crashed. The run only shows when.
     return stop.died && found.died ? { ...found, run: stop.run } : { ...stop, lines: found.lines };
   });
 }

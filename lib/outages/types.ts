@@ -3,7 +3,7 @@ import type { Text } from '@/lib/text';
 /** Why a node is not in service, as far as Deck can find out. */
 export interface Outage {
   alias: string;
-  /** Its process ended without being asked to. */
+  /** Its process exited unexpectedly. */
   died: boolean;
   /** When it stopped, in epoch ms, if known. */
   at?: number;
@@ -20,7 +20,7 @@ export interface KnownStop {
   aliases: string[];
   from: number;
   to: number;
-  /** Who began the run. */
+  /** Who started the run. */
   by: string;
   run: { id: string; title: Text };
 }

@@ -24,7 +24,7 @@ export type ColumnId =
   | 'site'
   | NodeMetric;
 
-/** A column of the node table; those with `show` hold a figure. */
+/** A column of the node table. Those with `show` hold a metric. */
 export interface NodeColumn {
   id: ColumnId;
   head: Text;
@@ -33,7 +33,7 @@ export interface NodeColumn {
   show?: (figure: Figure | undefined) => Shown;
 }
 
-/** A column that has a figure. */
+/** A column that shows a metric. */
 export interface FigureColumn extends NodeColumn {
   id: NodeMetric;
   show: (figure: Figure | undefined) => Shown;
@@ -121,7 +121,7 @@ const shownAtFirst: ColumnId[] = [
   'diskFreeSpaceRatio',
 ];
 
-/** Columns that a reader who has chosen nothing does not see. */
+/** Columns that are hidden by default. */
 export const hiddenAtFirst: ColumnId[] = nodeColumns
   .map(({ id }) => id)
   .filter((id) => !shownAtFirst.includes(id));

@@ -25,10 +25,13 @@ function hasMajority({ alive, total }: Quorum): boolean {
   return alive > total / 2;
 }
 
-/** How far the Raft group is from losing its majority: complete, weakened but one more may fail, at the edge, or lost. */
+/**
+ * How close the Raft group is to losing its majority: complete, weakened (tolerates another failure), edge
+ * (tolerates none), or lost.
+ */
 export type QuorumState = 'complete' | 'weakened' | 'edge' | 'lost';
 
-/** Judges a quorum; a complete group of one or two is at the edge by nature and counts as complete. */
+/** Classifies a quorum. A full group of one or two never tolerates a failure, but counts as complete. */
 export function quorumState(quorum: Quorum): QuorumState {
   const { alive, total } = quorum;
   if (!hasMajority(quorum)) return 'lost';
@@ -43,7 +46,7 @@ export interface LeaderChange {
   at: number;
 }
 
-/** Returns the change of the leader between two pictures; none when either has no leader. */
+/** Returns the leader change between two status snapshots; none if either has no leader. */
 export function leaderChange(
   before: string | undefined,
   status: Pick<ClusterStatus, 'leader' | 'leaderSince' | 'at'>,
@@ -53,7 +56,7 @@ export function leaderChange(
   return { now, before, at: status.leaderSince ?? status.at };
 }
 
-/** Summarises whether all nodes are running, `some` are starting, or one is down, and whether nothing else is wrong. */
+/** Returns how many nodes are running, and a summary: `complete` if all are, `missing` if any is down, otherwise `moving`. */
 export function nodesState({ nodes }: Pick<ClusterStatus, 'nodes'>): {
   running: number;
   state: 'complete' | 'moving' | 'missing';
@@ -84,7 +87,7 @@ export interface HostGroup {
   running: number;
 }
 
-/** Groups nodes by their host; hosts with a node that does not run come first, then by address. */
+/** Groups nodes by host. Hosts with a node that is not running come first, then they are sorted by address. */
 export function byHost(nodes: NodeStatus[]): HostGroup[] {
   const groups = new Map<string, NodeStatus[]>();
   for (const node of nodes) groups.set(node.host, [...(groups.get(node.host) ?? []), node]);

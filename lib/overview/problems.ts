@@ -5,9 +5,9 @@ import { isAway, sortNodes } from './rows';
 /** Nodes that are down for the same reason. */
 export interface Problem {
   nodes: NodeStatus[];
-  /** All of them are on this host, which does not answer. */
+  /** Set if they are all on this host and it does not respond. */
   host?: string;
-  /** Of the first of them; absent until Deck knows. */
+  /** The first node's outage; absent until Deck knows it. */
   outage?: Outage;
 }
 

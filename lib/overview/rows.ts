@@ -8,7 +8,7 @@ export interface Sort {
   descending: boolean;
 }
 
-/** `not-running` stands for every health but running. */
+/** `not-running` matches every health except running. */
 export type StateFilter = 'all' | 'not-running' | NodeHealth;
 
 export interface RowFilter {
@@ -21,7 +21,7 @@ const order: DdbRole[] = ['controller', 'single', 'datanode', 'computenode', 'ag
 
 const names = new Intl.Collator('en', { numeric: true });
 
-/** Returns whether a node is not there for its users, and not about to be. */
+/** Returns whether a node is unavailable and not about to become available. */
 export const isAway = ({ health }: NodeStatus) =>
   health === 'stopped' || health === 'unreachable' || health === 'unresponsive';
 
@@ -39,7 +39,7 @@ function hasText(node: NodeStatus, words: string[]): boolean {
   return words.every((word) => text.includes(word));
 }
 
-/** Returns the nodes that have one of the roles, the state and all words of the text in alias, site, agent, zone or group. */
+/** Returns the nodes that match one of the roles, the state, and every search word (in alias, site, agent, zone or group). */
 export function filterNodes(nodes: NodeStatus[], { text, roles, state }: RowFilter): NodeStatus[] {
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);
   return nodes.filter(
@@ -82,7 +82,7 @@ function keyOf(node: NodeStatus, column: ColumnId): Key {
 
 function compareKeys(a: Key, b: Key): number {
   if (typeof a === 'string' || typeof b === 'string') return names.compare(String(a), String(b));
-  // Mixed bigint and double compare exactly with the operators of the language.
+  // JavaScript's comparison operators are exact for mixed bigint and double values.
   return Number((a ?? 0) > (b ?? 0)) - Number((a ?? 0) < (b ?? 0));
 }
 
@@ -105,7 +105,7 @@ export function sortNodes(nodes: NodeStatus[], sort?: Sort): NodeStatus[] {
   return keyed.map(({ node }) => node);
 }
 
-/** Returns the sort after a click on a heading: rising, falling, then the usual order again. */
+/** Returns the sort after a click on a heading: ascending, descending, then the default order. */
 export function nextSort(sort: Sort | undefined, column: ColumnId): Sort | undefined {
   if (sort?.column !== column) return { column, descending: false };
   return sort.descending ? undefined : { column, descending: true };

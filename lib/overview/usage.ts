@@ -19,7 +19,7 @@ function known(figure: Figure | undefined): number | null {
   return figure === null || figure === undefined ? null : Number(figure);
 }
 
-/** Use of the CPU by a node. */
+/** A node's CPU usage. */
 export function cpuUsage(node: NodeStatus): Usage {
   const figure = figureOf(node, 'cpuUsage');
   const value = known(figure);
@@ -28,7 +28,7 @@ export function cpuUsage(node: NodeStatus): Usage {
   return { share: value / 100, words: { en: words, zh: words } };
 }
 
-/** Memory in use of the node's limit; without a limit only the amount is known. */
+/** Memory usage relative to the node's limit. Without a limit, only the amount is known. */
 export function memoryUsage(node: NodeStatus): Usage {
   const used = known(figureOf(node, 'memoryUsed'));
   if (used === null) return nothing;
@@ -39,7 +39,7 @@ export function memoryUsage(node: NodeStatus): Usage {
   return { share: used / limit, words: { en: `${shown} of ${all}`, zh: `${shown} / ${all}` } };
 }
 
-/** Space taken on the node's volumes; nothing for nodes without volumes. */
+/** Disk usage of the node's volumes; empty for nodes without volumes. */
 export function diskUsage(node: NodeStatus): Usage {
   const capacity = known(figureOf(node, 'diskCapacity'));
   const free = known(figureOf(node, 'diskFreeSpace'));

@@ -2,7 +2,7 @@ import { AppError } from '@/lib/errors';
 import { isImage } from '@/lib/topology/compose';
 import { isVersion, type PackageVariant } from './name';
 
-/** What the name of an image says. */
+/** The fields of an image name. */
 export interface ImageName {
   version: string;
   /** null = the ordinary build. */
@@ -12,7 +12,7 @@ export interface ImageName {
 const TAG = /:([\w.-]+)(?:@sha256:[0-9a-f]{64})?$/;
 const VERSION = /^v?(\d+(?:\.\d+)+)(?:[-_.]([a-z].*))?$/i;
 
-/** Reads the name of an image, whose tag says the version as in `dolphindb/dolphindb:v3.00.5`; throws IMAGE-NAME. */
+/** Parses an image name whose tag gives the version, as in `dolphindb/dolphindb:v3.00.5`. Throws IMAGE-NAME. */
 export function parseImageName(name: string): ImageName {
   const [, version = '', build = ''] = VERSION.exec(TAG.exec(name)?.[1] ?? '') ?? [];
   if (isImage(name) && isVersion(version)) {
@@ -30,7 +30,7 @@ export function parseImageName(name: string): ImageName {
   });
 }
 
-/** Returns the whole name of an image of which only the tag or the version was typed. */
+/** Returns the full image name when the user typed only a tag or version. */
 export function imageIn(repository: string, typed: string): string {
   if (/[:/]/.test(typed)) return typed;
   return `${repository}:${/^\d/.test(typed) ? 'v' : ''}${typed}`;

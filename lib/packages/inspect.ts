@@ -21,20 +21,20 @@ const EXPECTED = ['server/dolphindb.dos', 'server/dolphindb.lic', 'server/cluste
 const MACHINES: Record<number, PackageArch> = { 62: 'x86_64', 183: 'aarch64' };
 
 export interface PackageFacts {
-  /** From the file name; null when the name does not say (the archive itself does not). */
+  /** From the file name; null if the name has none (the archive itself does not record it). */
   version: string | null;
   /** From the file name. */
   variant: PackageVariant | null;
-  /** From the program's own header. */
+  /** From the executable's header. */
   arch: PackageArch;
   fileCount: number;
   /** Size after unpacking, in bytes. */
   unpackedBytes: number;
   /** Names at the top of the archive, sorted. */
   topLevel: string[];
-  /** The LLVM library is there, as in JIT builds and in 3.00. */
+  /** The LLVM library is present, as in JIT builds and in 3.00. */
   hasLlvm: boolean;
-  /** Usual files that are not there; the package can still be used. */
+  /** Expected files that are missing. The package can still be used. */
   absent: string[];
 }
 

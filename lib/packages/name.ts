@@ -26,7 +26,7 @@ export function isVersion(text: string): boolean {
   return versionOnly.test(text);
 }
 
-/** Orders versions number by number; a patch build comes after the version without one. Negative, zero or positive as `sort` wants. */
+/** Compares versions number by number, for use with `sort`. A patch build comes after the version without one. */
 export function compareVersions(a: string, b: string): number {
   const left = a.split('.').map(Number);
   const right = b.split('.').map(Number);
@@ -37,12 +37,12 @@ export function compareVersions(a: string, b: string): number {
   return 0;
 }
 
-/** Returns the version line, e.g. `2.00`: upgrades stay in it unless the administrator wants a new one. */
+/** Returns the version line, e.g. `2.00`. Upgrades stay within it unless the administrator chooses a new one. */
 export function versionLine(text: string): string {
   return text.split('.').slice(0, 2).join('.');
 }
 
-/** Returns a version with its variant as the vendor writes it, e.g. `2.00.12.1_ABI`. */
+/** Returns a version with its variant in DolphinDB's notation, e.g. `2.00.12.1_ABI`. */
 export function versionName({ version, variant }: { version: string; variant: string | null }): string {
   return [version, variant].filter(Boolean).join('_');
 }
@@ -79,7 +79,7 @@ export function parsePackageName(name: string): PackageName {
   };
 }
 
-/** The refusal of a Windows build. */
+/** Returns the error that rejects a Windows build. */
 export function windowsPackage(): AppError {
   return new AppError('PACKAGE-WINDOWS', {
     en: 'This is the Windows package, but the hosts run Linux.',
@@ -93,7 +93,10 @@ export function packageFileName(name: PackageName): string {
   return `DolphinDB_${platform[name.arch]}_V${versionName(name)}.zip`;
 }
 
-/** Returns the address of a package below a base address such as `https://www.dolphindb.cn/downloads/`; throws PACKAGE-URL when that is no http(s) address or the version is none. */
+/**
+ * Returns a package's URL under a base URL such as `https://www.dolphindb.cn/downloads/`. Throws PACKAGE-URL if the
+ * base is not an http(s) URL or the version is invalid.
+ */
 export function packageUrl(base: string, name: PackageName): string {
   const usable = /^https?:\/\/[^\s'"`$\\<>]+$/i.test(base) && URL.canParse(base);
   if (!usable || !isVersion(name.version)) {

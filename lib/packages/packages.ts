@@ -30,7 +30,7 @@ const taken = (name: string) =>
     zh: `Deck 中已有 ${name}。`,
   });
 
-/** Two packages may have the same contents, and then they share one file: it comes and goes with their rows, one change after the other. */
+/** Packages with the same contents share one file, which is created and deleted with their rows, so changes are serialized. */
 const inTurn = singleton('package-files', turns);
 
 async function dropUnusedFile(sha256: string): Promise<void> {
@@ -59,7 +59,10 @@ async function inspectUpload({ path }: Received, givenName: string) {
   return { fileName, version, variant: variant ?? '', arch, contents };
 }
 
-/** Looks into a received file and, when it is a DolphinDB package or an image, keeps it; the file is removed otherwise. Throws PACKAGE-… and IMAGE-…. Returns its id. */
+/**
+ * Inspects a received file and keeps it if it is a DolphinDB package or an image, otherwise removes it. Returns its
+ * id. Throws PACKAGE-… and IMAGE-….
+ */
 export async function acceptUpload(received: Received, givenName: string, actor: Actor): Promise<string> {
   try {
     const found = await inspectUpload(received, givenName);
@@ -115,7 +118,7 @@ async function store(
   });
 }
 
-/** Adds a version that the hosts download themselves from the configured base address; throws PACKAGE-EXISTS and the errors of its name. */
+/** Adds a version that the hosts download themselves from the configured base URL. Throws PACKAGE-EXISTS and package name errors. */
 export async function registerDownload(raw: RegisterDownloadInput, actor: Actor): Promise<string> {
   const input = RegisterDownloadInput.parse(raw);
   const [version = '', variant = null] = input.version.trim().split('_') as [

@@ -23,7 +23,7 @@ export function packagePath(...parts: string[]): string {
 /** About ten times the size of DolphinDB's packages. */
 const MOST_BYTES = 16e9;
 
-/** Returns how much may come, also where the sender does not say how much it will be. */
+/** Returns the maximum upload size in bytes, even if the sender does not declare a size. */
 async function roomFor(expectedBytes = 0): Promise<number> {
   const { bavail, bsize } = await statfs(packagePath());
   const free = bavail * bsize;
@@ -72,14 +72,14 @@ export async function receiveFile(
   }
 }
 
-/** Removes what uploads have left that an earlier process was receiving when it ended; run once at boot. */
+/** Removes partial uploads left by an earlier process. Run once at startup. */
 export async function clearHalfUploads(): Promise<void> {
   const names = await readdir(packagePath()).catch(() => []);
   const half = names.filter((name) => /^upload-.*\.part$/.test(name));
   await Promise.all(half.map((name) => rm(packagePath(name), { force: true })));
 }
 
-/** Moves a received file to its place, named by its hash. */
+/** Moves a received file to its final path, named by its hash. */
 export async function keepFile(received: Received): Promise<string> {
   const path = packagePath(`${received.sha256}.zip`);
   await shareFile(received.sha256, received.path);

@@ -8,7 +8,7 @@ import { type ImageName, parseImageName } from './image-name';
 import type { PackageArch } from './name';
 
 const BLOCK = 512;
-/** The lists and settings of an image have some kilobytes, its layers more than this. */
+/** An image's manifests and config take a few kilobytes; its layers are larger than this. */
 const SMALL = 1_000_000;
 const MOST_FILES = 2000;
 
@@ -16,7 +16,7 @@ const Manifest = z.array(z.object({ Config: z.string(), RepoTags: z.array(z.stri
 const Config = z.object({ architecture: z.string() });
 const ARCHITECTURES: Record<string, PackageArch> = { amd64: 'x86_64', arm64: 'aarch64' };
 
-/** Says by its name whether a file is to be an image as `docker save` writes it. */
+/** Returns whether the file name indicates an image written by `docker save`. */
 export const isSavedImage = (fileName: string): boolean => /\.(tar|tar\.gz|tgz)$/i.test(fileName);
 
 async function bytesOf(path: string): Promise<Readable> {
@@ -76,7 +76,7 @@ interface ImageFacts extends ImageName {
   arch: PackageArch;
 }
 
-/** Looks into an image that was saved to a file, packed by gzip or not. Throws IMAGE-FILE, and IMAGE-NAME where its tag does not say the version. */
+/** Inspects a saved image file, gzipped or not. Throws IMAGE-FILE, or IMAGE-NAME if its tag does not give the version. */
 export async function inspectImage(path: string): Promise<ImageFacts> {
   try {
     const files = await smallFiles(path);

@@ -7,7 +7,7 @@ export const RegisterDownloadInput = z.object({
 });
 export type RegisterDownloadInput = z.input<typeof RegisterDownloadInput>;
 
-/** An image that hosts pull themselves: a tag of the configured repository, or a whole name. */
+/** An image that hosts pull themselves: a tag of the configured repository, or a full name. */
 export const RegisterImageInput = z.object({ image: z.string().trim().min(1).max(255) });
 export type RegisterImageInput = z.input<typeof RegisterImageInput>;
 

@@ -1,11 +1,11 @@
 import type { Package } from '@/lib/db/generated/client';
 
-/** A package as planners take it. */
+/** A package in the form that planners use. */
 export interface PlannedPackage {
   id: string;
   version: string;
   variant: string;
-  /** `x86_64` or `aarch64`, as `uname -m` says it. */
+  /** `x86_64` or `aarch64`, as reported by `uname -m`. */
   arch?: string;
   fileName: string;
   sha256?: string;
@@ -17,7 +17,7 @@ export interface PlannedPackage {
   image?: true;
 }
 
-/** Returns a stored package as planners take it. */
+/** Converts a stored package to the form that planners use. */
 export function plannedPackage(pack: Package): PlannedPackage {
   const contents = (pack.contents ?? {}) as { unpackedBytes?: number };
   return {
@@ -31,7 +31,7 @@ export function plannedPackage(pack: Package): PlannedPackage {
     ...(pack.sizeBytes === null ? {} : { sizeBytes: Number(pack.sizeBytes) }),
     ...(contents.unpackedBytes ? { unpackedBytes: contents.unpackedBytes } : {}),
     ...(pack.url ? { url: pack.url } : {}),
-    // The engine unpacks an image into a place of its own.
+    // The engine unpacks an image into its own storage.
     ...(pack.image && { image: true as const, sizeBytes: Number(pack.sizeBytes ?? 0), unpackedBytes: 0 }),
   };
 }

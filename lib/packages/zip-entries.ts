@@ -11,7 +11,7 @@ const UNIX = 3;
 const TYPE_MASK = 0o170000;
 const TYPES = { file: 0o100000, directory: 0o040000, link: 0o120000 };
 
-/** The promise side of yauzl 3, which its published types do not have. */
+/** The promise API of yauzl 3, which its published types lack. */
 interface Zip {
   fileSize: number;
   eachEntry(): AsyncIterable<yauzl.Entry>;
@@ -21,7 +21,7 @@ interface Zip {
 const { openPromise } = yauzl as unknown as { openPromise(path: string, options: object): Promise<Zip> };
 
 export interface ZipContents {
-  /** Every file and link by its path; directories only count through them. */
+  /** Every file and link by its path. Directories are only implied by these paths. */
   entries: Map<string, yauzl.Entry>;
   unpackedBytes: number;
   /** Returns the first bytes of a file without unpacking the rest. */
@@ -56,7 +56,7 @@ function checkEntry(entry: yauzl.Entry): void {
   if (type !== 0 && !Object.values(TYPES).includes(type)) throw refusePackage('UNSAFE-LINK', fileName);
 }
 
-/** A link may climb first and then only go down: with this rule no chain of links leaves the directory. */
+/** A link target may have `..` only at its start. With this rule, no chain of links leaves the directory. */
 function leadsInside(path: string, target: string): boolean {
   const steps = target.split('/');
   const climbs = steps.findIndex((step) => step !== '..' && step !== '.');
@@ -95,7 +95,7 @@ async function list(zip: Zip): Promise<{ entries: Map<string, yauzl.Entry>; unpa
     unpackedBytes += entry.uncompressedSize;
     packedBytes += entry.compressedSize;
     const tooDense = unpackedBytes > RATIO_FROM_BYTES && unpackedBytes > MAX_RATIO * zip.fileSize;
-    // More packed bytes than the file has: entries share their data.
+    // More compressed bytes than the file's size means that entries share data.
     if (count > MAX_ENTRIES || unpackedBytes > MAX_BYTES || tooDense || packedBytes > zip.fileSize) {
       throw refusePackage('BOMB', `${count} entries, ${unpackedBytes} bytes`);
     }
@@ -116,7 +116,10 @@ function mapZipError(error: unknown): unknown {
   return refusePackage('DAMAGED', message);
 }
 
-/** Opens an archive, checks every entry of its directory, and lends the contents to `work`; throws PACKAGE-… for a hostile or damaged archive. */
+/**
+ * Opens an archive, checks every entry in its directory, and passes the contents to `work`. Throws PACKAGE-… for a
+ * malicious or damaged archive.
+ */
 export async function withZip<T>(path: string, work: (contents: ZipContents) => Promise<T>): Promise<T> {
   let zip: Zip | undefined;
   try {

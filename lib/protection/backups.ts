@@ -59,7 +59,7 @@ export async function resumeInterruptedBackups(now: Date): Promise<void> {
     if (!willResume(run, now) || (await isBusy(run.clusterId)) || (await isFrozen(run.clusterId))) continue;
     await resumeRun({ runId: run.id, actor: scheduler }).catch(async (err: unknown) => {
       if (isWait(err)) return;
-      // The cluster has changed since, so the plan no longer holds. A new backup takes its place.
+      // The cluster has changed since, so the plan is no longer valid. A new backup replaces it.
       logger().warn({ err, runId: run.id }, 'an interrupted table backup could not be resumed');
       await db().backupPolicy.updateMany({
         where: { lastRunId: run.id },

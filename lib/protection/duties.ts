@@ -2,7 +2,10 @@ import { resumeInterruptedBackups, startDueBackups } from './backups';
 import { startDueDrills } from './drills';
 import { startDueCopies } from './offsite';
 
-/** What the scheduler does every few seconds, in order of priority: a cluster takes one background run at a time. */
+/**
+ * The scheduler's tasks, run every few seconds in order of priority, because a cluster allows one background run at
+ * a time.
+ */
 export const duties: ((now: Date) => Promise<void>)[] = [
   resumeInterruptedBackups,
   startDueBackups,

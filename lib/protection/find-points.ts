@@ -15,7 +15,7 @@ import { PointId } from '@/lib/restore-points/manifest';
 import { directoryProblem } from './policy-input';
 
 const options = { timeoutMs: 30_000 };
-/** Manifests can be large, and a request must end. */
+/** Manifests can be large, so the request needs a time limit. */
 const BUDGET_MS = 60_000;
 
 export interface FoundPoints {

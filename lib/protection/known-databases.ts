@@ -18,7 +18,7 @@ export async function knownDatabases(
     : undefined;
 }
 
-/** Lists the cluster's databases and stores the list. Returns false if no data node responds. Throws errors of signing in. */
+/** Lists the cluster's databases and stores the list. Returns false if no data node responds. Throws sign-in errors. */
 export async function refreshDatabases(clusterId: string): Promise<boolean> {
   for (const node of dataNodesOf(await resolveCluster(clusterId))) {
     const tree = await ifRunning(clusterId, node, (session) => databaseTree(session));

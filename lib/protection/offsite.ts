@@ -10,7 +10,7 @@ import { startScheduled } from './start';
 
 const RETRY_MS = 30 * 60_000;
 
-/** How far the off-site copies of one policy are. Times are in ms since 1970. */
+/** The progress of one policy's off-site copies. Times are in ms since 1970. */
 export interface OffsiteState {
   clusterId: string;
   clusterName: string;

@@ -25,7 +25,10 @@ async function known(clusterId: string): Promise<Known> {
   return { cluster, documents, candidates };
 }
 
-/** Returns the change of nodes that brings a revision back; throws NOT-FOUND, CONFIG-NOT-APPLIED for one that never was in force, and as `nodesBack`. */
+/**
+ * Returns the node change that reverts to a revision. Throws NOT-FOUND, CONFIG-NOT-APPLIED if the revision was
+ * never applied, and the errors of `nodesBack`.
+ */
 export async function nodesOfRevision(clusterId: string, number: number, about?: Known): Promise<NodesBack> {
   const { documents: earlier, status } = await getRevision(clusterId, number);
   if (status !== 'applied')

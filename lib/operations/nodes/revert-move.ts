@@ -4,18 +4,18 @@ import { finding } from '@/lib/make-finding';
 import type { PlanStep } from '@/lib/runs/plan';
 import type { Text } from '@/lib/text';
 
-/** What leads back from a move of nodes that was begun: its own steps, as far as they matter. */
+/** The steps of a started node move that are needed to revert it. */
 export interface WayHome {
-  /** The cluster as it was, and as Deck knows it. */
+  /** The cluster before the move, which is also what Deck has stored. */
   cluster: ResolvedCluster;
-  /** Only hosts were prepared: the cluster has not noticed anything. */
+  /** Only hosts were prepared, so the cluster is unaffected. */
   untouched?: boolean;
   carried: PlanStep[];
-  /** Empty where the Raft group had not heard of the change yet. */
+  /** Empty if the change had not reached the Raft group yet. */
   backups: PlanStep[];
-  /** Services that no longer start with their hosts. */
+  /** Services that no longer start at boot. */
   services: PlanStep[];
-  /** Controllers have been started at their new places. */
+  /** Controllers have been started at their new locations. */
   started: boolean;
 }
 
@@ -35,13 +35,13 @@ export function revertMoveFindings({ started }: WayHome): Finding[] {
   ];
 }
 
-/** Returns what it means to take such a change back. */
+/** Describes the effects of reverting a node move. */
 export const homeConsequence: Text = {
   en: 'All nodes return to their original hosts and directories, with their previous metadata and configuration. This works even if the new hosts are down.',
   zh: '所有节点恢复到原主机和原目录，元数据和配置恢复到变更之前。即使新主机已宕机，也可以撤回。',
 };
 
-/** The same where the change had only prepared hosts. */
+/** Describes the effects of reverting a change that had only prepared hosts. */
 export const untouchedConsequence: Text = {
   en: 'The interrupted run only prepared hosts and did not change any nodes, so the cluster keeps running unchanged. The DolphinDB binaries that the run installed stay on those hosts for your next attempt.',
   zh: '该变更仅完成了主机准备，集群保持原状运行。已安装的程序会保留，可供再次变更时使用。',

@@ -6,7 +6,7 @@ import { type ClusterSpec, HostSpec, NodeSpec } from '@/lib/topology/spec';
 
 const MOST = 500;
 
-/** What a user wants of the nodes of a deployed cluster. */
+/** A requested change to the nodes of a deployed cluster. */
 export const SetupInput = z.object({
   clusterId: z.string().max(64),
   hosts: z
@@ -16,18 +16,18 @@ export const SetupInput = z.object({
   remove: z.array(z.string().max(128)).max(MOST),
   /** Start the new data and compute nodes as well. */
   start: z.boolean(),
-  /** `rolling`: restart the controllers one by one where the change wants it. */
+  /** `rolling`: restart the controllers one by one if the change requires it. */
   restart: z.enum(['later', 'rolling']),
   note: z.string().max(500),
-  /** Number of the revision whose nodes are brought back. */
+  /** Number of the revision whose nodes are restored. */
   revertOf: z.number().int().positive().optional(),
   /** Id of the interrupted run to revert. */
   undoes: z.string().max(64).optional(),
-  /** `true`: the controllers of `add` form a Raft group in the place of the single one. */
+  /** `true`: the controllers in `add` form a Raft group that replaces the single controller. */
   ha: z.boolean().optional(),
-  /** Only try that out: afterwards the single controller leads again. */
+  /** Only rehearse the switch: afterwards the single controller is the leader again. */
   rehearse: z.boolean().optional(),
-  /** The password of the cluster's account, where it goes to new addresses and no administrator asks. */
+  /** The password of the cluster's account. Required from non-administrators if it will be sent to new addresses. */
   password: z.string().max(100).optional(),
 });
 export type SetupInput = z.infer<typeof SetupInput>;
@@ -37,7 +37,7 @@ export interface JoiningHost {
   id: string;
   name: string;
   address: string;
-  /** Why it cannot join yet: not reached, key not accepted, never checked, errors in its checks. */
+  /** Why it cannot join yet: unreachable, key not accepted, never checked, or failed checks. */
   problem?: Text;
 }
 
@@ -45,41 +45,41 @@ export interface JoiningHost {
 export interface UnfinishedChange {
   /** The interrupted run. */
   runId: string;
-  /** The run that began the change; another one where `runId` was to take it back. */
+  /** The run that started the change. Differs from `runId` if that run was reverting it. */
   origin: string;
   canResume: boolean;
-  /** Nothing may be started before it has come to its end. */
+  /** No node may be started until the change is completed or reverted. */
   held: boolean;
   takesBack: boolean;
   nodeChange: NodeChange;
 }
 
-/** What leads back to the controllers before a change. */
+/** A change that can be reverted to restore the previous controllers. */
 export interface WayBack {
   /** The run that made the change. */
   origin: string;
   nodeChange: NodeChange;
 }
 
-/** What the page begins with. */
+/** The page's initial data. */
 export interface SetupView {
   clusterId: string;
   name: string;
   spec: ClusterSpec;
-  /** Hosts of the inventory that are not the cluster's. */
+  /** Inventory hosts that are not part of the cluster. */
   candidates: JoiningHost[];
-  /** What others have on the hosts. */
+  /** What other clusters already use on the hosts. */
   claims: Claims;
   maxNodes?: number;
-  /** Aliases that the leader sees online now; absent when it could not be asked. */
+  /** Aliases that the leader reports as online; absent if it could not be queried. */
   online?: string[];
   leader?: string;
-  /** Aliases that wait for a restart. */
+  /** Aliases of nodes with a pending restart. */
   marked: string[];
   /** Addresses of hosts that keep old copies of moved nodes. */
   oldCopies: string[];
   activeRun?: string;
   half?: UnfinishedChange;
-  /** A change to high availability that nothing came after: its single controller can still lead again. */
+  /** A switch to high availability with no later change, which can still be reverted to the single controller. */
   wayBack?: WayBack;
 }

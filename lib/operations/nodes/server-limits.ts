@@ -29,7 +29,7 @@ function undocumented({ cluster: { spec }, nodeChange }: SetupFacts): Finding[] 
   return [finding.warning('SETUP-UNDOCUMENTED', { ...message, remedy })];
 }
 
-/** Warns of the documented fault of moving replicas, if this version has it. */
+/** Warns about the documented bug in moving replicas, if this version has it. */
 export function moveDefects(ha: boolean, version: string): Finding[] {
   const defect = finding.warning('SETUP-REPLICAS-VERSION', {
     en: `Before version ${MOVE_FIXED}, moving replicas in a high-availability cluster could cause inconsistent query results. This cluster runs ${version}`,
@@ -42,7 +42,7 @@ export function moveDefects(ha: boolean, version: string): Finding[] {
   return ha && !hasArrived(version, [MOVE_FIXED]) ? [defect] : [];
 }
 
-/** Returns what DolphinDB leaves undocumented about a change of nodes, and what the cluster's version does differently. Pure. */
+/** Returns findings about undocumented and version-specific DolphinDB behaviour in a node change. Pure. */
 export function serverLimits(facts: SetupFacts): Finding[] {
   const { cluster, nodeChange, findings, package: pkg } = facts;
   const compute = leavingNodes(cluster.spec, nodeChange).flatMap(({ alias, role }) =>

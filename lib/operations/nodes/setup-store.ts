@@ -5,16 +5,15 @@ import type { RecordSetupArgs } from './args';
 /** The planned change and the run that applied it. */
 export type SetupRecord = Omit<RecordSetupArgs, 'controllers' | 'absent'> & { runId: string };
 
-/** Where a change of nodes is stored once the leader has it; set at start, because actions know no database. */
+/** Stores a node change once the leader has accepted it. Set at startup, because actions have no database access. */
 export interface SetupStore {
   isRecorded(clusterId: string, nodeChange: NodeChange): Promise<boolean>;
-  /** Stores topology, hosts, revision, marks and audit all at once; returns the number of the revision. */
+  /** Stores topology, hosts, revision, restart marks and audit entry together. Returns the revision number. */
   record(change: SetupRecord): Promise<number>;
 }
 
 const held = () => singleton<{ store?: SetupStore }>('setup-store', () => ({}));
 
-/** Says where changes of nodes are stored. */
 export function setSetupStore(store: SetupStore): void {
   held().store = store;
 }

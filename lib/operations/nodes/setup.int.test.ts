@@ -27,7 +27,7 @@ import { type SetupRecord, setSetupStore } from './setup-store';
 
 const connect = sandboxHosts(3);
 
-/** The cluster as it is now; what a run records changes it, as it does in the product. */
+/** The current cluster. Runs update it when they record a change, as in production. */
 let spec: ClusterSpec;
 let recorded: SetupRecord[] = [];
 
@@ -105,7 +105,7 @@ test('a cluster of two hosts grows to a third one while it runs, and shrinks aga
   const rest = await setup({ remove: ['datanode3', 'agent3'] }).run();
   expect(rest.errors).toEqual([]);
   expect((await rows()).join('\n')).not.toContain(third.address);
-  // Online only compute nodes leave: the controller lists the others until it has been restarted.
+  // Only compute nodes can be removed online. The controller lists the others until it restarts.
   expect((await listed()).map(({ alias }) => alias)).toContain('datanode3');
   expect(recorded.at(-1)?.restart).toEqual(['controller1']);
   expect(spec.hosts).toHaveLength(2);

@@ -23,36 +23,36 @@ import type { SetupFacts } from './gather-facts';
 import type { Move } from './moves';
 import type { SetupInput } from './schemas';
 
-/** What all steps of one change share. */
+/** Context shared by all steps of one change. */
 export interface Change extends SetupFacts {
-  /** For the backup that comes with the run. */
+  /** The id of the backup that the run takes. */
   id: string;
   input: SetupInput;
-  /** Steady ISO time of the look. */
+  /** ISO time, from the steady clock, at which the facts were gathered. */
   at: string;
-  /** The cluster as it is to be, with the texts that its files get. */
+  /** The cluster after the change, including the new contents of its files. */
   after: ResolvedCluster;
-  /** Aliases that join, and those that go. */
+  /** Aliases of the nodes that join (`fresh`) and that leave (`leaving`). */
   fresh: Set<string>;
   leaving: Set<string>;
-  /** Aliases of those that go to another host. */
+  /** Aliases of the nodes that move to another host. */
   moved: Set<string>;
 }
 
-/** Returns a stage with keys of its own: the same kinds of steps come again, and no plan has a key twice. */
+/** Returns a stage with unique keys. The same kinds of steps recur, and keys must be unique within a plan. */
 export const keyed = (word: string, at: PlanStage): PlanStage => ({
   ...at,
   key: `${word}-${at.key}`,
   steps: at.steps.map((step) => ({ ...step, key: `${word}-${step.key}` })),
 });
 
-/** The cluster as it is, on hosts that can be worked on. */
+/** Returns the current cluster without its unreachable hosts. */
 export const living = ({ cluster, silent }: Pick<Change, 'cluster' | 'silent'>): ClusterContext => ({
   ...contextOf(cluster),
   installations: cluster.installations.filter(({ address }) => !silent.includes(address)),
 });
 
-/** Returns whether a change makes this installation: one that the cluster has, or had before a change that is taken back, is there already. */
+/** Returns whether the change creates this installation. It already exists if the cluster has it, or had it before the change being reverted. */
 export function isNew(
   { cluster, earlier = [] }: SetupFacts,
   { hostId, dir }: StoredInstallation | ResolvedInstallation,
@@ -60,7 +60,7 @@ export function isNew(
   return ![...cluster.installations, ...earlier].some((at) => at.hostId === hostId && at.dir === dir);
 }
 
-/** Who keeps the old list does no harm when it does not come back. */
+/** Returns the leaving or unreachable controllers. Keeping the old node list is harmless if they never come back. */
 function absentOf({ cluster, leaving, silent }: Change): string[] | undefined {
   const absent = controllersOf(cluster).filter(
     ({ alias, address }) => leaving.has(alias) || silent.includes(address),
@@ -68,7 +68,7 @@ function absentOf({ cluster, leaving, silent }: Change): string[] | undefined {
   return absent.length > 0 ? absent.map(({ alias }) => alias) : undefined;
 }
 
-/** The controllers to ask while the cluster runs as it is. */
+/** The controllers to query while the cluster still runs unchanged. */
 const asked = (change: Change): Setup.ChangingArgs => ({
   clusterId: change.cluster.id,
   controllers: controllersOf(change.cluster),
@@ -78,7 +78,7 @@ const asked = (change: Change): Setup.ChangingArgs => ({
 const settingsOf = ({ cluster, nodeChange, documents }: Change) =>
   changedSettings(cluster.spec, nodeChange, documents.find(({ key }) => key === 'cluster.cfg')?.text ?? '');
 
-/** Starts a new agent and has the leader take it in. */
+/** Starts a new agent and registers it with the leader. */
 export function addAgentStep(change: Change, at: ResolvedInstallation, node: NodeArgs): PlanStep {
   const requested = change.nodeChange.add.find(({ alias }) => alias === node.alias);
   const args: Setup.AddAgentArgs = { ...asked(change), node, row: requested ? nodeLine(requested) : '' };
@@ -89,7 +89,7 @@ export function addAgentStep(change: Change, at: ResolvedInstallation, node: Nod
   return stepOn(at, 'add-agent', title, args, 2 * MINUTE);
 }
 
-/** Has the leader take in data and compute nodes, not started yet. */
+/** Registers data and compute nodes with the leader, without starting them. */
 export function addNodesStep(change: Change): PlanStep {
   const args: Setup.AddNodesArgs = {
     ...asked(change),
@@ -98,14 +98,14 @@ export function addNodesStep(change: Change): PlanStep {
       role: node.role === 'datanode' ? 'datanode' : 'computenode',
       row: nodeLine(node),
     })),
-    // Lines of nodes that leave have gone with them.
+    // The settings of leaving nodes were removed with those nodes.
     settings: { add: settingsOf(change).add, remove: [] },
   };
   const title = { en: 'Add the nodes through the leader', zh: '通过 leader 添加节点' };
   return clusterStep('add-nodes', title, args, 2 * MINUTE);
 }
 
-/** Has the leader let stopped nodes go. */
+/** Removes stopped nodes through the leader. */
 export function removeNodesStep(change: Change): PlanStep {
   const { cluster, leaving } = change;
   const stays = nodesOf(cluster.spec, 'datanode').filter(({ alias }) => !leaving.has(alias));
@@ -120,7 +120,7 @@ export function removeNodesStep(change: Change): PlanStep {
   return clusterStep('remove-nodes', title, args, 2 * MINUTE);
 }
 
-/** Has the leader keep the list of nodes that counts from the next start of the controllers. */
+/** Saves on the leader the node list that applies from the controllers' next start. */
 export function saveRowsStage(change: Change): PlanStage {
   const { nodeChange, cluster } = change;
   const args: Setup.SaveRowsArgs = {
@@ -133,7 +133,7 @@ export function saveRowsStage(change: Change): PlanStage {
   return clusterStage('save-rows', title, args, MINUTE, 'save');
 }
 
-/** The files of an installation that belong to its agent or its controller where that one is new, or else is not. */
+/** Returns the files of an installation's new agent or controller if `isNew`, otherwise those of the existing ones. */
 function filesOf({ fresh }: Change, { agent, controller, files }: ResolvedInstallation, isNew: boolean) {
   const owner = (name: string) => (name === 'agent.cfg' ? agent : controller)?.alias ?? '';
   return Object.entries(files).flatMap(([name, content]) =>
@@ -141,7 +141,7 @@ function filesOf({ fresh }: Change, { agent, controller, files }: ResolvedInstal
   );
 }
 
-/** Writes the files that a new controller or agent needs in an installation that is there already; none when neither is new. */
+/** Writes the files that a new controller or agent needs in an existing installation. No step if neither is new. */
 export function newFilesStep(change: Change, at: ResolvedInstallation): PlanStep[] {
   const files = filesOf(change, at, true);
   if (files.length === 0) return [];
@@ -150,7 +150,7 @@ export function newFilesStep(change: Change, at: ResolvedInstallation): PlanStep
     ...installedAt(at),
     ha: change.cluster.spec.ha,
     ...(controller && change.fresh.has(controller.alias) && { controller: controller.alias }),
-    // A controller that comes back has what the group held before; it takes the rest from the others.
+    // A returning controller has the Raft group's earlier state and gets the rest from the other controllers.
     ...(change.input.undoes !== undefined && { groupKnown: true }),
     files,
   };
@@ -158,7 +158,7 @@ export function newFilesStep(change: Change, at: ResolvedInstallation): PlanStep
   return [stepOn(at, 'write-config', title, args, MINUTE)];
 }
 
-/** Brings what a node keeps to the host that it moves to. */
+/** Transfers a node's files to the host that it moves to. */
 export function carryStep({ alias, from, to, paths, mounts }: Move): PlanStep[] {
   const node = nodesIn(to).find((each) => each.alias === alias);
   if (!node) return [];
@@ -179,7 +179,7 @@ export function copyFilesSteps({ after, customFiles = [] }: Change): PlanStep[] 
   });
 }
 
-/** Keeps a controller or agent that has left its host from being started there with the next boot. */
+/** Prevents a controller or agent that has left a host from starting there at the next boot. */
 export function retireStep(node: NodeArgs): PlanStep {
   const title = {
     en: `Disable automatic start of ${node.alias} on ${node.address}`,
@@ -194,10 +194,10 @@ export function filesStep(at: ResolvedInstallation, files: Setup.ReplaceFilesArg
   return stepOn(at, 'replace-files', title, { ...installedAt(at), files }, MINUTE);
 }
 
-/** What names the controllers in installations that stay; cluster.cfg belongs to the Raft group. */
+/** The files that list the controllers in the remaining installations. cluster.cfg belongs to the Raft group. */
 const REPLACED = new Set(['agent.cfg', 'cluster.nodes']);
 
-/** Replaces the files of an installation that name controllers: `sites` of its agent, the copy of the list of nodes. */
+/** Replaces an installation's files that list controllers: the agent's `sites` and the copy of the node list. */
 export function replaceFilesStep(change: Change, at: ResolvedInstallation): PlanStep[] {
   const files = filesOf(change, at, false).filter(({ name }) => REPLACED.has(name));
   return isNew(change, at) || files.length === 0 ? [] : [filesStep(at, files)];

@@ -5,7 +5,10 @@ import { diffOf } from '@/lib/revisions/file-locations';
 import type { DocumentDiff } from '@/lib/revisions/types';
 import { changedSpec, type NodeChange } from '@/lib/topology/change-nodes';
 
-/** Returns the cluster after a change of its nodes; `hosts` are its own and those that join, `earlier` as in `carried`. Throws as `place`. */
+/**
+ * Returns the cluster after a node change. `hosts` are its current and joining hosts; for `earlier`, see `carried`.
+ * Throws the errors of `resolveLayout`.
+ */
 export function changedCluster(
   before: ResolvedCluster,
   nodeChange: NodeChange,

@@ -13,7 +13,7 @@ const conn = {
 } as unknown as HostConnection;
 const ctx = { conn } as HostContext;
 
-/** A node's home with a directory in it that may be on a disk of its own. */
+/** A node's home with a subdirectory that may be on a separate disk. */
 async function home() {
   const path = dirForTest('deck-hand-over-');
   await mkdir(`${path}/storage/lost+found`, { recursive: true });

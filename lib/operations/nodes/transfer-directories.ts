@@ -4,18 +4,21 @@ import { run } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
 import type { CarryNodeArgs } from './args';
 
-/** A directory that changes hands. Only one host has it under its own name, so that no node starts on an old copy. */
+/**
+ * A directory that is handed over to another host. Only one host has it under its real name, so no node starts on
+ * an old copy.
+ */
 export interface Handed {
   path: string;
-  /** It is a mount point, or holds one: it stays, and its content changes hands. */
+  /** It is or contains a mount point, so the directory stays and only its contents are handed over. */
   byContent: boolean;
-  /** Patterns of names in it that are not its own. */
+  /** Name patterns of entries that do not belong to it. */
   except: string[];
 }
 
 const NOT_OWN = ['lost+found', '*.deck-*'];
 
-/** Returns the directories that a node keeps, and how each changes hands. */
+/** Returns a node's directories and how each is handed over. */
 export function handedOf({ paths, mounts = [] }: Pick<CarryNodeArgs, 'paths' | 'mounts'>): Handed[] {
   return paths.map((path) => {
     const inner = paths.filter((each) => posix.dirname(each) === path).map((each) => posix.basename(each));
@@ -66,7 +69,7 @@ function functions({ path, byContent, except }: Handed): string {
 const call = (ctx: HostContext, handed: Handed, command: string) =>
   run(ctx, `${functions(handed)}\n${command}`, `${handed.path}: ${command}`);
 
-/** What a host has of a directory. */
+/** The state of a directory on one host. */
 export interface Observation {
   here: boolean;
   half: boolean;
@@ -75,7 +78,7 @@ export interface Observation {
   unsettled: boolean;
 }
 
-/** Returns what a host has of a directory; changes nothing. */
+/** Returns the state of a directory on a host. Read-only. */
 export async function sight(ctx: HostContext, handed: Handed): Promise<Observation> {
   const inspect = [
     '! here || echo here',
@@ -99,6 +102,6 @@ export async function settled(ctx: HostContext, handed: Handed): Promise<Observa
 export const leave = (ctx: HostContext, handed: Handed, word: Aside) =>
   call(ctx, handed, `leave ${word} && sync`);
 
-/** Brings a directory into use on a host that does not have it under its own name. */
+/** Puts a directory into use on a host that does not have it under its real name. */
 export const enter = (ctx: HostContext, handed: Handed, word: Aside) =>
   call(ctx, handed, `enter ${word} && sync`);

@@ -38,7 +38,7 @@ async function originOf(
   return origin ? originOf(args.undoes, origin.args) : { runId, args };
 }
 
-/** A change with what leads back from it. */
+/** A change, with the data needed to revert it. */
 interface Made extends WayBack, Pick<RecordSetupArgs, 'hosts' | 'replaced'> {}
 
 const madeBy = (origin: string, { wish: nodeChange, hosts, replaced }: RecordSetupArgs): Made => {
@@ -46,7 +46,7 @@ const madeBy = (origin: string, { wish: nodeChange, hosts, replaced }: RecordSet
   return { origin, nodeChange: { hosts: joined, add, remove, ...(ha && { ha }) }, hosts, replaced };
 };
 
-/** Returns the last change of nodes when it was begun and did not come to where Deck records it; the cluster may have any part of it. */
+/** Returns the last node change if it started but stopped before Deck recorded it. Any part of it may have been applied. */
 export async function findUnfinishedChange(
   clusterId: string,
 ): Promise<(UnfinishedChange & Made) | undefined> {
@@ -65,7 +65,10 @@ export async function findUnfinishedChange(
   };
 }
 
-/** Returns the change to high availability whose single controller can still lead again: neither nodes nor configuration have changed since. */
+/**
+ * Returns the switch to high availability if it can still be reverted to the single controller: nodes and
+ * configuration have not changed since.
+ */
 export async function wayBack(clusterId: string): Promise<Made | undefined> {
   const last = await lastSetup(clusterId);
   const args = last?.status === 'succeeded' ? recordIn(last.plan)?.args : undefined;
@@ -98,7 +101,7 @@ async function isUntouched(clusterId: string): Promise<boolean> {
   return true;
 }
 
-/** Returns what leads back from a change that moves nodes, or that has not touched the cluster; nothing for another one. */
+/** Returns the data needed to revert a change that moves nodes or has not touched the cluster; undefined for other changes. */
 async function wayHome(cluster: ResolvedCluster, runId: string): Promise<WayHome | undefined> {
   const { plan, steps } = await db().run.findUniqueOrThrow({
     where: { id: runId },

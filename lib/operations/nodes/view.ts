@@ -11,7 +11,10 @@ import { joiningHosts } from './joining';
 import type { SetupView, UnfinishedChange, WayBack } from './schemas';
 import { findUnfinishedChange, wayBack } from './unfinished-change';
 
-/** Returns what the Nodes Setup page begins with: the nodes, their states as the leader sees them, and the hosts that could join. Throws NOT-FOUND. */
+/**
+ * Returns the Nodes Setup page's initial data: the nodes, their states according to the leader, and the hosts that
+ * could join. Throws NOT-FOUND.
+ */
 export async function setupView(clusterId: string): Promise<SetupView> {
   const cluster = await resolveCluster(clusterId);
   const [licence, live, candidates, claims, marks, run, half, back, moves] = await Promise.all([

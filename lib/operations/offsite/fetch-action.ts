@@ -48,7 +48,7 @@ export const downloadCopy: Action<Args> = {
     const { copy, node, root, id } = args;
     const [incoming, path] = [incomingDir(args, ctx.clusterId), pointDir(root, id)];
     const [target, conn] = [await targetById(args.target.id), await ctx.connect(node.hostId)];
-    // An earlier attempt may have ended between the rename and the record.
+    // An earlier attempt may have stopped after the rename but before recording it.
     await conn.exec(shell`[ ! -e ${path} ] || mv -T ${path} ${incoming}`, briefly(ctx));
     const point = await withStore(target, ctx, async (store) => {
       const found = await readCopy(

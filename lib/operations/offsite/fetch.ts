@@ -32,7 +32,7 @@ const trimmed = (directory: string): string => directory.replace(/\/+$/, '');
 
 const download = { en: 'Download and verify the files', zh: '下载并校验文件' };
 
-/** Makes an off-site copy a restore point of this cluster. It changes no table. */
+/** Turns an off-site copy into a restore point of this cluster. Changes no table. */
 export const offsiteFetch: Operation<z.infer<typeof Input>, Facts> = {
   kind: 'offsite-fetch',
   policy: inBackground,

@@ -19,7 +19,7 @@ const refusals = async (request: Wish) =>
   (await decided(request)).findings.filter(({ severity }) => severity === 'error');
 const run = async (request: Wish): Promise<Outcome> => runPlan(await allowedOperation(request), { connect });
 
-/** Number and start of the process of a node: another one after a restart. */
+/** Returns the PID and start time of a node's process, which change on restart. */
 async function identity(host: number, pattern: string): Promise<string> {
   const line = `p=$(pgrep -f '${pattern}' | head -n 1); [ -n "$p" ] && echo "$p $(cut -d' ' -f22 /proc/$p/stat)"; true`;
   return onHost(host, line);
@@ -28,7 +28,7 @@ const nodePattern = (alias: string) => `localSite [^ ]*:${alias} `;
 const rolePattern = (role: string) => `mode [${role[0]}]${role.slice(1)}`;
 
 const recoverAfter = (ms: string) => everywhere(`echo ${ms} > /opt/dolphindb/server/standin-recovery-ms`);
-/** More looks than open a gate: one that did not care for the chunks would never come so far. */
+/** More polls than a gate needs to open. A gate that ignored the chunks would never poll this often. */
 const LOOKS_WAITED = 4;
 
 beforeAll(async () => {
@@ -124,7 +124,7 @@ describe('refused with its reason', () => {
     ]);
     expect(await identity(0, rolePattern('controller'))).toBe(process);
     expect((await run({ operation: 'start', aliases: ['controller2'] })).errors).toEqual([]);
-    // It may have been the leader, whom the next tests ask.
+    // It may have been the leader, which the next tests query.
     await wholeCluster();
   });
 

@@ -30,7 +30,7 @@ const Input = z.object({
   clusterId: z.string().max(64),
   /** Nodes to work on; absent = the whole cluster. */
   aliases: z.array(z.string().max(200)).min(1).max(5000).optional(),
-  /** Start agents that are down first. */
+  /** First start any agents that are down. */
   startAgents: z.boolean().optional(),
   /** In a rolling restart, restart agents before the nodes that they start. */
   agentsFirst: z.boolean().optional(),
@@ -42,7 +42,7 @@ interface Scope {
   verb: Verb;
   it: It;
   context: ClusterContext;
-  /** The nodes of the operation. */
+  /** The nodes that the operation acts on. */
   nodes: NodeArgs[];
   /** Unselected agents that are down but needed to start the selected nodes. */
   agents: NodeArgs[];
@@ -130,7 +130,7 @@ function validate(verb: Verb, it: It): Finding[] {
   ];
 }
 
-/** Nodes that an agent has to start which the operation itself does not start. */
+/** Returns the data and compute nodes whose agent is not part of the operation. */
 function startOnly({ context, nodes }: Scope): NodeArgs[] {
   const chosen = new Set(nodes.map(({ alias }) => alias));
   return nodes.filter((node) => isWorker(node) && !chosen.has(agentFor(context, node)?.alias ?? ''));

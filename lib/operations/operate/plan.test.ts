@@ -155,7 +155,7 @@ describe('refusals', () => {
     const each = [{}, { aliases: of('controller') }, { aliases: ['datanode1'] }];
     for (const input of each)
       expect(codes(plan({ operation: 'rolling-restart', ...input }, facts))).toEqual(['OPERATE-NO-LEADER']);
-    // An election is over soon.
+    // Elections finish quickly.
     const election = { leader: null, online: [] };
     expect(codes(plan({ operation: 'rolling-restart' }, election))).toEqual([]);
   });

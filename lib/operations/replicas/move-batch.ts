@@ -21,7 +21,7 @@ export const MoveBatchArgs = Storage.extend({
 });
 export type MoveBatchArgs = z.infer<typeof MoveBatchArgs>;
 
-/** Chunks in transfer at a time. They cannot be written meanwhile. */
+/** Chunks transferred at a time. They cannot be written during the transfer. */
 export const CHUNKS_AT_ONCE = 100;
 
 /** Splits moves into groups of at least `size` chunks, except the last. A move is never split. */
@@ -39,7 +39,10 @@ export function inGroups(moves: Move[], size: number): Move[][] {
   return groups;
 }
 
-/** Returns the chunks that a move still has to carry. Since the review, a chunk may have been dropped, or its replicas placed so that the move is unsafe. */
+/**
+ * Returns the chunks that a move still has to transfer. Since the review, a chunk may have been dropped, or its
+ * replicas relocated so that the move is unsafe.
+ */
 export function pendingOf(
   { from, to, ids }: Move,
   chunks: Map<string, ListedChunk>,

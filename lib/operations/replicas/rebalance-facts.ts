@@ -20,7 +20,7 @@ import type { ClusterSpec } from '@/lib/topology/spec';
 import { mustRun } from '../nodes/replicas';
 import { roomOn, thresholdOf } from './disk-room';
 
-/** What the leader and the data nodes answered. */
+/** The responses of the leader and the data nodes. */
 export interface Inventory {
   version: string;
   tasks: number;
@@ -32,7 +32,7 @@ export interface Inventory {
 
 export interface Planned extends Balance {
   version: string;
-  /** Recovery tasks that wait or run. */
+  /** Pending or running recovery tasks. */
   tasks: number;
   nodes: BalanceNode[];
   /** Partitions that stay where they are, by reason. */

@@ -30,7 +30,7 @@ async function chunksById(session: DdbSession, args: RepairArgs): Promise<Map<st
   return new Map((await listChunks(session, idsOf(args))).map((chunk) => [chunk.id, chunk]));
 }
 
-/** Has data nodes report their chunks to the leader again. */
+/** Makes data nodes report their chunks to the leader again. */
 export const reportChunks: Action<RepairArgs> = {
   name: 'report-chunks',
   args: RepairArgs,

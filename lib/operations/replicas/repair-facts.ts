@@ -22,9 +22,9 @@ export type RepairInput = z.infer<typeof RepairInput>;
 
 export interface RepairFacts {
   blockers: Finding[];
-  /** Those of the chunks that showed the same problem twice. */
+  /** The chunks that showed the same problem twice. */
   problems: Problem[];
-  /** Data nodes without room for a replica. */
+  /** Data nodes without disk space for a replica. */
   full: string[];
   /** The replicas of these chunks on the nodes' disks. Only for a repair that can lose data. */
   files: { alias: string; id: string; path: string; bytes: number }[];
@@ -54,6 +54,6 @@ async function gather(
   return { blockers: [], problems, full, files };
 }
 
-/** Examines the chunks afresh. A node that does not respond is a blocker, because it may hold the best replica. */
+/** Examines the chunks again. A node that does not respond is a blocker, because it may hold the best replica. */
 export const repairFacts = (cluster: ResolvedCluster, input: RepairInput): Promise<RepairFacts> =>
   gather(cluster, input).catch((error: unknown) => ({ ...nothing, blockers: [findingOf(error)] }));

@@ -44,7 +44,7 @@ interface Choice {
   /** The user's choice among replicas that differ. */
   keep?: string | undefined;
   placements: Placement[];
-  /** Nodes without room for a replica. */
+  /** Nodes without disk space for a replica. */
   full: string[];
 }
 
@@ -75,7 +75,7 @@ export function targetOf(problem: Problem, { repair, keep, placements, full }: C
     const bad = replicas.filter((each) =>
       kind === 'different' ? each.rows !== kept?.rows : !isGood(each) && each.state !== 'unlisted',
     );
-    // A corrupted replica may go on taking writes, which its good twin takes too.
+    // A corrupted replica may keep receiving writes, which the good replica also receives.
     return (
       kept &&
       target(
@@ -102,8 +102,8 @@ export function isAsReviewed(target: Target, problem: Problem, repair: RepairKin
 }
 
 /**
- * Returns the targets that still need the repair, with their problems now. `isPending` leaves out those on which it has already worked. Throws REPAIR-CHANGED
- * if one has changed in another way, or if a data node does not respond.
+ * Returns the targets that still need the repair, with their current problems. `isPending` excludes those already
+ * repaired. Throws REPAIR-CHANGED if one has changed in another way, or if a data node does not respond.
  */
 export async function pendingTargets(
   args: RepairArgs,

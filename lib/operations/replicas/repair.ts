@@ -151,7 +151,7 @@ function validate(it: Repair): Finding[] {
   return [...(isDestructive(input.repair) ? lossFindings(it, targets) : []), ...(skipped > 0 ? [note] : [])];
 }
 
-/** Applies one repair to chunks with bad replicas, and succeeds only when they are seen to be healthy. */
+/** Applies one repair to chunks with bad replicas, and succeeds only once they are verified as healthy. */
 export const repairReplicas: Operation<RepairInput, RepairFacts, RepairShown> = {
   kind: 'repair-replicas',
   policy: {

@@ -16,14 +16,14 @@ const Saved = z.object({
 });
 
 export const SaveReplicasArgs = z.object({
-  /** Gets one copy per chunk, named by its id. */
+  /** Receives one copy per chunk, named by its id. */
   dir: z.string().startsWith('/'),
   replicas: z.array(Saved),
   totalBytes: z.number(),
 });
 export type SaveReplicasArgs = z.infer<typeof SaveReplicasArgs>;
 
-/** The copy gets its name only when it equals the original. */
+/** The copy gets its final name only once it matches the original. */
 function copying(dir: string, { id, chunk, path }: z.infer<typeof Saved>): string {
   const [from, to, part] = [path, `${dir}/${id}`, `${dir}/${id}.part`].map(quote);
   const origin = `printf '%s\\n' ${quote(chunk)} ${from} > ${quote(`${dir}/${id}.origin`)}`;
@@ -54,7 +54,7 @@ export const saveReplicas = hostAction<SaveReplicasArgs>({
     for (const [at, replica] of replicas.entries()) {
       ctx.progress(at, replicas.length, 'chunks');
       const { path, isKept } = replica;
-      // A directory that this login cannot enter hides its files, which is not the same as their being gone.
+      // A directory that this login cannot enter hides its files, which does not mean that they are gone.
       const isGone = `d=${quote(path)}; [ ! -e "$d" ] || exit 1; while [ ! -e "$d" ]; do d=$(dirname "$d"); done; [ -x "$d" ]`;
       if (!isKept && (await succeeds(ctx, isGone))) {
         ctx.log({

@@ -6,7 +6,7 @@ import type { Problem } from '@/lib/replicas/types';
 import type { ActionContext } from '@/lib/runs/action';
 import { counted } from '@/lib/text';
 
-/** Polls without a recovery task after which waiting longer will not help. */
+/** After this many polls without a recovery task, waiting longer will not help. */
 const IDLE_POLLS = 10;
 
 /** Returns a line for logs and error details. */

@@ -13,7 +13,7 @@ import { restartMarks } from '@/lib/revisions/restart-marks';
 import { configView } from '@/lib/revisions/view';
 
 const NAME = 'datanodeRestartInterval';
-/** Versions before 2.00.9.4 take nothing below 100. */
+/** Versions before 2.00.9.4 reject values below 100. */
 const AFTER_SECONDS = 100;
 const QUERY_MS = 5000;
 
@@ -25,7 +25,10 @@ async function controllerFiles(clusterId: string) {
 const secondsIn = (text: string) =>
   Number(entriesIn('controller.cfg', text).findLast(({ key }) => key === NAME)?.value ?? 0) || 0;
 
-/** Returns whether the controllers start data and compute nodes by themselves, after their own start and when one has ended unexpectedly: after how many seconds, 0 when not all of them do. Throws as `configView`. */
+/**
+ * Returns the seconds after which controllers automatically start data and compute nodes (after their own start or
+ * a node's unexpected exit); 0 unless all controllers do. Throws the errors of `configView`.
+ */
 export async function comeBackAfter(clusterId: string): Promise<number> {
   const files = await controllerFiles(clusterId);
   const seconds = files.map(({ text }) => secondsIn(text));

@@ -27,7 +27,7 @@ const verbs = {
 
 export type UnitOperation = keyof typeof verbs;
 
-/** An installation has to know who owns the program: a node without an owner is left out. */
+/** Installing a unit requires the owner of the binary, so a node without a known owner is skipped. */
 function stepFor(node: NodeArgs, operation: UnitOperation, owner: string | undefined): PlanStep[] {
   const unit = unitName(node);
   const args: UnitArgs = { node, unit };

@@ -25,7 +25,7 @@ async function inspectAs(conn: HostConnection, command: string): Promise<string>
 const servicesOn = (hostId: string, nodes: NodeArgs[]): Promise<HostServices> =>
   onHost(hostId, async (conn) => parseServices(await inspectAs(conn, servicesCommand(nodes)), nodes));
 
-/** Returns the controllers and agents that a unit can run, in the order in which hosts come. */
+/** Returns the controllers and then the agents that a unit can run. */
 export function serviceNodes(cluster: Pick<ResolvedCluster, 'installations'>): NodeArgs[] {
   return [...controllersOf(cluster), ...agentsOf(cluster)];
 }

@@ -66,7 +66,7 @@ async function change(
 const isEnabled = ({ load, file }: UnitState) => load === 'loaded' && file === 'enabled';
 const isGone = ({ file }: UnitState) => file === '';
 
-/** Writes the unit file and enables it; a process that runs already comes under systemd with its next start. */
+/** Writes the unit file and enables it. A process that is already running comes under systemd at its next start. */
 export const installUnit = hostAction<InstallUnitArgs>({
   name: 'install-unit',
   args: InstallUnitArgs,
@@ -113,7 +113,7 @@ function switchAction(
   };
 }
 
-/** Has systemd start the unit when the host boots. */
+/** Makes systemd start the unit at boot. */
 export const enableUnit = switchAction(
   'enable-unit',
   (unit) => [`systemctl enable ${quote(unit)}`],

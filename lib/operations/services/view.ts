@@ -1,7 +1,7 @@
 import type { PublicError } from '@/lib/http';
 import type { HostServices } from '@/lib/installations/process/systemd-host';
 
-/** The units of one host; with an error nothing could be seen. */
+/** The units of one host. If there is an error, the host could not be inspected. */
 export interface ServicesHost extends HostServices {
   hostId: string;
   address: string;

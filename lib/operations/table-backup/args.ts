@@ -3,7 +3,7 @@ import { NodeArgs } from '@/lib/clusters/node';
 import { pointDir } from '@/lib/restore-points/layout';
 import { PointId } from '@/lib/restore-points/manifest';
 
-/** The restore point that a run makes. */
+/** The restore point that a run creates. */
 export const Target = z.object({
   /** The policy's directory on the host of `node`. */
   root: z.string().startsWith('/'),
@@ -31,5 +31,5 @@ export const SealArgs = Target.extend({
 });
 export type SealArgs = z.infer<typeof SealArgs>;
 
-/** Where a restore point is put together. It gets its final name when it is complete. */
+/** Where a restore point is assembled. It gets its final name when it is complete. */
 export const stagingDir = ({ root, pointId }: Target): string => `${pointDir(root, pointId)}.part`;

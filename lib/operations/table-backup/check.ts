@@ -137,7 +137,7 @@ async function verified(ctx: ActionContext, link: NodeLink, args: DatabaseArgs):
       en: 'Some partitions in the backup are damaged or missing, so Deck is backing them up again.',
       zh: 'Deck 正在重新复制损坏或缺失的分区。',
     });
-    // From here on the working copy is no longer of one point in time.
+    // From here on, the working copy no longer represents a single point in time.
     delete state.final;
     await writeWorkState(ctx, args, state);
     await copyAgain(copy, args, final, problems);

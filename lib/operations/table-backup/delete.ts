@@ -26,7 +26,7 @@ async function isLastIn(root: string, { id, clusterId, hostId }: Point): Promise
   return others === 0 && !(await policiesOf(clusterId)).some((policy) => policyRoot(policy) === root);
 }
 
-/** The row is marked first, so that a half-deleted restore point is never offered. Returns false if it was pinned meanwhile. */
+/** The row is marked first, so that a partly deleted restore point is never offered. Returns false if it has been pinned since. */
 async function removePoint(ctx: ActionContext, point: Point): Promise<boolean> {
   const { id, path } = point;
   const root = path.slice(0, -`/points/${id}`.length);
@@ -74,7 +74,7 @@ export const applyRetention: Action<z.infer<typeof RetentionArgs>> = {
     for (const point of points.filter(({ id }) => !kept.has(id))) {
       if ((await pointsInUse([point.id], true)).size > 0) continue;
       await removePoint(ctx, point).catch((error: unknown) => {
-        // The backup itself has succeeded, and the next one tries again.
+        // The backup itself has succeeded, and the next one retries this.
         if (!isAppError(error) || ctx.signal.aborted) throw error;
         const { en, zh } = error.text;
         ctx.log({ en: `Could not delete ${point.id}. ${en}`, zh: `无法删除 ${point.id}。${zh}` }, 'err');

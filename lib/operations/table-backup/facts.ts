@@ -36,7 +36,7 @@ export interface BackupFacts {
   /** Absent if that node is down. */
   server?: ServerFacts | undefined;
   disk?: (Disk & { holdsNode: boolean }) | undefined;
-  /** The newest restore point in the same place. */
+  /** The newest restore point in the same location. */
   previous: DatabaseSummary[];
   /** The hosts that have restore points of the policy. */
   hostIds: string[];

@@ -7,7 +7,7 @@ import type { ActionContext } from '@/lib/runs/action';
 import { type DatabaseArgs, stagingDir, type Target } from './args';
 import { onBackupHost, requireSpace } from './disk';
 
-/** The start of the names of the lists that are kept about one database until the restore point is sealed. */
+/** Returns the path prefix of the list files kept for one database until the restore point is finalized. */
 export const partsOf = (target: Target, database: string): string =>
   `${stagingDir(target)}/parts/${databaseFolder(database)}`;
 
@@ -38,7 +38,10 @@ if [ -n "$base" ] && [ -d "$base/$prefix" ] && [ -f "$base/${FILE_LIST}" ]; then
 cd "$src"; ${LIST} > "$t.now"
 awk -F '\\t' -v t="$t" -v prefix="$prefix" ${quote(COMPARE)} "$hashes" "$t.old" "$t.now"`;
 
-/** Links lead to the previous restore point, never to the working copy: the server may write into its files. */
+/**
+ * Hard links point to the previous restore point, never to the working copy, because the server may write to its
+ * files.
+ */
 const copyScript = `each() { xargs -d '\\n' -r "$@"; }
 cd "$src"; find . -mindepth 1 -type d -printf '%P\\n' > "$t.dirs"
 cd "$dst"; each mkdir -p -- < "$t.dirs"
@@ -55,7 +58,7 @@ export const freezeCommands = (args: DatabaseArgs): string[] => [
   copyScript,
 ];
 
-/** Returns the directory of the newest intact restore point that has this database, on the same host and in the same place. */
+/** Returns the directory of the newest intact restore point that has this database, on the same host and in the same location. */
 async function linkBase(
   clusterId: string,
   { root, node, database }: DatabaseArgs,
@@ -91,7 +94,7 @@ export async function freeze(
       chunkBytes: new Map(lines.map((line) => [line.slice(0, 36), Number(line.slice(37))])),
     };
   } catch (error) {
-    // Gives the space back. If this fails too, the next backup removes the files.
+    // Frees the disk space. If this fails too, the next backup removes the files.
     await onBackupHost(ctx, args, 'remove a partial copy', `${names}; rm -rf "$dst" "$t".*`).catch(() => {});
     throw error;
   }

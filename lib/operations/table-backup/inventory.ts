@@ -58,7 +58,7 @@ export function liveTables(
   });
 }
 
-/** Returns the chunks of these tables that have rows, from all data nodes that run. */
+/** Returns the non-empty chunks of these tables, from all running data nodes. */
 export async function liveChunks(
   ctx: ActionContext,
   link: NodeLink,

@@ -16,7 +16,7 @@ type It = Case<z.infer<typeof Input>, BackupFacts>;
 
 const HOUR = 60 * MINUTE;
 
-/** The review's figures. */
+/** The numbers shown in the review. */
 export interface BackupReview {
   databases: DatabaseEstimate[];
   destination: string;
@@ -71,7 +71,7 @@ function plan({ id, at, cluster, facts: { policy, node, server, hostIds } }: It)
   ];
 }
 
-/** Makes a restore point of the tables that a policy selects. */
+/** Creates a restore point of the tables that a policy selects. */
 export const tableBackup: Operation<z.infer<typeof Input>, BackupFacts, BackupReview> = {
   kind: 'table-backup',
   policy: {

@@ -11,11 +11,11 @@ function script(args: PrepareArgs): string {
   const others = databases.flatMap((database) => ['!', '-name', `${databaseFolder(database)}*`]);
   return [
     shell`mkdir -p ${root}; cd ${root}; chmod 700 .`,
-    // What failed backups left, and working copies of databases that the policy no longer covers.
+    // Leftovers of failed backups, and working copies of databases that the policy no longer covers.
     'rm -rf points/*.part',
     shell`mkdir -p ${dirs}`,
     shell`find work -mindepth 1 -maxdepth 1 ${others} -exec rm -rf {} +`,
-    // The node writes and reads here, and may run as another user than a root login.
+    // The node reads and writes here, and may run as a different user when Deck signs in as root.
     shell`[ "$(id -u)" != 0 ] || chown --reference=${node.places?.data ?? node.dir}/. . work work/*`,
     ': > .link-test; ln -f .link-test .link-test2 2>/dev/null || echo no-links; rm -f .link-test .link-test2',
   ].join('\n');

@@ -25,7 +25,7 @@ const listScript = (
 if [ -f ${SETTINGS_FILE} ]; then settings=1; printf '%s\\t%s\\t%s\\n' "$(sha256sum ${SETTINGS_FILE} | cut -c1-64)" "$(stat -c %s ${SETTINGS_FILE})" ${SETTINGS_FILE} >> ${FILE_LIST}; fi
 echo "$(sha256sum ${FILE_LIST} | cut -c1-64) $(awk -F '\\t' '{ bytes += $2 } END { printf "%d %.0f", NR, bytes }' ${FILE_LIST}) $settings"`;
 
-/** The files reach the disk before the name does, so a power failure cannot leave a restore point that only looks complete. */
+/** The files are flushed to disk before the rename, so a power failure cannot leave a restore point that only looks complete. */
 const renameScript = (args: SealArgs) => shell`flush() { sync -f ${args.root} 2>/dev/null || sync; }
 cd ${stagingDir(args)}; chmod a-w ${[MANIFEST_FILE, FILE_LIST]}; flush
 mv -T ${stagingDir(args)} ${pointDir(args.root, args.pointId)}; flush`;
@@ -131,7 +131,7 @@ export const sealPoint: Action<SealArgs> = {
     (await db().restorePoint.count({ where: { id: pointId } })) > 0 ? 'done' : 'needed',
   async apply(ctx, args) {
     const path = pointDir(args.root, args.pointId);
-    // An earlier attempt may have ended between the rename and the record.
+    // An earlier attempt may have stopped after the rename but before recording it.
     const text = (await read(ctx, args, `${path}/${MANIFEST_FILE}`)) ?? (await complete(ctx, args));
     await onBackupHost(ctx, args, 'remove temporary lists', shell`rm -rf ${path}/parts`);
     await record(ctx, args, text);

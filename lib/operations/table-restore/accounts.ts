@@ -14,7 +14,7 @@ import { RightsArgs, SettingsArgs, type TableRight } from './args';
 
 const MAX_SETTINGS_BYTES = 256 * 1024 * 1024;
 
-/** DolphinDB's codes of the permissions that name a table. */
+/** DolphinDB's codes for table-level permissions. */
 const CODES: Record<string, number> = {
   TABLE_READ: 0,
   TABLE_WRITE: 1,

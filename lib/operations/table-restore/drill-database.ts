@@ -55,7 +55,7 @@ async function drill(
   result.tables = summarise({ databases: [database] })[0]?.tables ?? [];
 }
 
-/** Runs even after a cancellation. What it cannot remove, the next drill does. */
+/** Runs even after a cancellation. The next drill removes anything that this one cannot. */
 async function cleanUp(step: ActionContext, args: DrillArgs): Promise<void> {
   const ctx = step.signal.aborted ? { ...step, signal: AbortSignal.timeout(CLEAN_UP_MS) } : step;
   const outcomes = await Promise.allSettled([

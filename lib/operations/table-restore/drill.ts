@@ -32,7 +32,7 @@ const harmless = finding.info('DRILL-SCRATCH', {
   zh: 'Deck 将每个数据库恢复到临时库，逐个分区核对行数，然后删除临时库。在用的表不会被修改或锁定。',
 });
 
-/** Proves that a restore point can be restored, and measures how long that takes. */
+/** Verifies that a restore point can be restored, and measures how long that takes. */
 export const restoreDrill: Operation<DrillInput, Source> = {
   kind: 'restore-drill',
   policy: { effect: 'none', resumeAfter: ['none', 'start-stop'], allowedDuring: [], lane: 'background' },

@@ -29,7 +29,7 @@ export interface Target {
 
 export interface RestoreFacts extends Source {
   part: Part;
-  /** Typed partitions that the restore point does not have. */
+  /** Partitions that the user entered but the restore point does not have. */
   unknown: string[];
   targets: Target[];
   /** Of the target databases that exist, by path. */

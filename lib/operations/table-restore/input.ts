@@ -3,7 +3,7 @@ import { z } from 'zod';
 const Id = z.string().max(64);
 const Name = z.string().min(1).max(512);
 
-/** What restores and drills have in common. */
+/** Input common to restores and drills. */
 export const SourceInput = z.object({
   /** The cluster to restore into. */
   clusterId: Id,
@@ -28,7 +28,7 @@ export const RestoreInput = SourceInput.extend({
   newTable: Name.optional(),
   /** Also add missing users, permissions and function views. */
   includeSettings: z.boolean().optional(),
-  /** Do not keep the replaced data as a table of its own. */
+  /** Do not keep the replaced data in a separate table. */
   discardReplaced: z.boolean().optional(),
 });
 export type RestoreInput = z.infer<typeof RestoreInput>;

@@ -33,7 +33,7 @@ async function verify(ctx: ActionContext, link: NodeLink, args: Source, table: M
   if (!fits) throw rowsDiffer(to, [`count(*): expected ${rows} rows, found ${queried}`]);
 }
 
-/** Restores tables one after the other and verifies each. `nameOf` returns where a table goes. Throws as `runJob` and `requireRows`. */
+/** Restores tables one by one and verifies each. `nameOf` returns where a table goes. Throws the errors of `runJob` and `requireRows`. */
 export async function loadTables(
   ctx: ActionContext,
   link: NodeLink,

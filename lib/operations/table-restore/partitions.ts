@@ -10,8 +10,8 @@ import { savedDatabase } from './load-tables';
 import { expectedRows, requireRows, storedRows } from './verify-rows';
 
 /*
- * DolphinDB cannot rename partitions into place. So Deck first restores them into a temporary table, which proves the backup,
- * then copies the live ones into a table of their own, and only then overwrites them.
+ * DolphinDB cannot rename partitions into place. So Deck first restores them into a temporary table, which verifies
+ * the backup, then copies the live ones into a separate table, and only then overwrites them.
  */
 
 const rowsIn = (ctx: ActionContext, { dataNodes, partitions }: PartitionArgs, table: TableName) =>

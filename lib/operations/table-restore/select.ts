@@ -11,7 +11,7 @@ function matcher(typed: string): RegExp {
   return new RegExp(`^/(?:${source(exact)}|${source(undated)})(?:/|$)`);
 }
 
-/** Returns the partitions that the user's patterns name, and the patterns that name none. */
+/** Returns the partitions that match the user's patterns, and the patterns that match none. */
 export function matchPartitions(
   table: ManifestTable,
   typed: string[],

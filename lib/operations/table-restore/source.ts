@@ -23,7 +23,7 @@ import type { SourceInput } from './input';
 export const ASK_MS = 15_000;
 const MANIFEST_MS = 60_000;
 
-/** A restore point, and the cluster that is to read it. */
+/** A restore point, and the cluster that will read it. */
 export interface Source {
   point: WorkspaceArgs['point'];
   policyId: string | null;
@@ -92,7 +92,7 @@ export async function gatherSource(cluster: ResolvedCluster, input: SourceInput)
     ? running.find(({ alias }) => alias === input.nodeAlias)
     : (running.find((each) => each.hostId === hostId) ?? running[0]);
   if (!node) throw noNode(input.nodeAlias);
-  // The disk that holds the backups usually has more room than the installation's.
+  // The disk that holds the backups usually has more free space than the installation's.
   const isBeside = row.clusterId === cluster.id && node.hostId === hostId && /\/points\/[^/]+$/.test(path);
   const free = online.map(({ diskFreeSpace }) => Number(diskFreeSpace ?? Number.NaN));
   return {

@@ -97,7 +97,7 @@ export const swapTables: Action<SwapArgs> = {
     }),
 };
 
-/** Drops temporary and replaced tables. Its arguments accept only names that Deck gave. */
+/** Drops temporary and replaced tables. Its arguments accept only names that Deck generated. */
 export const dropRestoreTables: Action<DropArgs> = {
   name: 'drop-restore-tables',
   args: DropArgs,

@@ -46,7 +46,10 @@ async function apply(repair: Repair, actor: Actor): Promise<void> {
   if (repair.kind === 'route' && routed.includes(false)) throw noRoute();
 }
 
-/** Changes the inventory as a take-over finding proposes, with the permissions of the Hosts page. Throws TAKE-UNREACHABLE, and as `updateHost` and `workAs`. */
+/**
+ * Changes the inventory as a take-over finding proposes, with the permissions of the Hosts page. Throws
+ * TAKE-UNREACHABLE and the errors of `updateHost` and `workAs`.
+ */
 export async function applyRepair(repair: Repair, actor: Actor): Promise<void> {
   await apply(repair, actor).finally(forgetRoutes);
 }

@@ -136,7 +136,10 @@ function unreachable({ id, closedPorts = {} }: SeenHost, members: Member[]): Tak
   return [{ ...item, repair: { kind: 'route', hosts: [{ id, ports: portsOf(members) }] } }];
 }
 
-/** Deck's record, backups and new binaries go there. With the wrong user, that is the cause to report. */
+/**
+ * Deck writes its record, backups and new binaries to these directories. If Deck has the wrong user, that is
+ * reported as the cause.
+ */
 function closedDirectories({ installations }: FoundCluster): TakeOverFinding[] {
   return installations.flatMap(({ host, at, members }) => {
     const dir = ownDirectory(at);

@@ -16,13 +16,13 @@ import type { RenamedProcess } from './renamed';
 export interface HostAt {
   id: string;
   name: string;
-  /** As the inventory thinks that nodes call it. */
+  /** The host's address as nodes use it, according to the inventory. */
   address: string;
 }
 
 /** The scan result of an inventory host. */
 export interface SeenHost extends HostAt {
-  /** Who Deck signs in as. */
+  /** The user that Deck signs in as. */
   user: string;
   /** The login has root permissions, so it can work as any user. */
   canBecome?: boolean;
@@ -30,7 +30,7 @@ export interface SeenHost extends HostAt {
   closedPorts?: Record<number, string>;
   processes: SeenProcess[];
   installations: FoundInstallation[];
-  /** Text by path; what could not be read is absent. */
+  /** File contents by path. Unreadable files are absent. */
   files: Record<string, string>;
   /** Why a file that exists could not be read, by path. */
   unread?: Record<string, string>;
@@ -38,21 +38,21 @@ export interface SeenHost extends HostAt {
   utf16?: string[];
   links?: InstallLink[];
   renamed?: RenamedProcess[];
-  /** `files` as they are on the host, where containers are recreated with other addresses. */
+  /** `files` as they are on the host, if containers will be recreated with different addresses. */
   original?: Record<string, string>;
-  /** As `uname -m` says it. */
+  /** As reported by `uname -m`. */
   arch: string;
   /** Names of the systemd units that run controllers and agents, by their pids. */
   units: Record<number, string>;
   /** UTC offsets of controllers and agents, by their pids. */
   offsets?: Record<number, string>;
-  /** Services of Docker Compose that run them, by their pids. */
+  /** Docker Compose services that run them, by their pids. */
   services: Record<number, { service: string; project: string; image?: string; container?: string }>;
-  /** Directories in which Deck would write and may not, or that are to be made and are there. */
+  /** Directories that Deck needs to write to but cannot, or needs to create but that already exist. */
   closed: string[];
 }
 
-/** A running controller or agent with its place and what its file says of it. */
+/** A running controller or agent, with its location and the details from its config file. */
 export interface Member {
   host: SeenHost;
   at: FoundInstallation;
@@ -62,7 +62,7 @@ export interface Member {
   controllers: string[];
 }
 
-/** An installation of a cluster by its name there: `P1`, or `P1/2` where the host has several. */
+/** An installation with its name in the cluster: `P1`, or `P1/2` if the host has several. */
 export interface NamedInstallation {
   name: string;
   host: SeenHost;
@@ -71,16 +71,16 @@ export interface NamedInstallation {
 }
 
 export interface FoundCluster {
-  /** The sites of its controllers: what it is called from one look to the next. */
+  /** The sites of its controllers, which identify it across scans. */
   id: string;
   installations: NamedInstallation[];
   spec: ClusterSpec;
   documents: ConfigDocument[];
-  /** On hosts that Deck cannot sign in to, by what their nodes say. */
+  /** Installations on hosts that Deck cannot sign in to, as their nodes report them. */
   watched?: { host: HostAt; stored: StoredInstallation }[];
 }
 
-/** Names a site for all hosts; what calls itself "localhost" is another one on each. */
+/** Returns a key for a site that is unique across hosts, since "localhost" is a different machine on each. */
 const keyOf = (host: SeenHost, { host: address, port }: Site) =>
   `${isLoopback(address) ? host.id : address.toLowerCase()}:${port}`;
 
@@ -96,7 +96,7 @@ function controllersKnownTo(host: SeenHost, { nodesFile }: Started, settings: Ma
   return [...listed, ...named].flatMap((site) => (site ? [keyOf(host, site)] : []));
 }
 
-/** Returns the running controllers and agents whose files say who they are. */
+/** Returns the running controllers and agents that their config files identify. */
 export function membersOf(hosts: readonly SeenHost[]): Member[] {
   return hosts.flatMap((host) =>
     host.installations.flatMap((at) =>
@@ -110,7 +110,7 @@ export function membersOf(hosts: readonly SeenHost[]): Member[] {
   );
 }
 
-/** Returns the members of each cluster: controllers that know each other, and the agents that look for one of them. */
+/** Returns the members of each cluster: controllers that know each other, and the agents that refer to one of them. */
 function groupsOf(members: readonly Member[]): Member[][] {
   const groups: Member[][] = [];
   for (const first of members.filter(({ started }) => started.role === 'controller')) {
@@ -153,7 +153,7 @@ export function groupTexts(
   return { 'cluster.cfg': files[clusterConfig ?? ''], 'cluster.nodes': files[nodesFile ?? ''] };
 }
 
-/** Returns the cluster's files as a tree, `<installation>/<file>`, with what the Raft group holds in place of the copies. */
+/** Returns the cluster's files as a tree, `<installation>/<file>`, with the Raft group's versions replacing the hosts' copies. */
 function treeOf(
   installations: readonly NamedInstallation[],
   group: Partial<Record<GroupKey, string>>,
@@ -192,12 +192,15 @@ function clusterOf(members: Member[], group: Partial<Record<GroupKey, string>>):
   return { id: id.join(','), installations, spec, documents: documentsOf(installations, tree) };
 }
 
-/** Returns the clusters that run on these hosts, by what their own files say; those of no controller here are left out. */
+/**
+ * Returns the clusters that run on these hosts, according to their config files. Clusters with no controller on
+ * these hosts are omitted.
+ */
 export function clustersIn(hosts: readonly SeenHost[]): FoundCluster[] {
   return groupsOf(membersOf(hosts)).map((members) => clusterOf(members, {}));
 }
 
-/** Returns the same cluster with the documents that its Raft group holds, which count more than the files of any host. */
+/** Returns the cluster with its Raft group's config files, which take precedence over any host's files. */
 export function withGroup(cluster: FoundCluster, group: Record<GroupKey, string>): FoundCluster {
   return { ...cluster, ...clusterOf(allMembers(cluster), group) };
 }
@@ -206,7 +209,7 @@ export function withGroup(cluster: FoundCluster, group: Record<GroupKey, string>
 export const allMembers = ({ installations }: FoundCluster): Member[] =>
   installations.flatMap(({ members }) => members);
 
-/** Returns the image that the containers of a cluster were made from; nothing for one outside of containers. */
+/** Returns the image of a cluster's containers; undefined if it does not run in containers. */
 export const imageOf = ({ installations }: FoundCluster): string | undefined =>
   installations.flatMap(({ host, at }) =>
     at.started.flatMap(({ pid }) => host.services[pid]?.image ?? []),

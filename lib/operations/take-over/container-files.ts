@@ -8,10 +8,10 @@ import { withSites } from '@/lib/topology/change-nodes-files';
 import type { FoundCluster, SeenHost } from './clusters';
 import { configFilesOf } from './installations';
 
-/** What Docker Compose reads in a project's directory. */
+/** The files that Docker Compose reads in a project's directory. */
 const PROJECT = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml', '.env'];
 
-/** Returns the files of the projects whose containers are apart from the host. */
+/** Returns the files of the projects whose containers use different paths from the host. */
 export function projectFilesOf({ installations, services }: Pick<SeenHost, 'installations' | 'services'>) {
   const pids = installations.flatMap(({ apart, started }) => (apart ? started.map(({ pid }) => pid) : []));
   const projects = new Set(pids.flatMap((pid) => services[pid]?.project ?? []));
@@ -20,7 +20,7 @@ export function projectFilesOf({ installations, services }: Pick<SeenHost, 'inst
 
 type Texts = Pick<SeenHost, 'address' | 'processes' | 'installations' | 'files'>;
 
-/** Returns a site with the host's address in place of one that only its containers have. */
+/** Returns a site with a container-only address replaced by the host's address. */
 function siteAtHost({ address, processes }: Texts, site: string): string {
   const [own = '', ...rest] = site.split(':');
   const isOwn = processes.some(({ apart }) => apart?.addresses.includes(own));
@@ -30,7 +30,7 @@ function siteAtHost({ address, processes }: Texts, site: string): string {
 export const ownSite = (text: string | undefined) =>
   parseOwnSite(entriesIn('agent.cfg', text ?? '').findLast(({ key }) => key === 'localSite')?.value ?? '');
 
-/** Returns the sites of agents that leave, because one starts all nodes of an address. */
+/** Returns the sites of the agents to be removed, because a single agent starts all nodes of an address. */
 export const spareSites = ({ installations, files, original = files }: Texts & Pick<SeenHost, 'original'>) =>
   installations.flatMap(({ spare = [] }) =>
     spare.flatMap(({ config }) => ownSite(original[config ?? '']) ?? []),
@@ -44,7 +44,10 @@ function nodesAtHost(host: Texts & Pick<SeenHost, 'original'>, text: string): st
   return withSites('cluster.nodes', without, (site) => siteAtHost(host, site));
 }
 
-/** Behind one address all copies of a partition are on one server, which this level does not allow. */
+/**
+ * With a single address, all replicas of a partition are on one server, which level 1 of this setting does not
+ * allow.
+ */
 const LEVEL = 'dfsReplicaReliabilityLevel';
 
 function ownFileAtHost(host: Texts, kind: 'controller.cfg' | 'agent.cfg', text: string): string {
@@ -54,7 +57,7 @@ function ownFileAtHost(host: Texts, kind: 'controller.cfg' | 'agent.cfg', text: 
   return hasSpare && level === '1' ? setEntry(kind, moved, LEVEL, '0') : moved;
 }
 
-/** Returns a host whose containers are apart with their files as they will be, with the one address that all nodes have then. */
+/** Returns the host with the config files that it will have once its containers are recreated and all its nodes share one address. */
 export function atHost<T extends Texts>(host: T): T & Pick<SeenHost, 'original'> {
   const { files, installations } = host;
   const started = installations.flatMap((at) => (at.apart ? at.started : []));
@@ -69,7 +72,7 @@ export function atHost<T extends Texts>(host: T): T & Pick<SeenHost, 'original'>
   return { ...host, files: { ...files, ...Object.fromEntries(changed) }, original: files };
 }
 
-/** Returns what a Raft group holds in the same way. */
+/** Like `atHost`, for the Raft group's config files. */
 export function groupAtHost(
   { installations }: FoundCluster,
   group: Record<GroupKey, string>,

@@ -37,13 +37,13 @@ beforeAll(useSandboxSources);
 beforeAll(emptyEngine);
 afterAll(emptyEngine);
 
-/** The process of the data node, as Deck recognises it. */
+/** The data node's process, as Deck recognises it. */
 async function dataNode(conn: HostConnection, at: InstalledAt): Promise<number | undefined> {
   const { stdout } = await conn.exec(scanCommand(at), { timeoutMs: 60_000 });
   return findNode(belongingTo(parseScan(stdout)), 'datanode', 'datanode1')?.pid;
 }
 
-/** What Deck does with such a cluster once it has taken it over: it finds it, restarts the agent beside its node, and stops and starts all. */
+/** Does what Deck does after a take-over: finds the cluster, restarts the agent while its node runs, then stops and starts everything. */
 async function asDeck(): Promise<void> {
   const host = { id: 'h1', name: 'P1', address: sandboxHost(0) };
   const conn = await connectAs(0, 'root', { sudo: 'none' });

@@ -28,18 +28,18 @@ const READ_MS = 10_000;
 export interface Seen {
   hosts: SeenHost[];
   clusters: FoundCluster[];
-  /** About hosts and processes that belong to none of the clusters. */
+  /** Findings about hosts and processes that belong to no cluster. */
   findings: TakeOverFinding[];
   /** The hosts that Deck could not scan. */
   silent: HostAt[];
-  /** Further hosts of the inventory, as nodes call them. */
+  /** The other inventory hosts, by the addresses that nodes use. */
   others: string[];
   /** Inventory hosts by the host names that the servers resolve to them. */
   named: Record<string, HostAt>;
   known: Known[];
 }
 
-/** Returns what a host shows of clusters; changes nothing. */
+/** Scans a host for clusters. Read-only. */
 export async function seeHost(conn: HostConnection, { id, name, address }: HostAt): Promise<SeenHost> {
   const { dolphindb, user, arch, root } = await gatherFacts(conn);
   const inspect = async (command: string, label: string) =>
@@ -75,7 +75,10 @@ export async function seeHost(conn: HostConnection, { id, name, address }: HostA
   });
 }
 
-/** Adds the ports of controllers and agents that Deck cannot connect to. Nodes with another address than the inventory's are reported for that. */
+/**
+ * Adds the ports of controllers and agents that Deck cannot connect to. Nodes whose address differs from the
+ * inventory's are reported separately.
+ */
 async function withClosedPorts(host: SeenHost, row: Host): Promise<SeenHost> {
   const ports = membersOf([host]).flatMap(({ site }) => (site.host === host.address ? [site.port] : []));
   const problems = await Promise.all(ports.map(async (port) => [port, await nodePortProblem(row, port)]));
@@ -97,7 +100,7 @@ async function scanHost(row: Host): Promise<SeenHost | TakeOverFinding> {
   }
 }
 
-/** Looks for clusters on hosts of the inventory by their running processes, and changes nothing; a host that cannot be reached is a finding. Throws NOT-FOUND. */
+/** Finds clusters on inventory hosts by their running processes. Read-only. An unreachable host becomes a finding. Throws NOT-FOUND. */
 export async function discoverClusters(hostIds: readonly string[]): Promise<Seen> {
   const installations = { select: { hostId: true, dir: true } };
   const [rows, known] = await Promise.all([

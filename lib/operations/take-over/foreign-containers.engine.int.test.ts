@@ -31,7 +31,7 @@ const clean = async () => {
 
 interface Project {
   files: Record<string, string>;
-  /** Ports of its controllers; several are a Raft group. */
+  /** Ports of its controllers. Several controllers form a Raft group. */
   controllers: number[];
   /** Ports of its data nodes by their aliases. */
   nodes: Record<string, number>;

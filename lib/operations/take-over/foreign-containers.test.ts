@@ -11,7 +11,7 @@ import { validateFound } from './validate';
 const dir = '/data/ddb/server/clusterDemo';
 const project = '/opt/project';
 
-/** A host on which containers run as a project says, but for its data nodes; each with the addresses that only it has. */
+/** A host that runs a project's containers, except its data nodes. Each container has its own private addresses. */
 function host(texts: Record<string, string>, more: Partial<SeenHost> = {}): SeenHost {
   const words = [...(texts['docker-compose.yml'] ?? '').matchAll(/\.\/dolphindb ([^"]+)"/g)];
   const addresses = [...(texts['docker-compose.yml'] ?? '').matchAll(/ipv4_address: ([\d.]+)/g)];

@@ -8,17 +8,20 @@ import { IMAGE_PROGRAMS } from '@/lib/topology/compose';
 /** The licence path in DolphinDB's images. */
 export const IMAGE_LICENCE = `${IMAGE_PROGRAMS}/dolphindb.lic`;
 
-/** What sets a container apart from its host: it sees other files under the paths that its nodes name. */
+/** Details of a container that sees different files from the host at the paths its nodes use. */
 export interface Apart {
-  /** Its addresses, where only the host itself reaches it. */
+  /** Its addresses, if only the host itself can reach it. */
   addresses: string[];
-  /** Its licence was given to it, and is not the image's. */
+  /** It has a mounted licence instead of the image's. */
   licence: boolean;
 }
 
 export type SeenProcess = ServerProcess & { apart?: Apart };
 
-/** Returns the directory in which a process of a container has its home, by the path that it has inside; nothing where Deck could not run it in such a one. */
+/**
+ * Returns the directory that contains a containerized process's home, as a path inside the container; undefined if
+ * Deck could not run the process from there.
+ */
 export function directoryInside({ args, mode, cwd, exe, container, apart }: SeenProcess): string | undefined {
   const at = args.indexOf('-home');
   if (!container || at === -1) return undefined;
@@ -30,10 +33,13 @@ export function directoryInside({ args, mode, cwd, exe, container, apart }: Seen
   return apart && exe !== `${IMAGE_PROGRAMS}/dolphindb` ? undefined : dir;
 }
 
-/** Returns a file as its host reaches it while the process runs. */
+/** Returns the path by which the host can reach a running process's file. */
 export const throughProcess = (pid: number, file: string): string => `/proc/${pid}/root${file}`;
 
-/** Returns a command that prints which processes in containers have other files than the host under their paths; it changes nothing, and sees them as root only. */
+/**
+ * Returns a read-only command that prints the containerized processes that see different files from the host at
+ * their paths. Only root can see them.
+ */
 export function apartCommand(processes: readonly ServerProcess[]): string {
   const lines = processes.flatMap((process) => {
     const dir = directoryInside(process);

@@ -5,14 +5,17 @@ import type { SeenHost } from './clusters';
 import type { FoundInstallation } from './installations';
 import { ownDirectory } from './paths';
 
-/** The unit of a process is the one in whose control group it is, unless that belongs to what started it: sshd, cron and the like have a main process of their own. */
+/**
+ * A process's unit is the one that owns its control group, unless that unit only launched it: sshd, cron and the
+ * like have their own main process.
+ */
 const unitLine = (pid: number) =>
   [
     `u=$(sed -n 's|.*/\\([^/]*\\.service\\)$|\\1|p' /proc/${pid}/cgroup 2>/dev/null | head -n 1)`,
     `[ -n "$u" ] && systemctl show "$u" -p MainPID 2>/dev/null | grep -qxE 'MainPID=(0|${pid})' && printf 'unit\\t%s\\t%s\\n' ${pid} "$u"`,
   ].join('\n');
 
-/** Compose has written on the container which service of which project it is. */
+/** Compose labels each container with its service and project. */
 const serviceLine = (pid: number) => {
   const label = (name: string) => `{{index .Config.Labels "com.docker.compose.${name}"}}`;
   const format = quote(

@@ -2,13 +2,13 @@ import { posix as path } from 'node:path';
 import type { ServerProcess } from '@/lib/commands/processes';
 import { directoryInside, type SeenProcess, throughProcess } from './foreign-containers';
 
-/** A controller or agent as its own command line describes it; all paths absolute, and those of files as the host reaches them. */
+/** A controller or agent as its command line describes it. All paths are absolute, and file paths are as seen from the host. */
 export interface Started {
   role: 'controller' | 'agent';
   pid: number;
   user: string;
   args: string[];
-  /** Absent where the command line names none. */
+  /** Absent if the command line does not specify one. */
   config?: string;
   home: string;
   log?: string;
@@ -18,7 +18,7 @@ export interface Started {
 
 /** One set of binaries on a host and the processes that run from it. */
 export interface FoundInstallation {
-  /** Directory of the executable; of one in containers, the directory that it shares with them, or will share. */
+  /** The executable's directory. For containers, the directory that the host shares or will share with them. */
   programs: string;
   contained?: true;
   /** Set to the directory inside the containers if their paths differ from the host's. Such containers must be recreated. */
@@ -87,7 +87,7 @@ function ownInstallations(at: FoundInstallation): FoundInstallation[] {
   ];
 }
 
-/** Returns the installations from which a host's DolphinDB processes run, in order of their directories; a server in single mode is none. */
+/** Returns the installations that a host's DolphinDB processes run from, sorted by directory. Servers in single mode are excluded. */
 export function installationsIn(processes: readonly SeenProcess[]): FoundInstallation[] {
   const found = new Map<string, FoundInstallation>();
   for (const process of processes.filter(hasInstallation)) {

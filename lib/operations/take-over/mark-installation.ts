@@ -15,7 +15,7 @@ import type { Action, HostContext } from '@/lib/runs/action';
 export const MarkArgs = InstalledAt.extend({
   clusterId: z.string(),
   clusterName: z.string(),
-  /** The controller or agent that runs from it, and proves it. */
+  /** The controller or agent that runs from the installation and is used to verify it. */
   node: NodeArgs,
   package: PackageArgs,
 });
@@ -37,7 +37,7 @@ function otherVersion(alias: string, found: string, wanted: string): AppError {
   });
 }
 
-/** Records in an installation that was set up by others whose it is and what it runs, once its node has proven to run from there. */
+/** Records the owner and package in an installation that Deck did not set up, after verifying that its node runs from there. */
 export const markInstallation: Action<MarkArgs> = {
   name: 'mark-installation',
   args: MarkArgs,

@@ -44,7 +44,7 @@ function unplaced(host: SeenHost, process: ServerProcess): TakeOverFinding[] {
   ];
 }
 
-/** Reports a controller or agent whose configuration file does not say who it is. */
+/** Reports a controller or agent that its configuration file does not identify. */
 function unidentified(host: SeenHost, { pid, role, user, config, args }: Started): TakeOverFinding[] {
   const isRead = config !== undefined && host.files[config] !== undefined;
   const reason = config && (host.unread?.[config] ?? (isRead ? undefined : 'No such file'));

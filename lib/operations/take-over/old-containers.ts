@@ -29,20 +29,20 @@ export const EndContainersArgs = InstalledAt.extend({
 });
 export type EndContainersArgs = z.infer<typeof EndContainersArgs>;
 
-/** A directory that nodes of a container write to, and where new ones have it. */
+/** A directory that a container's nodes write to, and its location for the new containers. */
 const Copy = z.object({ container: Container, from: Path, to: Path });
 type Copy = z.infer<typeof Copy>;
 
 export const CopyContainersArgs = InstalledAt.extend({
   copies: z.array(Copy).min(1),
-  /** The container that has a licence of its own. */
+  /** The container that has its own licence. */
   licence: Container.optional(),
 });
 export type CopyContainersArgs = z.infer<typeof CopyContainersArgs>;
 
 const inspected = (format: string, id: string) => `docker inspect -f ${quote(format)} ${quote(id)}`;
 
-/** Prints what each directory takes in its container, with what it is on the disk, and those of which the host has another one already that is not empty. */
+/** Prints each container directory's size with its device and inode, and the destinations that already exist on the host and are not empty. */
 const weighing = ({ dir, copies }: CopyContainersArgs) =>
   copies
     .flatMap(({ container, from, to }) => {
@@ -78,7 +78,7 @@ async function requireRoom(ctx: ActionContext, args: CopyContainersArgs): Promis
   };
 }
 
-/** Refuses, while everything still runs, what could not be copied afterwards. Never skipped. */
+/** Before anything is stopped, rejects data that could not be copied afterwards. Never skipped. */
 export const checkContainers: Action<CopyContainersArgs> = {
   name: 'check-containers',
   args: CopyContainersArgs,
@@ -104,7 +104,7 @@ function goesOn(address: string, processes: ScannedProcess[]): AppError {
   return new AppError('STOP-STILL-RUNNING', { ...message, seen: pids, remedy });
 }
 
-/** Has the controllers or agents of old containers end by themselves, and keeps the engine from starting them again. */
+/** Shuts down the controllers or agents in the old containers cleanly, and prevents the engine from restarting them. */
 export const endContainers = hostAction<EndContainersArgs>({
   name: 'end-containers',
   args: EndContainersArgs,
@@ -129,7 +129,7 @@ export const endContainers = hostAction<EndContainersArgs>({
     const { containers } = args;
     const options = { timeoutMs: 2 * CHECK_MS, signal: ctx.signal, label: 'stop containers' };
     await ctx.conn.exec(shell`docker update --restart=no ${containers}`, options);
-    // The first process of a container may be a shell that hands no order on.
+    // A container's first process may be a shell that does not forward signals.
     await terminate(ctx, await running(ctx, args));
     let left: ScannedProcess[] = [];
     const gone = await poll(ctx, patienceOf(ctx), async () => {
@@ -143,7 +143,7 @@ export const endContainers = hostAction<EndContainersArgs>({
   },
 });
 
-/** Written once everything has arrived: from then on the new containers have the newer state. */
+/** Written once everything is copied. From then on, the new containers have the newer state. */
 const doneFile = ({ dir }: CopyContainersArgs) => `${ownPathsOf(dir).staging}/copied`;
 
 const copying = ({ container, from, to }: Copy) =>
@@ -154,7 +154,7 @@ const copyLicence = (dir: string, container: string) =>
 
 const Mounts = z.array(z.object({ Source: z.string(), Destination: z.string() }));
 
-/** Returns where on the host a directory of a container is, if it is on a volume. */
+/** Returns the host path of a container's directory, if it is on a volume. */
 async function sourceOf(ctx: HostContext, { container, from }: Copy) {
   const stdout = await run(ctx, inspected('{{json .Mounts}}', container));
   const mounts = Mounts.parse(JSON.parse(stdout)).filter(({ Destination }) => isWithin(from, Destination));
@@ -162,7 +162,7 @@ async function sourceOf(ctx: HostContext, { container, from }: Copy) {
   return nearest && `${nearest.Source}${from.slice(nearest.Destination.length)}`;
 }
 
-/** Copies what stopped containers have written to where the new ones have it. The old ones keep theirs. */
+/** Copies the stopped containers' data to the new containers' locations. The old containers keep their data. */
 export const copyContainers = hostAction<CopyContainersArgs>({
   name: 'copy-containers',
   args: CopyContainersArgs,
@@ -181,7 +181,7 @@ export const copyContainers = hostAction<CopyContainersArgs>({
       // Containers may share a folder with each other, or with the host under the same path.
       if (source === copy.to || (source && done.has(`${source} ${copy.to}`))) continue;
       const { exitCode, stderr } = await ctx.conn.exec(copying(copy), { ...options, check: false });
-      // Not every node has written everywhere.
+      // A node may not have written to every directory.
       if (exitCode !== 0 && !/could not find the file/i.test(stderr))
         throw copyFailed(ctx.conn.address, copy.to, stderr);
       if (source) done.add(`${source} ${copy.to}`);

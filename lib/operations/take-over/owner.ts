@@ -6,7 +6,7 @@ import type { FoundCluster } from './clusters';
 import { ownDirectory } from './paths';
 import { markerOf } from './to-installations';
 
-/** A cluster of this Deck, which might be one that was found. */
+/** A cluster that this Deck manages, which may match a discovered one. */
 export interface Known {
   id: string;
   name: string;
@@ -14,18 +14,18 @@ export interface Known {
   installations: { hostId: string; dir: string }[];
 }
 
-/** Whose a cluster is that was found. */
+/** The owner of a discovered cluster. */
 export interface Owner {
-  /** This Deck has it already. */
+  /** This Deck already manages it. */
   here?: { id: string; name: string };
-  /** The id under which a Deck has known it, and which it keeps. */
+  /** The id that a Deck gave it earlier, which it keeps. */
   id?: string;
-  /** What it was called there. */
+  /** Its name in that Deck. */
   name?: string;
   findings: Finding[];
 }
 
-/** Returns the cluster to which an installation belongs by what a Deck has recorded there. */
+/** Returns the cluster that an installation belongs to, according to its Deck marker. */
 function readMarker(text: string | undefined): Marker['cluster'][] {
   try {
     return [Marker.parse(JSON.parse(text ?? '')).cluster];
@@ -34,7 +34,7 @@ function readMarker(text: string | undefined): Marker['cluster'][] {
   }
 }
 
-/** Also a cluster that this Deck has let go may belong to another one since. */
+/** Even a cluster that this Deck released may since have been taken over by another Deck. */
 function replaces(names: string[]): Finding {
   const name = [...new Set(names)].join(', ');
   return finding.warning('TAKE-DECK', {
@@ -66,7 +66,7 @@ function damagedMarkers({ installations }: FoundCluster): Finding[] {
   ];
 }
 
-/** An upgrade by a lost Deck would block the services permanently. */
+/** An upgrade left open by a Deck that no longer exists would block the services permanently. */
 function heldServices({ installations }: FoundCluster): Finding[] {
   return installations.flatMap(({ host, at }): Finding[] => {
     const path = holdPath(ownDirectory(at));

@@ -16,7 +16,7 @@ import { IMAGE_LICENCE, throughProcess } from './foreign-containers';
 
 const READ_MS = 10_000;
 
-/** Returns what Deck knows already, or else knows once it was added; nothing where it cannot be added. */
+/** Returns the package, adding it first if Deck does not have it; null if it cannot be added. */
 async function known(
   find: () => Promise<Package | null>,
   add: () => Promise<unknown>,
@@ -31,7 +31,10 @@ async function known(
   return find();
 }
 
-/** Returns the package or image of the version that a cluster runs, so that it can be upgraded and further hosts can join: one that Deck has, or one that hosts download. Nothing for a version that no package can have. */
+/**
+ * Returns the package or image of the version that a cluster runs, so that it can be upgraded and more hosts can
+ * join. It is one that Deck has, or one that hosts download. Returns null if no package can have that version.
+ */
 export async function packageOf(
   cluster: FoundCluster,
   { version, variant }: { version: string; variant: string },
@@ -51,7 +54,7 @@ export async function packageOf(
   );
 }
 
-/** Where an installation has its licence; nothing for one that has the image's. */
+/** Returns the path of an installation's licence; undefined if it uses the image's. */
 function licenceOf({ host, at }: NamedInstallation): string | undefined {
   if (!at.apart) return `${at.programs}/dolphindb.lic`;
   const given = host.processes.find(

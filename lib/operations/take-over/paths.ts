@@ -26,7 +26,7 @@ const filesOf = ({ role, config, log, nodesFile, clusterConfig }: Started): [str
         ['controller.log', log],
       ];
 
-/** Returns the directory for Deck's own files: that of the package, where nothing else can be in it. */
+/** Returns the directory for Deck's own files: the package's directory, if nothing else can be in it. */
 export function ownDirectory({
   programs,
   contained,
@@ -35,7 +35,7 @@ export function ownDirectory({
   return !contained && path.basename(programs) === 'server' && canBeOwn(above) ? above : programs;
 }
 
-/** Returns where an installation without `misfits` has its parts. */
+/** Returns the paths of an installation's parts. It must have no `misfits`. */
 export function locationsOf(at: FoundInstallation): InstallPaths {
   const { programs, work } = at;
   if (at.apart) return { own: programs, ...containerPaths(programs) };

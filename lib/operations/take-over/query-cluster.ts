@@ -14,7 +14,7 @@ import { storedNow } from './to-installations';
 
 const ASK_MS = 5000;
 
-/** Returns the installations of a cluster without errors with the nodes that run from them. */
+/** Returns the installations of a validated cluster, with the nodes that run from them. */
 export function locatedIn(cluster: FoundCluster): Omit<ResolvedInstallation, 'files'>[] {
   const hosts = [...cluster.installations, ...(cluster.watched ?? [])].map(({ host }) => host);
   return locate(storedNow(cluster), cluster.spec, hosts);
@@ -29,17 +29,17 @@ async function versionNow(node: NodeArgs): Promise<{ alias: string; full?: strin
   }
 }
 
-/** What the nodes of a cluster say of themselves. */
+/** What a cluster's nodes report about themselves. */
 export interface Told {
-  /** What the Raft group holds; absent where files are the truth. */
+  /** The Raft group's config files; absent if the files on disk are authoritative. */
   group?: Record<GroupKey, string>;
-  /** What `version()` says, by alias; a node that does not answer is absent. */
+  /** The result of `version()`, by alias. Nodes that did not respond are absent. */
   versions: Map<string, string>;
-  /** The error code of each node that did not answer, by alias. */
+  /** The error code of each node that did not respond, by alias. */
   errors: Map<string, string>;
 }
 
-/** Signs in on the leader of a cluster that was found, and asks its nodes what they run. Throws what a refused sign-in throws, and what stands between Deck and the leader. */
+/** Signs in to a discovered cluster's leader and queries its nodes' versions. Throws sign-in errors and errors from reaching the leader. */
 export async function askFound(
   cluster: FoundCluster,
   account: { user: string; password: string },
@@ -62,7 +62,7 @@ export async function askFound(
   };
 }
 
-/** Returns number and build of a version as `version()` says it. */
+/** Returns the version number and build from the output of `version()`. */
 export function versionIn(full: string): { version: string; variant: string } {
   const [number = ''] = full.split(/\s/);
   return { version: number, variant: /(?:^|[\s_])(ABI|JIT)\b/.exec(full)?.[1] ?? '' };

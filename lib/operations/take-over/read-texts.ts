@@ -4,7 +4,7 @@ import type { HostConnection } from '@/lib/ssh/types';
 import type { SeenHost } from './clusters';
 
 const READ_MS = 10_000;
-/** A configuration file above this is not one. */
+/** A larger file is not treated as a configuration file. */
 const MOST_BYTES = 2 ** 20;
 
 /** Reads and decodes files. One that cannot be read is in `unread`; one that does not exist is in neither list. Throws if the connection is lost. */

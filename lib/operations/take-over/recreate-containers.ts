@@ -30,7 +30,7 @@ const on = ({ en, zh }: Text, { address }: ResolvedInstallation): Text => ({
   zh: `${address}：${zh}`,
 });
 
-/** The order to end goes to the nodes of one role, on all hosts. */
+/** Stops the nodes of one role on all hosts. */
 function endStage(pairs: Pair[], role: EndContainersArgs['role'], title: Text): PlanStage[] {
   const locations = new Map(
     pairs.map(({ at, old }) => [`${at.hostId} ${old.inside}`, { at, dir: old.inside }]),
@@ -45,7 +45,10 @@ function endStage(pairs: Pair[], role: EndContainersArgs['role'], title: Text): 
   return stageOf(`end-${role}s`, title, steps);
 }
 
-/** Returns what nodes have written, in containers or on their volumes, with where the new ones look for it. */
+/**
+ * Returns the directories that nodes have written to, in containers or on volumes, with their destinations for the
+ * new containers.
+ */
 function copiesOf({ at, old }: Pair, pairs: Pair[], clusterCfg: string): CopyContainersArgs['copies'] {
   const [now, then] = [containerPaths(old.inside), pathsOf(at)];
   const all = [
@@ -102,12 +105,13 @@ function prepareStages(
   ];
 }
 
-/** What names nodes; cluster.cfg does not. */
+/** The files that list nodes. cluster.cfg does not. */
 const REPLACED = ['controller.cfg', 'agent.cfg', 'cluster.nodes'];
 
 /**
- * Plans how a Raft group learns its new addresses: it keeps its list of nodes itself and changes it only while it runs, with the addresses that it knows. So the new
- * controllers run with those first, alone, on a host that has them for this long. Pure.
+ * Plans giving a Raft group its new addresses. The group stores its own node list and can change it only while
+ * running with the old addresses. So the new controllers first run alone with the old addresses, which are
+ * temporarily assigned to the host. Pure.
  */
 function regroupStages(context: ClusterContext, { group, spec, documents }: Remake): PlanStage[] {
   const at = context.installations.find(({ hostId }) => hostId === group?.hostId);
@@ -146,7 +150,7 @@ function regroupStages(context: ClusterContext, { group, spec, documents }: Rema
   ].map((each) => keyed('regroup', each));
 }
 
-/** The cluster as its nodes speak of it until they end. */
+/** Returns the cluster with the paths that its nodes report until they are stopped. */
 function asNow(context: ClusterContext, pairs: Pair[]): ClusterContext {
   const installations = context.installations.map((at) => {
     const inside = pairs.find((pair) => pair.at === at)?.old.inside;

@@ -4,33 +4,33 @@ import type { PlannedPackage } from '@/lib/packages/to-plan-package';
 import { allMembers, type FoundCluster, imageOf } from './clusters';
 import { ownSite, spareSites } from './container-files';
 
-/** The containers of one installation as they are now, by their ids. */
+/** The ids of one installation's current containers. */
 export interface Old {
   hostId: string;
-  /** Where the new ones have their files, and where these see theirs. */
+  /** `dir` is where the new containers have their files; `inside` is the path inside the old ones. */
   dir: string;
   inside: string;
   controller?: string;
   agents: string[];
-  /** They have a licence of their own. */
+  /** They have their own licence. */
   licence: boolean;
 }
 
-/** A Raft group that knows itself by addresses which only its containers have. */
+/** A Raft group whose members use container-only addresses. */
 export interface PrivateGroup {
   hostId: string;
   addresses: string[];
   /** Its files with these addresses. */
   documents: ConfigDocument[];
-  /** Aliases of agents that leave. */
+  /** Aliases of the agents to be removed. */
   gone: string[];
 }
 
-/** Containers that are apart from their hosts, and what takes their place. */
+/** Containers whose paths differ from their hosts', and their replacements. */
 export interface Remake extends Pick<FoundCluster, 'spec' | 'documents'> {
   image: PlannedPackage;
   old: Old[];
-  /** Aliases of the data and compute nodes that run. */
+  /** Aliases of the running data and compute nodes. */
   workers: string[];
   group?: PrivateGroup;
 }
@@ -75,7 +75,7 @@ export function recreationOf(cluster: FoundCluster, found: PackageArgs): Remake 
   const group = privateGroup(cluster);
   return {
     ...{ spec, documents, old, workers: installations.flatMap(({ at }) => at.workers) },
-    // The hosts have it.
+    // The hosts already have the image.
     image: { ...found, fileName, image: true, source: 'download' },
     ...(group && { group }),
   };

@@ -43,7 +43,7 @@ function merge(first: TakeOverFinding, all: TakeOverFinding[]): TakeOverFinding 
   };
 }
 
-/** Merges findings with the same cause and remedy into one, whose `seen` lists every place. Those that must be accepted stay apart. */
+/** Merges findings with the same cause and remedy into one, whose `seen` lists every location. Findings that must be accepted are not merged. */
 export function groupByCause(findings: TakeOverFinding[]): TakeOverFinding[] {
   const causeOf = (finding: TakeOverFinding) => {
     const { rule, message, remedy, file, line, repair, accept, seen } = finding;

@@ -35,7 +35,7 @@ import { validate } from './view';
 
 export const TakeOverInput = z.object({
   hostIds: z.array(z.string().max(100)).min(1).max(500),
-  /** Which of the clusters on these hosts. */
+  /** The id of the cluster to take over, among those found on these hosts. */
   found: z.string().max(100_000),
   name: ClusterName,
   user: z.string().min(1).max(30),
@@ -48,10 +48,10 @@ export type TakeOverInput = z.infer<typeof TakeOverInput>;
 interface Examined {
   cluster: FoundCluster;
   findings: Finding[];
-  /** What `version()` says; absent while something forbids to ask. */
+  /** The result of `version()`; absent while a blocker prevents the query. */
   version?: string;
   licence?: Buffer | undefined;
-  /** Under which id it is stored. */
+  /** The id under which the cluster is stored. */
   id: string;
 }
 

@@ -17,26 +17,26 @@ export const scriptsOf = (at: FoundInstallation): string[] => [
   scriptOf(at, 'agent'),
 ];
 
-/** Returns where Deck has left its record, if it knows the installation. */
+/** Returns the path of Deck's marker, which exists if Deck knows the installation. */
 export const markerOf = (at: Pick<FoundInstallation, 'programs' | 'contained'>): string =>
   ownPathsOf(ownDirectory(at)).marker;
 
 const inOneLine = (text: string) => text.replaceAll(/\s+/g, ' ');
 
-/** Says how a controller or agent is started again; nothing where the package's script does it as it came. */
+/** Returns how to restart a controller or agent; undefined if the package's unmodified script does it. */
 function startOf({ host, at }: NamedInstallation, { pid, role, args }: Started): Start | undefined {
   if (at.apart) return { service: role, project: at.programs };
   const found = host.services[pid];
   if (found) return { service: found.service, project: found.project };
   const unit = host.units[pid];
-  // What Deck has installed itself is found by its name.
+  // A unit that Deck installed itself is found by its name.
   if (unit && unit !== unitName({ dir: ownDirectory(at), role })) return { unit, command: args };
   const words = args.slice(1).join(' ');
   if (!inOneLine(host.files[scriptOf(at, role)] ?? '').includes(inOneLine(words))) return { command: args };
   return words === usualOptions[role] ? undefined : { script: true, command: args };
 }
 
-/** Returns the same as long as containers that are apart from their hosts still run: nodes speak of the directories that they have there. Pure. */
+/** Like `storedFrom`, but for the time while the old containers still run and their nodes report paths inside the containers. Pure. */
 export function storedNow(cluster: Pick<FoundCluster, 'installations' | 'watched'>): StoredInstallation[] {
   return storedFrom(cluster).map((stored, index) => {
     const apart = cluster.installations[index]?.at.apart;
@@ -44,7 +44,7 @@ export function storedNow(cluster: Pick<FoundCluster, 'installations' | 'watched
   });
 }
 
-/** Returns the installations of a cluster without errors as Deck stores them. Pure. */
+/** Returns the installations of a validated cluster as Deck stores them. Pure. */
 export function storedFrom({
   installations,
   watched = [],

@@ -22,7 +22,7 @@ function occupied({ host, at: { programs } }: NamedInstallation): Finding[] {
   return [finding.error('TAKE-OCCUPIED', { ...message, host: host.address, remedy })];
 }
 
-/** Behind addresses of their own containers may all have the same port. */
+/** Containers with their own addresses may all use the same port. */
 function samePorts({ spec }: FoundCluster): Finding[] {
   const siteOf = ({ host, port }: { host: string; port: number }) => `${host}:${port}`;
   return spec.nodes.flatMap((node, at) => {
@@ -102,7 +102,7 @@ function amongPrograms({ spec, documents }: FoundCluster, { host, at }: NamedIns
   });
 }
 
-/** Said once for the cluster, which stops as a whole. */
+/** Reported once for the cluster, because it stops as a whole. */
 function remade(apart: NamedInstallation[]): Finding[] {
   const locations = apart.map(({ host, at }) => {
     const projects = new Set(at.started.flatMap(({ pid }) => host.services[pid]?.project ?? []));

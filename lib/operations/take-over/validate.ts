@@ -28,7 +28,7 @@ export interface Surroundings {
   hosts: readonly SeenHost[];
   /** The hosts that Deck could not scan. */
   silent?: readonly HostAt[];
-  /** Further hosts of the inventory, as nodes call them. */
+  /** The other inventory hosts, by the addresses that nodes use. */
   others: readonly string[];
   /** Inventory hosts by the host names that the servers resolve to them. */
   named?: Record<string, HostAt>;
@@ -36,7 +36,7 @@ export interface Surroundings {
   group?: Record<GroupKey, string>;
 }
 
-/** Returns the host of the look on which the cluster's nodes of this address run, also where the inventory has another one for it. */
+/** Returns the scanned host that runs the cluster's nodes with this address, even if the inventory has a different address for it. */
 export function hostAt(
   cluster: FoundCluster,
   hosts: readonly SeenHost[],
@@ -46,7 +46,7 @@ export function hostAt(
   return member?.host ?? hosts.find((host) => host.address === address);
 }
 
-/** Its nodes can be asked, and nothing else. */
+/** Reports a host whose nodes Deck can only query. */
 function watched(address: string, aliases: string[]): Finding {
   return finding.warning('TAKE-WATCHED', {
     en: `Deck cannot sign in to ${address}, so it will only monitor ${aliases.join(', ')}. Operations that need this host will be blocked.`,
@@ -113,7 +113,10 @@ function absent(cluster: FoundCluster, host: SeenHost, node: NodeSpec): Finding[
   return [finding.error('TAKE-DOWN', { ...message, ...subject, remedy })];
 }
 
-/** The project's directory is mounted under one path: started from a copy elsewhere, Deck would write where no node looks. */
+/**
+ * The project's directory is mounted at a fixed path. If it was started from a copy elsewhere, Deck would write
+ * files that no node reads.
+ */
 function wrongProject({ host, at, started, site }: Member): Finding[] {
   const project = host.services[started.pid]?.project;
   if (!at.contained || at.apart || project === at.programs || project === path.dirname(at.programs))
@@ -129,7 +132,7 @@ function wrongProject({ host, at, started, site }: Member): Finding[] {
   return [finding.error('TAKE-PROJECT', { ...message, host: site.host, alias: site.alias, remedy })];
 }
 
-/** Copies on hosts that say something else than the group, or than most of them. */
+/** Reports copies on hosts that differ from the Raft group's version, or from the majority of copies. */
 function differences(cluster: FoundCluster, { group }: Surroundings): Finding[] {
   const controllers = allMembers(cluster).filter(({ started }) => started.role === 'controller');
   const holds = new Map(cluster.documents.map(({ key, text }) => [key, text]));
@@ -137,7 +140,7 @@ function differences(cluster: FoundCluster, { group }: Surroundings): Finding[] 
     GROUP_KEYS.flatMap((key): Finding[] => {
       const lines = (text: string | undefined) => groupLines(key, text ?? '').join('\n');
       const own = groupTexts(host, started)[key];
-      // An unreadable copy is reported as that.
+      // An unreadable copy is reported separately.
       if (own === undefined && (key === 'cluster.cfg' ? started.clusterConfig : started.nodesFile)) return [];
       if (lines(own) === lines(group?.[key] ?? holds.get(key))) return [];
       const message = group
@@ -172,7 +175,7 @@ function unusable({ spec }: FoundCluster): Finding[] {
   );
 }
 
-/** Says what does not fit together in a cluster that was found: errors keep Deck from taking it over. Pure. */
+/** Returns the inconsistencies in a discovered cluster. Errors block the take-over. Pure. */
 export function validateFound(cluster: FoundCluster, around: Surroundings): TakeOverFinding[] {
   const members = allMembers(cluster);
   const nodes = cluster.spec.nodes.flatMap((node) => {

@@ -14,7 +14,7 @@ export type StartedBy = 'script' | 'command' | { unit: string } | { service: str
 export interface FoundNode {
   alias: string;
   role: Role;
-  /** Name of the host in the inventory, or its address where Deck does not have it. */
+  /** The host's name in the inventory, or its address if it is not in the inventory. */
   host: string;
   port: number;
   /** Absent if its host was not scanned. */
@@ -24,21 +24,21 @@ export interface FoundNode {
   startedBy?: StartedBy;
 }
 
-/** A cluster that was found, as the page shows it. */
+/** A discovered cluster, as the page shows it. */
 export interface FoundView {
   id: string;
   ha: boolean;
   nodes: FoundNode[];
-  /** The cluster of this Deck that it is. */
+  /** The matching cluster in this Deck. */
   here?: { id: string; name: string };
-  /** What another Deck has called it. */
+  /** Its name in another Deck. */
   name?: string;
   findings: TakeOverFinding[];
 }
 
 export interface DiscoveryView {
   clusters: FoundView[];
-  /** About hosts and processes that belong to no cluster. */
+  /** Findings about hosts and processes that belong to no cluster. */
   findings: TakeOverFinding[];
 }
 

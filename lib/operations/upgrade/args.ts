@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { InstalledAt, NodeArgs } from '@/lib/clusters/node';
 import { ControllersArgs, HostInstallation, LedNodesArgs, PackageArgs } from '@/lib/installations/args';
 
-/** The arguments of the actions that upgrade a cluster and bring its old version back: plain JSON, no secrets. */
+/** Arguments of the upgrade and rollback actions: plain JSON, no secrets. */
 
 const Owner = z.object({ clusterId: z.string(), clusterName: z.string() });
 
@@ -12,7 +12,7 @@ export const CheckUpgradeArgs = Owner.extend({
   /** As in `InstalledAt`. */
   project: z.string().startsWith('/').optional(),
   package: PackageArgs,
-  /** Free bytes that the new package needs, and the backup with it. */
+  /** Free bytes needed for the new package plus the backup. */
   needBytes: z.number().int().nonnegative(),
   /** Free bytes that the backup needs in a directory on another file system. */
   base: z.object({ dir: z.string().startsWith('/'), needBytes: z.number().int().positive() }).optional(),
@@ -22,25 +22,25 @@ export type CheckUpgradeArgs = z.infer<typeof CheckUpgradeArgs>;
 export const OldProgramsArgs = InstalledAt.extend({ ...Owner.shape, version: z.string() });
 export type OldProgramsArgs = z.infer<typeof OldProgramsArgs>;
 
-/** What the whole cluster runs at the end. */
+/** What the whole cluster must be running at the end. */
 export const VerifyUpgradeArgs = LedNodesArgs.extend({
   version: z.string(),
   installations: z.array(HostInstallation).min(1),
 });
 export type VerifyUpgradeArgs = z.infer<typeof VerifyUpgradeArgs>;
 
-/** Reads and writes through one data node that answers. */
+/** Reads and writes through one data node that responds. */
 export const ProbeDataArgs = z.object({
   clusterId: z.string(),
   nodes: z.array(NodeArgs).min(1),
-  /** Path of the database that is made and dropped again. */
+  /** Path of the temporary database. */
   database: z.string().regex(/^dfs:\/\/deck_probe_\w+$/),
   /** Only tables that could be read before this upgrade are read. */
   upgradeId: z.string().optional(),
 });
 export type ProbeDataArgs = z.infer<typeof ProbeDataArgs>;
 
-/** Data nodes that are asked for tables, and the database of Deck's own that is none of them. */
+/** The data nodes to query for tables, and Deck's own probe database, which is excluded. */
 const ProbedNodes = ProbeDataArgs.pick({ nodes: true, database: true });
 
 /** Records the data state, so that a rollback can detect new writes. */
@@ -49,7 +49,7 @@ export const NoteDataArgs = ControllersArgs.extend({
   when: z.enum(['before', 'after']),
   /** True if a failed query should not fail the step. */
   optional: z.boolean(),
-  /** Before an upgrade: where one row of some tables is read. */
+  /** Before an upgrade: the nodes on which to read one row of some tables. */
   probe: ProbedNodes.optional(),
 });
 export type NoteDataArgs = z.infer<typeof NoteDataArgs>;
@@ -57,12 +57,12 @@ export type NoteDataArgs = z.infer<typeof NoteDataArgs>;
 export const RecordUpgradeArgs = z.object({
   upgradeId: z.string(),
   state: z.enum(['verify-needed', 'finalized', 'rolling-back', 'rolled-back', 'ended']),
-  /** What the cluster has when the upgrade ends as it is; absent where that cannot be said. */
+  /** The cluster's package if the upgrade is closed without rollback; absent if it cannot be determined. */
   packageId: z.string().optional(),
 });
 export type RecordUpgradeArgs = z.infer<typeof RecordUpgradeArgs>;
 
-/** Refuses a rollback over chunk metadata that differs from the backup's. */
+/** Blocks a rollback if chunk metadata differs from the backup's. */
 export const CheckRollbackArgs = z.object({
   /** Id of the backup. */
   id: z.string(),
@@ -73,14 +73,14 @@ export const CheckRollbackArgs = z.object({
 });
 export type CheckRollbackArgs = z.infer<typeof CheckRollbackArgs>;
 
-/** Asks the leader whether something was written since the upgrade was begun. */
+/** Queries the leader for writes since the upgrade started. */
 export const CheckWrittenArgs = ControllersArgs.extend({ upgradeId: z.string() });
 export type CheckWrittenArgs = z.infer<typeof CheckWrittenArgs>;
 
 /** One installation to upgrade with `upgrade.sh`. */
 export const UpgradeScriptArgs = Owner.extend({
   ...InstalledAt.shape,
-  /** `online` has the script download the package itself, `offline` puts it where the script looks. */
+  /** `online`: the script downloads the package itself. `offline`: Deck puts it where the script expects it. */
   mode: z.enum(['online', 'offline']),
   /** The package (offline), or where the script's download is saved (online). */
   zip: z.string(),

@@ -25,7 +25,7 @@ async function run(plan: Plan): Promise<Outcome> {
   return outcome;
 }
 
-/** What runs, and what it holds. */
+/** What is running, and the data that it holds. */
 const state = async () => ({
   version: String(await script('version()')).split(' ')[0],
   images: await onHost(0, "docker ps --format '{{.Image}}' | sort -u"),

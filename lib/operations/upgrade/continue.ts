@@ -68,7 +68,7 @@ function awayFindings(installations: InstallationFacts[]): Finding[] {
   ];
 }
 
-/** What becomes of the nodes that run. */
+/** Describes what happens to the running nodes. */
 function stopFinding(name: string, { method, replaced }: Rest): Finding {
   const note = (message: Text, why: Text) => finding.info('UPGRADE-REST', { ...message, why });
   if (method === 'rolling')

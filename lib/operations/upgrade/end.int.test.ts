@@ -37,7 +37,7 @@ const factsOf = (host: string, dir: string): InstallationFacts => {
   const recorded = { clusterId: 'c', version, variant: '', binarySha256: version };
   return { ...base, recorded, binarySha256: hosts.putBack.includes(host) ? old : version };
 };
-// The hosts of this world do not exist.
+// The hosts in this test do not exist.
 vi.mock('@/lib/runs/preflight', () => ({ preflightPlan: async () => [], preflight: async () => [] }));
 vi.mock('./checks/gather-hosts', () => ({
   async gatherInstallations(all: { address: string; dir: string }[]) {
@@ -67,7 +67,7 @@ async function failed(done: (stage: string) => boolean): Promise<void> {
   await addUpgrade(world, id, 'failed', done);
 }
 
-/** Ends it as it is, with what its run records; returns what else that run does. */
+/** Closes the upgrade without rollback and applies what its run records. Returns the keys of the run's other steps. */
 async function endIt(actor: Actor): Promise<string[]> {
   const runId = await beginAccepting(end, which(), actor);
   const [record, ...others] = (await getRunPlan(runId)).stages.flatMap(({ steps }) => steps);

@@ -80,7 +80,7 @@ function validate({ cluster: { name }, facts: { view, hosts } }: It): Finding[] 
   ];
 }
 
-/** The cluster has the version that all hosts have which answer; while they differ it keeps the one it had. */
+/** The cluster gets the version that all responding hosts have. If they differ, it keeps its current one. */
 function packageNow({ upgrade: { fromPackageId, toPackageId }, hosts }: Facts): { packageId?: string } {
   const seen = new Set(hosts.flatMap(({ programs }) => (programs === 'unknown' ? [] : [programs])));
   const [only] = seen.size === 1 ? seen : [];
@@ -88,7 +88,11 @@ function packageNow({ upgrade: { fromPackageId, toPackageId }, hosts }: Facts): 
   return only === 'old' && fromPackageId ? { packageId: fromPackageId } : {};
 }
 
-/** Ends an upgrade that can go neither on nor back, with hosts as they are: other operations are possible again, and services of hosts that answer may start nodes. Only an administrator may once hosts have been changed. */
+/**
+ * Closes an upgrade that can neither continue nor be rolled back, leaving hosts as they are. Other operations
+ * become possible again, and services on reachable hosts may start nodes. Requires an administrator once hosts have
+ * been changed.
+ */
 export const end: Operation<OfUpgrade, Facts, EndHost[]> = {
   kind: 'upgrade-end',
   policy: { effect: 'none', resumeAfter: [], allowedDuring: ['open-upgrade', 'unfinished-upgrade'] },

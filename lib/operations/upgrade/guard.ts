@@ -19,12 +19,13 @@ export const upgradePolicy: RunPolicy = {
   allowedDuring: ['open-upgrade', 'unfinished-upgrade'],
 };
 
-/** Stage of a rollback after which nothing can be written any more. */
+/** The rollback stage after which clients can no longer write. */
 const LAST_STOP = 'stop-controllers';
 
 /**
- * Throws UPGRADE-UNFINISHED where a run would start nodes of a half upgraded or half rolled back cluster, and UPGRADE-OPEN where it would change which nodes
- * there are while a rollback must stay possible. With its plan, a replacement of the licence that starts no node passes.
+ * Throws UPGRADE-UNFINISHED if a run would start nodes of a partly upgraded or partly rolled back cluster, and
+ * UPGRADE-OPEN if it would change the set of nodes while a rollback must stay possible. Given its plan, a licence
+ * replacement that starts no node is allowed.
  */
 export async function requireNotHeld(clusterId: string, kind: RunKind, plan?: Plan): Promise<void> {
   const open = await db().upgrade.findFirst({
@@ -39,7 +40,7 @@ export async function requireNotHeld(clusterId: string, kind: RunKind, plan?: Pl
   if (!allowedDuring.includes('open-upgrade')) throw notFinalized(to);
 }
 
-/** Neither version starts with a licence that has expired, so its file may be replaced as long as no node is started for it. */
+/** Neither version starts with an expired licence, so the file may be replaced as long as that starts no node. */
 function isLicenceOnly(kind: RunKind, plan: Plan): boolean {
   return kind === 'licence' && planSteps(plan).every((step) => effectsOf(step).starts.length === 0);
 }

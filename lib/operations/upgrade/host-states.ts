@@ -2,7 +2,7 @@ import { isDone } from '@/lib/runs/transitions';
 import type { StageView, StepView } from '@/lib/runs/view';
 import type { Text } from '@/lib/text';
 
-/** How far an upgrade has come on one host. */
+/** An upgrade's progress on one host. */
 export interface HostState {
   host: string;
   /** The version of the binaries on its disk. */
@@ -25,7 +25,7 @@ function progressOf(steps: StepView[]): Progress {
   return steps.some(({ attempt }) => attempt > 0) ? 'begun' : 'none';
 }
 
-/** How a host stands after one more run, from how it stood before: what that run did not come to is as it was. */
+/** Returns a host's state after one more run. Anything that the run did not reach is unchanged. */
 function after(before: Omit<HostState, 'text'>, steps: StepView[]): Omit<HostState, 'text'> {
   const of = (...actions: string[]) =>
     progressOf(steps.filter(({ key }) => actions.some((action) => key.startsWith(`${action}@`))));
@@ -39,7 +39,7 @@ function after(before: Omit<HostState, 'text'>, steps: StepView[]): Omit<HostSta
   return { ...before, backup };
 }
 
-/** Returns what the runs of an upgrade and of its rollback, oldest first, have left on every host, from their steps. */
+/** Derives each host's state from the steps of an upgrade's runs and rollback runs, given oldest first. */
 export function hostStates(runs: StageView[][]): HostState[] {
   const steps = runs.map((stages) => stages.flatMap((stage) => stage.steps));
   const hosts = [...new Set(steps.flat().flatMap(({ host }) => (host ? [host] : [])))];

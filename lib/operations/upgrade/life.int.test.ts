@@ -19,7 +19,7 @@ import { noteDataState, recordState } from './record';
 import { rollback } from './rollback';
 
 const leader = vi.hoisted(() => ({ says: undefined as unknown }));
-// The hosts of this world do not exist.
+// The hosts in this test do not exist.
 vi.mock('@/lib/runs/preflight', () => ({ preflightPlan: async () => [], preflight: async () => [] }));
 vi.mock('@/lib/clusters/console-account', () => ({ consoleAccount: async () => ({}) }));
 vi.mock('@/lib/dolphindb/with-leader', () => ({
@@ -46,7 +46,7 @@ const upgraded = (id: string, status: string, done: (stage: string) => boolean) 
   addUpgrade(world, id, status, done);
 const packageNow = async () => (await db().cluster.findUniqueOrThrow({ where: { id: clusterId } })).packageId;
 const which = (upgradeId: string) => ({ clusterId, upgradeId });
-/** What the newest run of the cluster does at its end. */
+/** Does what the cluster's newest run does when it finishes. */
 async function record(upgradeId: string, state: RecordUpgradeArgs['state']): Promise<void> {
   const run = await db().run.findFirstOrThrow({ where: { clusterId }, orderBy: { createdAt: 'desc' } });
   await recordState(run.id, { upgradeId, state });
@@ -73,7 +73,7 @@ describe('an upgrade that has succeeded', () => {
     await addBackup(world, 'bu1');
     await noteDataState('u1', 'before', stored(1));
     await noteDataState('u1', 'after', stored(3));
-    // Clients write as soon as the new version is up, long before `after` is noted.
+    // Clients write as soon as the new version is up, long before `after` is recorded.
     for (const [reports, found] of [
       [stored(1), 'none'],
       [stored(3), 'written'],
@@ -116,7 +116,7 @@ describe('an upgrade that has failed', () => {
     expect((await getUpgrade(which('u2'))).view.state).toBe('rolling-back');
     const error = { code: 'ROLLBACK-NEW-DATA', text: { en: 'new data', zh: '新数据' } };
     await db().run.update({ where: { id: runId }, data: { status: 'failed', error } });
-    // Nothing was changed: the ways on are those of before, and going back loses data from now on.
+    // Nothing was changed, so the same actions are offered as before, but a rollback now loses data.
     const after = (await getUpgrade(which('u2'))).view;
     expect(after).toMatchObject({
       state: 'failed',
@@ -127,7 +127,7 @@ describe('an upgrade that has failed', () => {
     expect((await review(rollback, which('u2'))).word).toBe('demo');
     expect(await outcome(begin(rollback, which('u2'), { accepted: [] }, anna))).toBe('ROLLBACK-NEW-DATA');
     await record('u2', 'rolling-back');
-    // Until all is stopped clients may write, and only a new rollback looks for that.
+    // Clients may write until everything is stopped, and only a new rollback checks for that.
     expect((await getUpgrade(which('u2'))).view.offers).toEqual(['roll-back', 'end']);
     await expect(resumeRun({ runId, actor: anna })).rejects.toMatchObject({ code: 'ROLLBACK-ANEW' });
     await db().runStep.updateMany({

@@ -33,12 +33,12 @@ type Input = z.infer<typeof Input>;
 
 interface Facts extends Gathered {
   fromPackageId: string;
-  /** What only an upgrade host by host depends on. */
+  /** Facts that only a rolling upgrade needs. */
   rolling?: RollingFacts;
 }
 type It = Case<Input, Facts>;
 
-/** Names an upgrade. */
+/** Returns an upgrade's title. */
 export function titleOf({ name }: ResolvedCluster, method: UpgradeMethod, { from, to }: UpgradeFacts): Text {
   const [old, next] = [versionName(from), versionName(to)];
   return method === 'rolling'
@@ -49,7 +49,7 @@ export function titleOf({ name }: ResolvedCluster, method: UpgradeMethod, { from
     : { en: `Upgrade ${name} from ${old} to ${next}`, zh: `将 ${name} 从 ${old} 升级到 ${next}` };
 }
 
-/** Plans an upgrade by its way; throws PLAN-NO-URL. */
+/** Plans an upgrade according to its method. Throws PLAN-NO-URL. */
 export const stagesOf = (input: UpgradeInput): PlanStage[] =>
   input.method === 'rolling' ? rollingStages(input) : upgradeStages(input);
 

@@ -14,11 +14,11 @@ import { oldProgramsStep, provenStage, recordStage } from './steps';
 export interface RollbackInput {
   upgradeId: string;
   from: { version: string; variant: string };
-  /** The backup of the upgrade; absent while it was not complete, and then nothing was replaced. */
+  /** The upgrade's backup. Absent if it never completed, in which case nothing was replaced. */
   backup?: {
     id: string;
     settings: BackupPaths;
-    /** A rolling upgrade backs up host by host: hosts that it never came to have none, and are left as they are. */
+    /** A rolling upgrade backs up host by host. Hosts that it never reached have no backup and are left unchanged. */
     byHost?: boolean;
     /** The metadata stays as it is, so nothing that was written is lost; the old version must be able to read it. */
     keepMetadata?: boolean;
@@ -54,7 +54,7 @@ function compareStages(context: ClusterContext, input: RollbackInput): PlanStage
   return stageOf('check-rollback', { en: 'Check for new data', zh: '检查新数据' }, steps);
 }
 
-/** A copy that is gone or damaged on one host must be known while every host is still whole. Hosts that a rolling upgrade never came to have none. */
+/** A missing or damaged copy on one host must be detected before any host is changed. Hosts that a rolling upgrade never reached have none. */
 function verifyStages(context: ClusterContext, input: RollbackInput): PlanStage[] {
   const steps = copiesOf(context, input).map(({ at, args: copy }) => {
     const args: VerifyBackupArgs = { ...copy, how: 'hashes' };
@@ -86,7 +86,7 @@ function restore(context: ClusterContext, input: RollbackInput): PlanStage[] {
       ...(backup.byHost && { untouched: input.from.version }),
     }),
     stage('recall-programs', { en: 'Verify the old binaries', zh: '核对旧程序' }, recall),
-    // What a rolling upgrade has backed up so far stays on the hosts, and must be in the list to be deleted one day.
+    // A rolling upgrade's partial backup stays on the hosts, and must be listed so that it can be deleted later.
     ...(backup.byHost
       ? [recordBackupStage(context, { ...taken, id, settings, version: input.from.version })]
       : []),

@@ -46,7 +46,7 @@ export interface UpgradeInput {
   confirmed?: boolean;
 }
 
-/** Returns what all steps of an upgrade share. */
+/** Returns the context shared by all steps of an upgrade. */
 export function upgradeContext(input: UpgradeInput): UpgradeContext {
   const { cluster, package: pack, upgradeId, settings, seen } = input;
   // The licence stays where it is; no step of an upgrade touches it.
@@ -73,7 +73,10 @@ function checkStage(context: UpgradeContext, script?: ScriptMode): PlanStage {
   ]);
 }
 
-/** Returns everything before the first node is stopped: the longer it takes, the less it matters. A script that is to download the package has nothing to be laid ready. */
+/**
+ * Returns the stages before the first node is stopped. Slow work here causes no downtime. If the script downloads
+ * the package, there is nothing to distribute or unpack.
+ */
 export function prepareStages(context: UpgradeContext, script?: ScriptMode): PlanStage[] {
   const groups = groupByHost(context.installations);
   const unpack = groups.flatMap((group) =>

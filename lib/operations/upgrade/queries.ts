@@ -34,7 +34,7 @@ async function runsOf({ runId, rollbackRunId }: Upgrade): Promise<Runs> {
   return { ...(run && { run }), ...(rollback && { rollback }) };
 }
 
-/** Why the rollback that was begun after the upgrade's last run has ended. */
+/** Returns the error of a rollback that started after the upgrade's last run. */
 function refusalOf({ run, rollback }: Runs): RunView['error'] {
   return run && rollback && rollback.createdAt > run.createdAt ? rollback.error : undefined;
 }
@@ -60,7 +60,7 @@ export async function stagesOf({ clusterId, createdAt }: Upgrade): Promise<Stage
   return views.map(({ stages }) => stages);
 }
 
-/** Returns whether a run of this upgrade has begun such a step on any host. */
+/** Returns whether a run of this upgrade has started a step with this action on any host. */
 export async function hasBegun({ clusterId, createdAt }: Upgrade, action: string): Promise<boolean> {
   const run = { clusterId, kind: { in: ['upgrade', 'upgrade-rollback'] }, createdAt: { gte: createdAt } };
   const where = { run, key: { startsWith: `${action}@` }, attempt: { gt: 0 } };
@@ -81,7 +81,8 @@ async function viewOf(upgrade: Upgrade): Promise<UpgradeView> {
     state,
     method: upgrade.method as UpgradeMethod,
     rolling: upgrade.method === 'rolling',
-    // Services are held before the first node of a host is stopped; until then a run has only looked and laid the package ready.
+    // Services are held before a host's first node is stopped. Until then, a run has only done checks and staged
+    // the package.
     untouched: open && !(await hasBegun(upgrade, 'hold-services')),
     replaced: open && (await hasBegun(upgrade, 'replace-programs')),
     from: versionName({ version: upgrade.fromVersion, variant: upgrade.fromVariant }),
@@ -113,7 +114,7 @@ export async function getUpgrade(
   return { upgrade, view };
 }
 
-/** Throws UPGRADE-OPEN while an earlier upgrade is not over. */
+/** Throws UPGRADE-OPEN while an earlier upgrade is still open. */
 export async function requireNoneOpen(clusterId: string, tx: Pick<Tx, 'upgrade'> = db()): Promise<void> {
   const open = await tx.upgrade.findFirst({
     where: { clusterId, state: { notIn: overStates } },
@@ -144,7 +145,7 @@ async function packageChoices(
     }));
 }
 
-/** Returns everything that the upgrade page begins with; throws NOT-FOUND. */
+/** Returns the Upgrade page's initial data. Throws NOT-FOUND. */
 export async function upgradePage(clusterId: string): Promise<UpgradePage> {
   const cluster = await db().cluster.findUnique({ where: { id: clusterId }, include: { package: true } });
   if (!cluster) throw noSuchCluster();

@@ -9,7 +9,7 @@ import { auditWork, json } from '@/lib/runs/store';
 import type { RecordUpgradeArgs } from './args';
 import { requireNoneOpen } from './queries';
 
-/** Stores an upgrade with its first run, which counts as begun with it. Throws UPGRADE-OPEN when another browser was first. */
+/** Stores an upgrade with its first run, using that run's creation time. Throws UPGRADE-OPEN if another browser started one first. */
 export async function insertUpgrade(
   tx: Tx,
   runId: string,
@@ -63,7 +63,7 @@ export async function dataStateBefore(upgradeId: string): Promise<DataState> {
   });
 }
 
-/** Brings upgrade and cluster up to date when a run has come that far, with the audit row in the same transaction. */
+/** Updates the upgrade and the cluster when a run reaches this state, with the audit row in the same transaction. */
 export async function recordState(
   runId: string,
   { upgradeId, state, packageId }: RecordUpgradeArgs,

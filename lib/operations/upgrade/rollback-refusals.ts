@@ -2,7 +2,7 @@ import { AppError } from '@/lib/errors';
 import type { NewData } from '@/lib/operations/backup/data-state';
 import type { Text } from '@/lib/text';
 
-/** Returns the refusal of a rollback that would lose new data. */
+/** Returns the error for a rollback that would lose new data. */
 export function losesData(text: Text, seen: string): AppError {
   return new AppError('ROLLBACK-NEW-DATA', {
     ...text,
@@ -23,7 +23,7 @@ export const linesOf = (written: NewData[]) =>
     )
     .join('\n');
 
-/** Returns the same refusal for what the leader says was written since. */
+/** Like `losesData`, for the new writes that the leader reports. */
 export function losesWritten(written: NewData[]): AppError {
   return losesData(
     {

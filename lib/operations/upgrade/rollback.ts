@@ -69,13 +69,13 @@ const said = {
 
 interface Facts {
   upgrade: Upgrade;
-  /** What containers ran from before. */
+  /** The image that the containers ran before the upgrade. */
   image?: PlannedPackage;
   backup: RollbackInput['backup'];
   /** What is known about new data, and whether it is lost. */
   evidence: keyof typeof said;
   written: NewData[];
-  /** How long the upgrade had the whole cluster stopped, in ms; absent when it never came that far. */
+  /** The upgrade's whole-cluster downtime in ms; absent if it never got that far. */
   awayMs?: number;
 }
 type It = Case<Input, Facts>;
@@ -97,7 +97,7 @@ async function evidenceOf(
   cluster: ResolvedCluster,
 ): Promise<Pick<Facts, 'evidence' | 'written'>> {
   if (!(await wasStarted(upgrade))) return { evidence: 'never-started', written: [] };
-  // Not `dataAfter`: clients write as soon as the new version is up, long before that is noted.
+  // Not `dataAfter`: clients write as soon as the new version is up, long before that is recorded.
   const before = upgrade.dataBefore as unknown as DataState | null;
   const now = before ? await onLeaderOf(cluster, ASK_MS, readDataState).catch(() => undefined) : undefined;
   if (!before || !now)
@@ -144,7 +144,7 @@ async function checkWrittenData(cluster: ResolvedCluster, input: Input): Promise
   const known = (evidence: Facts['evidence']) => ({ upgrade, backup, evidence, written: [] });
   if (!backup) return known('not-replaced');
   if (backup.keepMetadata) return known('kept');
-  // What a run has found on the hosts stays found.
+  // Once a run has found new data on the hosts, that result still applies.
   if ([view.refused, view.error].some((error) => error?.code === 'ROLLBACK-NEW-DATA'))
     return known('written');
   return { upgrade, backup, ...(await evidenceOf(upgrade, cluster)) };
@@ -204,7 +204,7 @@ function imageStages(cluster: ResolvedCluster, image: PlannedPackage) {
   return distributeStages(deployContext(input, cluster.installations), groupByHost(cluster.installations));
 }
 
-/** Brings the version before an upgrade back. */
+/** Restores the version from before an upgrade. */
 export const rollback: Operation<Input, Facts> = {
   kind: 'upgrade-rollback',
   policy: upgradePolicy,

@@ -3,10 +3,10 @@ import { AppError } from '@/lib/errors';
 import { isDone } from '@/lib/runs/transitions';
 import type { RunStatus, StageView } from '@/lib/runs/view';
 
-/** How an upgrade stands for people. */
+/** An upgrade's state as shown to users. */
 export type UpgradeState = StoredState | 'paused' | 'failed' | 'rollback-failed';
 
-/** What can be done with an upgrade now. */
+/** The actions that an upgrade can offer. */
 export type Offer = 'resume' | 'retry' | 'continue' | 'roll-back' | 'retry-rollback' | 'finalize' | 'end';
 
 const active: readonly RunStatus[] = ['queued', 'running', 'cancelling'];
@@ -17,7 +17,7 @@ export function upgradeState(
   run: RunStatus | undefined,
   rollback: RunStatus | undefined,
 ): UpgradeState {
-  // A rollback first looks for new data; only when there is none does the stored state become `rolling-back`.
+  // A rollback first checks for new data. The stored state becomes `rolling-back` only if there is none.
   if (rollback && active.includes(rollback)) return 'rolling-back';
   if (stored === 'running' && run === 'paused') return 'paused';
   if (stored === 'running') return run && active.includes(run) ? 'running' : 'failed';
@@ -60,16 +60,19 @@ const refused = {
   ],
 } as const satisfies Partial<Record<Offer, readonly string[]>>;
 
-/** Returns the refusal of what an upgrade does not offer as it stands. */
+/** Returns the error for an action that is unavailable in the upgrade's current state. */
 export function notNow(offer: keyof typeof refused, seen: string): AppError {
   const [code, en, zh] = refused[offer];
   return new AppError(code, { en, zh, seen });
 }
 
-/** Keys of the stages in which a process of the new version has begun to run. */
+/** Keys of the stages that start processes of the new version. */
 export const STARTED = /^(controllers|agents|nodes|start@.+)$/;
 
-/** Returns whether an earlier rollback has asked for new data and stopped all data nodes, and nothing was started after that: they could not write, though starting alone changes their files. */
+/**
+ * Returns whether an earlier rollback checked for new data and stopped all data nodes, and nothing has started
+ * since. They then cannot have written data, although merely starting changes their files.
+ */
 export function wasAskedAndStopped(runs: StageView[][]): boolean {
   const stages = runs.flat();
   const done = (key: string) =>

@@ -18,7 +18,7 @@ import type {
 } from './args';
 import type { EditedFiles } from './checks/edited-files';
 
-/** What all steps of an upgrade share. */
+/** Context shared by all steps of an upgrade. */
 export interface UpgradeContext extends DeployContext {
   upgradeId: string;
   edits?: EditedFiles[] | undefined;
@@ -83,7 +83,7 @@ export function oldProgramsStep(
   return stepOn(at, 'recall-programs', title, args, 3 * MINUTE);
 }
 
-/** Proves versions, executables and nodes of the whole cluster. */
+/** Verifies the versions, executables and nodes of the whole cluster. */
 export function provenStage(context: ClusterContext, version: string): PlanStage {
   const args: VerifyUpgradeArgs = {
     ...knownOf(context),
@@ -96,14 +96,17 @@ export function provenStage(context: ClusterContext, version: string): PlanStage
   return stage('verify', { en: 'Verify', zh: '验证' }, [step], 1);
 }
 
-/** The data nodes and the database of Deck's own by which an upgrade is probed; undefined where there is no data node. */
+/** Returns the data nodes and Deck's own database for probing an upgrade; undefined if there is no data node. */
 function probeOf(context: ClusterContext, upgradeId: string): NoteDataArgs['probe'] {
   const nodes = ledOf(context).filter(({ role }) => role === 'datanode');
   if (nodes.length === 0) return undefined;
   return { nodes, database: `dfs://deck_probe_${upgradeId.replaceAll(/\W/g, '').slice(-8)}` };
 }
 
-/** Writes, reads and drops a database of its own, and reads what could be read before; none where there is no data node. */
+/**
+ * Writes, reads and drops a temporary database, and reads the tables that were readable before. No stages if there
+ * is no data node.
+ */
 export function probeStages(context: ClusterContext, upgradeId: string): PlanStage[] {
   const probe = probeOf(context, upgradeId);
   if (!probe) return [];
@@ -125,7 +128,7 @@ function noteStage(context: UpgradeContext, when: NoteDataArgs['when']): PlanSta
   return stage(`note-${when}`, title, [{ ...step, key: `note-data-${when}` }], 1);
 }
 
-/** Brings the state of the upgrade up to date in Deck. */
+/** Updates the upgrade's state in Deck. */
 export function recordStage(
   upgradeId: string,
   state: RecordUpgradeArgs['state'],
@@ -154,11 +157,11 @@ export function verifyStages(
 /** Whether `upgrade.sh` downloads the package or uses a local one. */
 export type ScriptMode = UpgradeScriptArgs['mode'];
 
-/** Slower than any download that is worth waiting for while the cluster stands still. */
+/** Slower than any download that is worth waiting for while the cluster is down. */
 const SLOW_BYTES_PER_MS = 200;
 const UNKNOWN_PACKAGE_BYTES = 200e6;
 
-/** Offline every installation of a host takes the zip that was sent there; online each keeps its own download. */
+/** Offline, all installations on a host use the zip that was sent there. Online, each keeps its own download. */
 function argsFor(context: UpgradeContext, mode: ScriptMode, at: ResolvedInstallation): UpgradeScriptArgs {
   const installations =
     mode === 'online' ? [at] : context.installations.filter(({ hostId }) => hostId === at.hostId);

@@ -55,7 +55,8 @@ describe('a full upgrade in Deck’s own way', () => {
     expect(cut.errors).toEqual([]);
     expect(await hashes()).toEqual(before);
     expect(await held()).toEqual(['held', 'held', 'held']);
-    // as a run that died after some of the renames would leave it: the record of the old package is kept before the first
+    // Simulate a run that died after some of the renames. The old package's record is saved before the first
+    // rename.
     await onHost(
       0,
       `cd ${dir} && cp .deck.json .deck/upgrade/marker.old && mv -f .deck/upgrade/server/dolphindb.dos server/dolphindb.dos`,

@@ -22,7 +22,7 @@ export interface UpgradeView {
   method: UpgradeMethod;
   /** Host by host, while the cluster keeps running. */
   rolling: boolean;
-  /** No run of it has come to its first stop, so nothing has changed on any host. */
+  /** No run has reached its first stop, so nothing has changed on any host. */
   untouched: boolean;
   /** One of its runs has started replacing binaries. */
   replaced: boolean;
@@ -36,9 +36,9 @@ export interface UpgradeView {
   endedAt?: string;
   endedBy?: string;
   offers: Offer[];
-  /** What the checks said when it was begun; empty once it is over. */
+  /** The findings from when it started; empty once it is closed. */
   findings: Finding[];
-  /** What the runs have left on every host; empty once it is over. */
+  /** Each host's state after the runs; empty once the upgrade is closed. */
   hosts: HostState[];
   /** Why the last run ended early. */
   error?: RunError;
@@ -46,24 +46,24 @@ export interface UpgradeView {
   refused?: RunError;
 }
 
-/** What a host has when an upgrade ends as it is. */
+/** A host's state when an upgrade is closed without rollback. */
 export interface EndHost {
   host: string;
   dir: string;
-  /** `mixed`: replaced or put back in part; `unknown`: it does not answer, or has neither version. */
+  /** `mixed`: partly replaced or restored; `unknown`: the host does not respond, or has neither version. */
   programs: 'old' | 'mixed' | 'new' | 'unknown';
-  /** What Deck has recorded there, e.g. `2.00.12.1_ABI`. */
+  /** The version that Deck has recorded there, e.g. `2.00.12.1_ABI`. */
   version?: string;
-  /** Why nothing could be seen. */
+  /** Why the host could not be inspected. */
   error?: Text;
 }
 
-/** Everything that the upgrade page begins with. */
+/** The Upgrade page's initial data. */
 export interface UpgradePage {
   clusterId: string;
   clusterName: string;
   current: string;
-  /** It runs in containers, which get images. */
+  /** The cluster runs in containers, which are upgraded with images. */
   contained: boolean;
   packages: PackageChoice[];
   /** The upgrade that holds the cluster. */

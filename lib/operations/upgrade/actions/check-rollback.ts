@@ -26,7 +26,7 @@ async function requireNothingNew(ctx: ActionContext, at: CheckRollbackArgs): Pro
   );
 }
 
-/** Refuses a rollback where chunk metadata differs from the backup's; for a cluster that cannot be asked. Refuses already in a dry run. */
+/** Blocks a rollback if chunk metadata differs from the backup's. Used when the cluster cannot be queried. Also fails a dry run. */
 export const checkRollback: Action<CheckRollbackArgs> = {
   name: 'check-rollback',
   args: CheckRollbackArgs,

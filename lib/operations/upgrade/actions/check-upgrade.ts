@@ -18,7 +18,7 @@ import { CheckUpgradeArgs } from '../args';
 const TOOLS = ['sha256sum', 'setsid', 'find', 'awk'];
 const toolsFor = ({ project }: CheckUpgradeArgs) => [project ? 'docker' : 'unzip', ...TOOLS];
 
-/** An upgrade writes the new image into `.env`; what a project says itself would stay. */
+/** An upgrade writes the new image to `.env`, so an image hard-coded in the project would not change. */
 async function requireOpenImage(ctx: HostContext, project: string): Promise<void> {
   const names = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
   const command = `cd ${quote(project)} && grep -qsE '[$][{]?IMAGE' ${names.join(' ')} && grep -q '^IMAGE=' .env`;
@@ -33,7 +33,10 @@ async function requireOpenImage(ctx: HostContext, project: string): Promise<void
   });
 }
 
-/** What an earlier upgrade has left is what is installed now; a package without a known hash is another one. */
+/**
+ * A package left by an earlier upgrade is the installed one. So without a known hash, any other package counts as
+ * the new one.
+ */
 function isReady(ready: string | undefined, installed: { sha256: string }, { sha256 }: PackageArgs): boolean {
   return sha256 ? ready === sha256 : ready !== undefined && ready !== installed.sha256;
 }

@@ -13,7 +13,7 @@ export const checkWritten: Action<CheckWrittenArgs> = {
     commands: ['# on the leader: check that no database has new chunks or chunk versions since the upgrade'],
   }),
   async apply(ctx, { clusterId, controllers, upgradeId }) {
-    // Loaded here: the actions themselves open no database.
+    // Imported lazily, because the actions themselves do not open the database.
     const { dataStateBefore } = await import('../record');
     const before = await dataStateBefore(upgradeId);
     const now = await onLeader(ctx, clusterId, controllers, (session) => readDataState(session));

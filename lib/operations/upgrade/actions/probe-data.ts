@@ -15,7 +15,7 @@ function writeScript(database: string): string {
   return [
     `path = "${database}"`,
     'if (existsDatabase(path)) { dropDatabase(path) }',
-    // A partition for every row: by default a cluster does not add any for new values.
+    // One partition per row, because by default a cluster does not add partitions for new values.
     `db = database(path, VALUE, 1..${ROWS})`,
     `t = table(1..${ROWS} as k, 1..${ROWS} as v)`,
     'db.createPartitionedTable(t, "probe", "k").append!(t)',
@@ -35,7 +35,7 @@ async function readOld(
   session: DdbSession,
   { database, upgradeId }: ProbeDataArgs,
 ): Promise<number> {
-  // Loaded here: the actions themselves open no database.
+  // Imported lazily, because the actions themselves do not open the database.
   const before = upgradeId && (await (await import('../record')).readableBefore(upgradeId));
   const all = await tablesNow(session, database);
   const tables = before ? all.filter((table) => before.includes(fullName(table))) : all.slice(0, TABLES);
@@ -63,7 +63,10 @@ async function probe(ctx: ActionContext, node: NodeArgs, args: ProbeDataArgs): P
   });
 }
 
-/** Writes rows into a database of its own through one data node, reads them back, drops the database, and reads from tables that could be read before. */
+/**
+ * Writes rows to a temporary database through one data node, reads them back and drops the database. Then reads the
+ * tables that were readable before.
+ */
 export const probeData: Action<ProbeDataArgs> = {
   name: 'probe-data',
   args: ProbeDataArgs,

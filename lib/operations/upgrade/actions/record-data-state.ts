@@ -7,7 +7,7 @@ import type { Action, ActionContext } from '@/lib/runs/action';
 import { counted, type Text } from '@/lib/text';
 import { NoteDataArgs, RecordUpgradeArgs } from '../args';
 
-/** Data nodes that are tried, each for as long as a connection takes. */
+/** How many data nodes to try, each for up to the connection timeout. */
 const TRIES = 3;
 
 /** The readable tables, from the first data node that responds; undefined if none does. */
@@ -26,7 +26,7 @@ async function readableTables(
   return undefined;
 }
 
-/** Keeps in Deck which chunks there are in which versions, to say later whether something was written since, and before an upgrade which tables can be read. */
+/** Records the chunks and their versions in Deck, to detect later writes. Before an upgrade, also records which tables are readable. */
 export const noteData: Action<NoteDataArgs> = {
   name: 'note-data',
   args: NoteDataArgs,
@@ -38,7 +38,7 @@ export const noteData: Action<NoteDataArgs> = {
   }),
   async apply(ctx, args) {
     const { clusterId, controllers, upgradeId, when, optional } = args;
-    // Loaded here: the actions themselves open no database.
+    // Imported lazily, because the actions themselves do not open the database.
     const { noteDataState } = await import('../record');
     try {
       const state = await onLeader(ctx, clusterId, controllers, (session) => readDataState(session));
@@ -86,7 +86,7 @@ const meanings: Record<RecordUpgradeArgs['state'], Text> = {
   },
 };
 
-/** Brings the state of the upgrade up to date. */
+/** Updates the upgrade's state. */
 export const recordUpgrade: Action<RecordUpgradeArgs> = {
   name: 'record-upgrade',
   args: RecordUpgradeArgs,

@@ -14,7 +14,7 @@ const dir = join(base, "it's");
 const text = (name: string) => readFileSync(join(dir, name), 'utf8');
 const record = () => JSON.parse(text('.deck.json')).package;
 
-/** As much of Docker as the steps ask: it knows images by the files of a folder, and notes what is removed. */
+/** A minimal fake Docker for these steps. Its images are the files in a folder, and it records what is removed. */
 const docker = `#!/bin/sh
 case "$1 $2" in
 "image inspect") [ -e "${base}/images/\${5##*:}" ] && echo "sha256:$(printf %s "$5" | sha256sum | cut -c1-64)" ;;

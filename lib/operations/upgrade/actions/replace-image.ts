@@ -7,7 +7,7 @@ import { keepRecord, recordPrograms, requireStopped } from '@/lib/installations/
 import { ownMarkerIn, runLong } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
 
-/** What `.env` said while this version ran. */
+/** The copy of `.env` from when this version ran. */
 const keptEnv = (version: string) => `.env.before-upgrade-from-${version}`;
 
 /** A stopped container keeps the image that it was made from. */

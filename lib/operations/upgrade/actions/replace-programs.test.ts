@@ -212,7 +212,8 @@ test('the look before an upgrade measures what the backup will hold, also outsid
     parseInspection(
       (await localHost().exec(inspectCommand({ dir }, { items }), { timeoutMs: 10_000 })).stdout,
     ).backupBytes;
-  // Each file by whole blocks: dolphindb, dolphindb.dos, dolphindb.cfg, web/index.html, plugins/own/x.
+  // Each file is rounded up to whole blocks: dolphindb, dolphindb.dos, dolphindb.cfg, web/index.html,
+  // plugins/own/x.
   const before = 5 * 4096;
   expect(await measured()).toBe(before);
   write('server/clusterDemo/data/datanode1/storage/CHUNKS/far', 'x'.repeat(500_000));

@@ -18,7 +18,10 @@ interface Before {
   kept: boolean;
 }
 
-/** The package as it was before the upgrade: kept when its replacement began, else still in the marker. A record that an earlier upgrade has left names another version. */
+/**
+ * Returns the package from before the upgrade: from the record saved when replacement started, otherwise from the
+ * marker. A record left by an earlier upgrade names a different version.
+ */
 async function packageBefore(ctx: HostContext, args: OldProgramsArgs): Promise<Before> {
   const { oldMarker } = newPathsOf(args.dir);
   const bytes = await ctx.conn.readFile(oldMarker, { timeoutMs: CHECK_MS, signal: ctx.signal });
@@ -28,7 +31,10 @@ async function packageBefore(ctx: HostContext, args: OldProgramsArgs): Promise<B
   return { marker, package: marker?.package, kept: false };
 }
 
-/** Proves by its hash that the executable or the image is the one from before the upgrade, brings Deck's record of it back, and removes what the upgrade had unpacked. */
+/**
+ * Verifies by hash that the executable or image is the one from before the upgrade, restores Deck's record of it,
+ * and removes what the upgrade unpacked.
+ */
 export const restoreBinaries = hostAction<OldProgramsArgs>({
   name: 'recall-programs',
   args: OldProgramsArgs,

@@ -26,7 +26,10 @@ async function requirePrograms(
   });
 }
 
-/** Proves that every node is online and answers with this version, and that every host has its executable (V-UPG-01). Changes nothing and therefore runs every time. */
+/**
+ * Verifies that every node is online and reports this version, and that every host has its executable (V-UPG-01).
+ * Read-only, so it is never skipped.
+ */
 export const verifyUpgrade: Action<VerifyUpgradeArgs> = {
   name: 'verify-upgrade',
   args: VerifyUpgradeArgs,

@@ -22,9 +22,10 @@ export function checkUpgrade(facts: UpgradeFacts, script?: ScriptMode): Finding[
   ];
 }
 
-/** Checks an upgrade host by host: what only this one needs, and what every upgrade does. Pure. */
+/** Checks a rolling upgrade: its own requirements and those of every upgrade. Pure. */
 export function checkRolling(facts: UpgradeFacts, rolling: RollingFacts): Finding[] {
-  // What the others say about offline nodes and about the leader's own restarts holds for a stopped cluster only.
+  // The general checks for offline nodes and the leader's automatic restarts apply only when the whole cluster
+  // stops.
   const { restartInterval: _, ...rest } = facts;
   const nodes = facts.nodes.map((node) => ({ ...node, online: true }));
   return [...rollingChecks(facts, rolling), ...checkUpgrade({ ...rest, nodes })];

@@ -87,7 +87,8 @@ function work({ jobs, streams, leader }: UpgradeFacts): Finding[] {
         zh: `无法查询：${[jobs === undefined ? '运行中的作业' : '', streams === undefined ? '流订阅' : ''].filter(Boolean).join('、')}`,
       }),
     );
-  // Asked on an idle cluster too: a query that begins after the review must not get the start rejected.
+  // Ask even on an idle cluster, so that a query started after the review does not cause the upgrade to be
+  // rejected.
   return [
     ...findings,
     ask(

@@ -5,7 +5,7 @@ import catalogue from './compatibility.json';
 export type CompatibilityLevel = 1 | 2 | 3 | 4 | 5;
 
 export interface Compatibility {
-  /** null = the catalogue does not say. */
+  /** null if the catalogue does not list it. */
   level: CompatibilityLevel | null;
   /** Pages that the level comes from. */
   sources: string[];

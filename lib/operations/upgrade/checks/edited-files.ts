@@ -96,7 +96,7 @@ function uncompared(all: EditedFiles[]): Finding[] {
     : [finding.info(rule, { ...message, ...details })];
 }
 
-/** Returns what the review of an upgrade says about edited package files. */
+/** Returns the upgrade review's findings about edited package files. */
 export function editFindings(all: EditedFiles[] = []): Finding[] {
   const edited = pathsIn(all.filter(({ compared }) => compared));
   const kept = finding.info('UPGRADE-EDITS', {

@@ -4,12 +4,12 @@ import type { Text } from '@/lib/text';
 
 /** Facts gathered before an upgrade. Undefined or null always means unknown. */
 
-/** What of the configuration decides whether a known fault or change concerns this cluster. */
+/** The settings that determine whether a known bug or change affects this cluster. */
 export interface HazardSettings {
   ha: boolean;
   /** Heartbeats go over UDP. */
   lanCluster: boolean;
-  /** Names that any of the files sets. */
+  /** Parameter names set in any of the files. */
   names: string[];
 }
 
@@ -17,9 +17,9 @@ export interface HazardSettings {
 export interface InstallationFacts {
   host: string;
   dir: string;
-  /** As `uname -m` says. */
+  /** As reported by `uname -m`. */
   arch?: string;
-  /** What Deck has recorded there: whose it is and which package was unpacked last. */
+  /** Deck's record there: the owning cluster and the package that was unpacked last. */
   recorded?: { clusterId: string; version: string; variant: string; binarySha256: string };
   /** SHA-256 (hex) of the executable as it is now. */
   binarySha256?: string;
@@ -28,7 +28,7 @@ export interface InstallationFacts {
   backupBytes?: number;
   /** The binaries' share: all of `server` except the directories that nodes write to. */
   programBytes?: number;
-  /** Where the backup goes, when not into the installation; `same`: to the same file system. */
+  /** The backup directory, if outside the installation. `same`: it is on the same file system. */
   base?: { dir: string; freeBytes?: number; writable: boolean; same: boolean };
   /** Names of the directories in `server/plugins`. */
   plugins?: string[];
@@ -37,20 +37,20 @@ export interface InstallationFacts {
   links?: InstallLink[];
   /** An upgrade has replaced some or all binaries and was not rolled back. */
   replacing?: boolean;
-  /** Highest version that the licence file there covers; empty = all. */
+  /** Highest version that the host's licence file covers; empty = all. */
   licenceVersion?: string;
-  /** `YYYY-MM-DD`, its last day. */
+  /** The last valid day, as `YYYY-MM-DD`. */
   licenceExpires?: string;
   licenceSha256?: string;
-  /** Why nothing could be seen. */
+  /** Why the installation could not be inspected. */
   error?: { code: string; text: { en: string; zh: string } };
 }
 
-/** One node as it answers. */
+/** One node's response. */
 export interface NodeFacts {
   alias: string;
   online: boolean;
-  /** Number of `version()`; undefined when it did not answer. */
+  /** The version number from `version()`; undefined if the node did not respond. */
   version?: string;
 }
 
@@ -67,21 +67,21 @@ export interface UpgradeFacts {
     plugins?: string[];
   };
   installations: InstallationFacts[];
-  /** What the rules find in the configuration under the new version and not under the old one. */
+  /** Configuration findings that appear under the new version but not the old one. */
   configuration?: Finding[];
-  /** What known hazards of single releases depend on. */
+  /** The settings that known release-specific hazards depend on. */
   settings?: HazardSettings;
   nodes: NodeFacts[];
   leader: string | null;
   /** Set if there is no leader because another cluster's nodes respond at the controllers' addresses. */
   stranger?: Text;
-  /** What the leader says about replicas. */
+  /** Replica status according to the leader. */
   chunks?: { chunks: number; incomplete: number; recovering: number };
-  /** Queries and batch jobs that run now. */
+  /** Running queries and batch jobs. */
   jobs?: { node: string; what: string }[];
-  /** Subscriptions of streams that run now. */
+  /** Active stream subscriptions. */
   streams?: number;
-  /** Seconds after which the leader starts a node again that is offline; 0 = never. */
+  /** Seconds after which the leader restarts an offline node; 0 = never. */
   restartInterval?: number;
   /** ISO time of the last backup; null = none. */
   lastBackup: string | null;

@@ -46,7 +46,7 @@ async function jobsOn(session: DdbSession, alias: string): Promise<{ node: strin
   const console = records(await session.call('getConsoleJobs', [], { timeoutMs: ASK_MS }));
   const batch = await unfinishedJobs(session, { timeoutMs: ASK_MS });
   const running = batch.filter((job) => job.startTime !== null);
-  // The question itself runs as a job.
+  // This query itself runs as a job.
   const queries = console
     .map((job) => String(job.desc ?? ''))
     .filter((desc) => !/^getConsoleJobs\b/.test(desc));
@@ -54,7 +54,10 @@ async function jobsOn(session: DdbSession, alias: string): Promise<{ node: strin
   return named.map((what) => ({ node: alias, what: String(what ?? '').slice(0, 200) }));
 }
 
-/** Subscriptions that this node works for; `topic` names one as node, table and action (in older releases the column is `topics`). */
+/**
+ * Counts the subscriptions that this node processes. `topic` identifies each by node, table and action (in older
+ * releases the column is `topics`).
+ */
 async function subscriptionsOn(session: DdbSession): Promise<number> {
   const script = 'select count(*) as n from getStreamingStat().subWorkers';
   const [row] = records(await session.run(script, { timeoutMs: ASK_MS }));
@@ -71,7 +74,7 @@ async function workOn(node: NodeArgs, account: Account): Promise<Work> {
   });
 }
 
-/** Work on all data and compute nodes that are online; unknown as soon as one of them does not say. */
+/** Returns the running work on all online data and compute nodes; unknown if any of them does not report it. */
 async function workOf(nodes: NodeArgs[], account: Account): Promise<Work> {
   const found = await Promise.all(nodes.map((node) => quietly(() => workOn(node, account))));
   const jobs = found.every((work) => work?.jobs) ? found.flatMap((work) => work?.jobs ?? []) : undefined;
@@ -81,7 +84,7 @@ async function workOf(nodes: NodeArgs[], account: Account): Promise<Work> {
   return { ...(jobs && { jobs }), ...(streams !== undefined && { streams }) };
 }
 
-/** Asks the running cluster for what an upgrade depends on. Never throws for what the network does. */
+/** Queries the running cluster for the facts that an upgrade depends on. Never throws on network errors. */
 export async function gatherCluster({ id, installations }: ResolvedCluster): Promise<ClusterPart> {
   const controllers = controllersOf({ installations });
   const all = installations.flatMap(nodesIn);
@@ -130,7 +133,7 @@ function reasonOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** Asks the leader what depends on every single host. Never throws for what the network does. */
+/** Queries the leader for what depends on each individual host. Never throws on network errors. */
 export async function gatherRolling(cluster: ResolvedCluster, nodes: NodeFacts[]): Promise<RollingFacts> {
   const { spec } = cluster;
   const hosts: Hosts = spec.hosts.map(({ address }) => ({

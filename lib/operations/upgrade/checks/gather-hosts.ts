@@ -38,7 +38,7 @@ function licenceOf(base64: string | undefined): LicencePart {
 function factsOf(inspect: Inspection, at: ResolvedInstallation, baseDir?: string): InstallationFacts {
   const { marker, oldMarker, licence, base, ...seen } = inspect;
   const recorded = recordedOf(marker);
-  // It is written before the first program is replaced and outlived by the new record after the last.
+  // The old marker is saved before the first binary is replaced, and the new marker is written after the last.
   const replacing = recorded !== undefined && recordedOf(oldMarker)?.version === recorded.version;
   return {
     host: at.address,

@@ -13,7 +13,7 @@ import { gatherCluster } from './gather-cluster';
 import { gatherInstallations } from './gather-hosts';
 import { hazardSettings } from './hazards';
 
-/** What an upgrade is planned from. */
+/** The facts that an upgrade is planned from. */
 export interface Gathered {
   package: PlannedPackage;
   settings: BackupPaths;

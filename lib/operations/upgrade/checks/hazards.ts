@@ -7,12 +7,12 @@ import type { HazardSettings, UpgradeFacts } from './facts';
 import { ask } from './question';
 
 interface Hazard {
-  /** Whether an upgrade between these versions meets it. */
+  /** Whether it affects an upgrade between these versions. */
   when: (from: string, to: string, settings: HazardSettings | undefined) => boolean;
   severity: 'warning' | 'info';
   message: Text;
   remedy: Text;
-  /** Deck cannot see whether the cluster is concerned. */
+  /** Set if Deck cannot detect whether the cluster is affected. */
   question?: Finding;
 }
 
@@ -102,7 +102,7 @@ const HAZARDS: Hazard[] = [
   },
 ];
 
-/** Returns what of a cluster's configuration the known hazards depend on. */
+/** Returns the settings of a cluster that the known hazards depend on. */
 export function hazardSettings(spec: ClusterSpec): HazardSettings {
   const { controllerSettings, agentSettings, nodeSettings, nodes, ha } = spec;
   const own = nodes.flatMap(({ settings }) => Object.keys(settings ?? {}));
@@ -120,7 +120,7 @@ export function hazardSettings(spec: ClusterSpec): HazardSettings {
   };
 }
 
-/** Warns of faults and changed defaults that are known of the versions of an upgrade. */
+/** Warns about known bugs and changed defaults in the versions of an upgrade. */
 export function hazardChecks({ from, to, settings }: UpgradeFacts): Finding[] {
   const met = HAZARDS.filter(({ when }) => when(from.version, to.version, settings));
   return met.flatMap(({ severity, message, remedy, question }) => [

@@ -7,7 +7,7 @@ import { ask } from './question';
 import { spaceChecks } from './space';
 
 function architecture({ to }: UpgradeFacts, { host, arch }: InstallationFacts): Finding[] {
-  // An image that hosts pull comes for the processor of each.
+  // Each host pulls the image for its own architecture.
   if (!arch || !to.arch || arch === to.arch) return [];
   return [
     finding.error('V-UPG-08', {
@@ -113,7 +113,7 @@ function plugins({ to, installations }: UpgradeFacts): Finding[] {
   ];
 }
 
-/** Checks every installation: whose it is, program, architecture, tools, space; and the plugins of all. */
+/** Checks each installation's owner, binary, architecture, tools and disk space, and the plugins across all of them. */
 export function hostChecks(facts: UpgradeFacts): Finding[] {
   const perHost = facts.installations.flatMap((at) =>
     at.error

@@ -28,7 +28,7 @@ export interface Inspection {
 
 const TOOLS = ['unzip', 'sha256sum', 'setsid', 'find', 'awk', 'base64'];
 
-/** What the upgrade will back up, and the directory for it where it is not the installation's own. */
+/** What the upgrade will back up, and the backup directory if it is outside the installation. */
 interface BackupAhead {
   items: BackupItem[];
   baseDir?: string | undefined;
@@ -81,7 +81,7 @@ function bytesOf(text: string | undefined): number | undefined {
   return kilobytes && /^\d+$/.test(kilobytes) ? Number(kilobytes) * 1024 : undefined;
 }
 
-/** Adds up what lines of the form `kind bytes` say of a kind; of all kinds where none is named. */
+/** Sums the `kind bytes` lines of one kind, or of all kinds if none is given. */
 function sumOf(lines: string[], kind: string): number {
   const sizes = lines.map((line) => line.split(' ')).filter(([of]) => kind === '' || of === kind);
   return sizes.reduce((sum, [, bytes]) => sum + (Number(bytes) || 0), 0);

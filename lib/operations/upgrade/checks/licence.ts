@@ -22,7 +22,7 @@ function version({ to }: UpgradeFacts, { host, licenceVersion = '' }: Installati
   ];
 }
 
-/** A running node outlives its licence by some days, but a stopped one does not start again. */
+/** A running node keeps working for some days after its licence expires, but a stopped one does not start again. */
 function expiry({ now }: UpgradeFacts, { host, licenceExpires }: InstallationFacts): Finding[] {
   const days = licenceDaysLeft(licenceExpires, new Date(now));
   if (days === undefined || days > SOON_DAYS) return [];
@@ -75,7 +75,7 @@ function unread({ to, installations }: UpgradeFacts): Finding[] {
   ];
 }
 
-/** Checks the licence file of every host, which is what the new processes load: version covered, expiry, the same everywhere (V-LIC-01 to 04). */
+/** Checks each host's licence file, which the new processes will load: version covered, expiry, and identical on all hosts (V-LIC-01 to 04). */
 export function licenceChecks(facts: UpgradeFacts): Finding[] {
   const perHost = facts.installations.flatMap((at) => [...version(facts, at), ...expiry(facts, at)]);
   return [...perHost, ...different(facts), ...unread(facts)];

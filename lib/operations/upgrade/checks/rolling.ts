@@ -5,16 +5,16 @@ import { compatibilityOf } from './compatibility';
 import type { UpgradeFacts } from './facts';
 import { ask } from './question';
 
-/** What only an upgrade host by host depends on. */
+/** Facts that only a rolling upgrade needs. */
 export interface RollingFacts {
-  /** Controllers, data nodes and chunks without a replica elsewhere, host by host; `lone` is absent when the leader could not be asked. */
+  /** Per host: controllers, data nodes, and chunks with no replica elsewhere. `lone` is absent if the leader could not be queried. */
   hosts: {
     host: string;
     controllers: number;
     dataNodes: number;
     lone?: { count: number; examples: string[] };
   }[];
-  /** Replicas that a new chunk gets; absent when the leader could not be asked. */
+  /** The number of replicas for a new chunk; absent if the leader could not be queried. */
   replicationFactor?: number;
   /** Why the query to the leader failed. */
   failure?: string;

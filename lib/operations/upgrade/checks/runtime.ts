@@ -6,12 +6,12 @@ import { scriptModeOf } from '../vendor-script/check-script';
 interface Runtime {
   /** The cluster runs in containers. */
   contained: boolean;
-  /** What it is to run from is an image. */
+  /** The upgrade target is an image. */
   image: boolean;
   method: UpgradeMethod;
 }
 
-/** Checks that a cluster gets what it can run from: containers an image, hosts a package. */
+/** Checks that the target fits the cluster: an image for containers, a package otherwise. */
 export function runtimeChecks({ contained, image, method }: Runtime): Finding[] {
   if (contained !== image)
     return [

@@ -14,7 +14,7 @@ type BackupFacts = Pick<InstallationFacts, 'backupBytes' | 'base'>;
 
 const isApart = ({ base }: BackupFacts) => base !== undefined && !base.same;
 
-/** Returns the bytes that an upgrade needs where backups go, when that is a file system of its own; else 0. */
+/** Returns the bytes that an upgrade needs in the backup directory if that is on a separate file system, otherwise 0. */
 export function neededInBase(at: BackupFacts): number {
   return isApart(at) ? Math.ceil((at.backupBytes ?? 0) * MARGIN) : 0;
 }
@@ -118,7 +118,7 @@ function largePrograms({ host, dir, programBytes = 0 }: InstallationFacts): Find
   ];
 }
 
-/** Checks the disk of an installation: package and backup fit, also where backups have a directory of their own, and how much is copied at all. */
+/** Checks that the package and backup fit on an installation's disk and in any separate backup directory, and how much data will be copied. */
 export function spaceChecks(facts: UpgradeFacts, at: InstallationFacts): Finding[] {
   return [...space(facts, at), ...rollbackSpace(facts, at), ...backupBase(at), ...largePrograms(at)];
 }

@@ -9,15 +9,15 @@ import { KNOWN_WORDS, scriptPathsOf } from './upgrade-script';
 import { notThere, unknownScript } from './upgrade-script-errors';
 
 const TOOLS = ['bash', 'unzip', 'sha256sum', 'flock', 'find', 'clear'];
-/** The script knows packages of no other name than `DolphinDB_Linux64_V…`. */
+/** The script only knows packages named `DolphinDB_Linux64_V…`. */
 const MACHINE = 'x86_64';
 const ASK_SECONDS = 20;
-/** The script clears the screen first, and ends there where this terminal is not described. */
+/** The script clears the screen first, and exits if this terminal has no terminfo entry. */
 const TERMINAL = 'xterm';
 
 const toolsOf = ({ mode }: UpgradeScriptArgs) => (mode === 'online' ? [...TOOLS, 'wget'] : TOOLS);
 
-/** Prints what the script lacks of what Deck knows of it, and where it downloads from. */
+/** Prints which expected strings the script lacks, and its download URL. */
 function readCommand(script: string): string {
   const file = quote(script);
   return [
@@ -28,7 +28,7 @@ function readCommand(script: string): string {
   ].join('\n');
 }
 
-/** Returns the address up to the version; throws UPGRADE-SCRIPT-UNKNOWN. */
+/** Returns the download URL up to the version. Throws UPGRADE-SCRIPT-UNKNOWN. */
 async function addressIn(ctx: HostContext, args: UpgradeScriptArgs): Promise<string | undefined> {
   const { script } = scriptPathsOf(args);
   const options = { timeoutMs: CHECK_MS, signal: ctx.signal, label: `read ${script}` };
@@ -42,7 +42,7 @@ async function addressIn(ctx: HostContext, args: UpgradeScriptArgs): Promise<str
   return base;
 }
 
-/** Asks for the head of the package only, with the tool that the script will use. */
+/** Requests only the package's HTTP headers, with the tool that the script will use. */
 async function requireThere(
   ctx: HostContext,
   url: string,
@@ -76,7 +76,10 @@ async function inspect(ctx: ActionContext, args: UpgradeScriptArgs): Promise<Tex
   };
 }
 
-/** Looks before anything is stopped whether `upgrade.sh` is there, is one that Deck can drive, and whether the host could download the version. Changes nothing, is never skipped, and refuses already in a dry run. */
+/**
+ * Before anything is stopped, checks that `upgrade.sh` exists, that Deck can drive it, and that the host can
+ * download the version. Read-only, never skipped, and also fails a dry run.
+ */
 export const checkUpgradeScript: Action<UpgradeScriptArgs> = {
   name: 'check-upgrade-script',
   args: UpgradeScriptArgs,

@@ -29,7 +29,7 @@ import { scriptFailure, unproven } from './upgrade-script-errors';
 /** For copying, unpacking or removing a whole package. */
 const LIST_MS = 300_000;
 
-/** Lists the hashes of the package's files, unless they are listed; false when it is no package. */
+/** Lists the hashes of the package's files, unless already listed. Returns false if the file is not a package. */
 async function listed(ctx: HostContext, { dir, zip }: UpgradeScriptArgs, sha256: string): Promise<boolean> {
   if ((await readyPackage(ctx, dir)) === sha256) return true;
   const { root, server, manifest, ready } = newPathsOf(dir);
@@ -46,7 +46,7 @@ async function listed(ctx: HostContext, { dir, zip }: UpgradeScriptArgs, sha256:
   return true;
 }
 
-/** Returns the hash of the package whose list of files there is to compare with; undefined when there is none or another one. */
+/** Returns the package's hash once its file list is ready for comparison; undefined if the package is missing or is a different one. */
 async function provenPackage(ctx: HostContext, args: UpgradeScriptArgs): Promise<string | undefined> {
   const sha256 = await hashOf(ctx, args.zip);
   if (!sha256 || (args.package.sha256 && sha256 !== args.package.sha256)) return undefined;

@@ -6,7 +6,7 @@ import { converse } from './script-conversation';
 
 type Script = (report: (text: string) => void, typed: () => Promise<string>) => Promise<number>;
 
-/** A host whose terminal shows what a script of the test says. */
+/** A host whose terminal output is scripted by the test. */
 function hostWith(script: Script): HostConnection {
   const exec = async (_command: string, { signal, terminal }: ExecOptions) => {
     let stdout = '';

@@ -2,7 +2,7 @@ import type { HostContext } from '@/lib/runs/action';
 import { type Question, ScriptDialogue } from './script-dialogue';
 import type { ScriptEnd } from './upgrade-script-errors';
 
-/** A script that has been quiet for so long, with words on the line, waits for an answer. */
+/** A script that is silent for this long, with text on the current line, is waiting for input. */
 const QUIET_MS = 20_000;
 const KEPT_LINES = 40;
 /** Per-file progress lines, left out of the log. */

@@ -1,4 +1,4 @@
-/** A question that a script is known to ask, and the answer. */
+/** A known prompt of the script, and its answer. */
 export interface Question {
   prompt: string;
   answer: string;
@@ -8,10 +8,10 @@ export interface Question {
 const ESCAPES = /\u001b(?:\[[0-9;?]*[A-Za-z]|[()][0-9A-Z]|[=>])/g;
 /** Progress output from wget and unzip that lacks a newline but is not a prompt. */
 const AT_WORK = /\d%\[|\.\.\. ?$|^\s*(inflating|extracting|creating|linking): /;
-/** unzip asking about files of an earlier attempt waits for ever. */
+/** unzip would wait forever at its prompt about files from an earlier attempt. */
 const REPLACE = /replace .*\? \[y\]es/;
 
-/** Returns a line as a person would read it: without colours, and of a line that was written over only its last state. */
+/** Returns a line as displayed: without colours, and only the final text if it was overwritten. */
 function plain(line: string): string {
   const said = line.replaceAll(ESCAPES, '').replace(/\r+$/, '');
   return said.slice(said.lastIndexOf('\r') + 1).trimEnd();
@@ -38,13 +38,13 @@ export class ScriptDialogue {
     return `${next.answer}\n`;
   }
 
-  /** Returns the question that the script seems to wait with, once it has been quiet; undefined while it is at work. */
+  /** Returns the prompt that a silent script seems to be waiting at; undefined while it is working. */
   waitingWith(): string | undefined {
     const open = plain(this.rest);
     return open === '' || AT_WORK.test(open) ? undefined : open;
   }
 
-  /** Returns a question that is known to end nothing well, without waiting for quiet. */
+  /** Returns a prompt that is known to mean failure, without waiting for silence. */
   stuckWith(): string | undefined {
     const open = plain(this.rest);
     return REPLACE.test(open) ? open : undefined;

@@ -8,7 +8,7 @@ export interface ScriptEnd {
   exitCode: number | null;
   /** Everything that it printed. */
   text: string;
-  /** Its last lines as a person reads them. */
+  /** Its last lines, as displayed. */
   lines: string[];
   /** An unexpected prompt that the script was waiting at. */
   unexpected?: string;
@@ -93,7 +93,7 @@ export function notThere(address: string, url: string, seen: string): AppError {
   });
 }
 
-/** Returns the error for a success that cannot be proven, because what the script has unpacked was not kept. */
+/** Returns the error for a success that cannot be verified, because the package that the script unpacked was not kept. */
 export function unproven(address: string, seen: string): AppError {
   return new AppError('UPGRADE-SCRIPT-UNPROVEN', {
     en: `upgrade.sh on ${address} reported success, but Deck cannot verify the installed files. The unpacked upgrade package was not kept, so Deck has nothing to compare the files with.`,

@@ -19,7 +19,7 @@ const { marker } = ownPathsOf(dir);
 const script = `${demo}/upgrade.sh`;
 const first = sandboxVersion;
 const [second, third] = ['2.00.12.1', '2.00.13.2'];
-/** What changes files, without what only a running cluster needs. */
+/** The stages that change files, without those that need a running cluster. */
 const onFiles = /^(check|distribute|unpack-new|replace-programs|compare)$/;
 
 const connect = sandboxHosts(3);

@@ -10,28 +10,28 @@ const SURE = 'Have you shut down dolphindb process and backed up metadata?(y/n)'
 const MODE = '1 means online, 2 means offline, 3 means quit';
 const VERSION = 'Please select upgrade version, e.g., 2.00.3 :';
 
-/** What an `upgrade.sh` that Deck can drive contains. */
+/** The strings that `upgrade.sh` must contain for Deck to drive it. */
 export const KNOWN_WORDS = [SURE, MODE, VERSION, 'UpLoadSuccess', 'UnzipSuccess', 'UpgradeSuccess'];
 
-/** Exit codes of Deck's own, beside the script's. */
+/** Deck's own exit codes, in addition to the script's. */
 export const BUSY = 75;
 export const WRONG_PACKAGE = 77;
 
 const BUSY_SECONDS = 60;
 
-/** Returns what `upgrade.sh` uses and makes in `clusterDemo` of one installation. */
+/** Returns the paths that `upgrade.sh` uses and creates in an installation's `clusterDemo`. */
 export function scriptPathsOf(args: UpgradeScriptArgs) {
   const folder = `${pathsOf(args).programs}/clusterDemo`;
   const label = versionName(args.package);
   return {
-    /** Where the package has brought the script, wherever the nodes work. */
+    /** The script's directory in the package, regardless of the nodes' working directory. */
     folder,
     script: `${folder}/upgrade.sh`,
     /** The text between `V` and `.zip`, as the script asks for it. */
     label,
-    /** The package where the script looks for it and saves it. */
+    /** Where the script expects and saves the package. */
     zip: `${folder}/DolphinDB_Linux64_V${label}.zip`,
-    /** Where the script unpacks; it trips over one that is there already. */
+    /** Where the script unpacks. It fails if this directory already exists. */
     unpacked: `${folder}/v${label}`,
     hook: `${newPathsOf(args.dir).root}/before-unzip.sh`,
     lock: `${ownPathsOf(args.dir).staging}/upgrade-script.lock`,
@@ -48,8 +48,9 @@ export function questionsFor(args: UpgradeScriptArgs): Question[] {
 }
 
 /**
- * Returns what bash reads before the script (BASH_ENV): the script deletes the package at its end and checks no hash, so the package is kept and compared in the
- * moment before it is unpacked, when nothing has been replaced yet. The script itself stays as it is.
+ * Returns the hook that bash reads before the script (BASH_ENV). The script checks no hash and deletes the package
+ * when it finishes, so the hook keeps and verifies the package just before it is unpacked, when nothing has been
+ * replaced yet. The script itself is not modified.
  */
 export function hookText({ zip, package: pkg }: UpgradeScriptArgs): string {
   return [
@@ -75,7 +76,7 @@ export function prepareCommand(args: UpgradeScriptArgs): string {
   const inTheWay = `${quote(unpacked)} ${quote(zip)} ${quote(zip)}.[0-9]*`;
   return [
     `ls -d ${inTheWay} 2>/dev/null || true`,
-    // wget would save beside a zip that is there, and the script would unpack the old one
+    // wget would save the download beside an existing zip, and the script would unpack the old one.
     `rm -rf ${inTheWay} ${quote(server)} || exit 1`,
     `mkdir -p ${quote(root)} || exit 1`,
     ...(args.mode === 'offline'
@@ -86,13 +87,16 @@ export function prepareCommand(args: UpgradeScriptArgs): string {
   ].join('\n');
 }
 
-/** Returns the command that waits until a script that an earlier attempt has left running is over; exit BUSY when it is not. */
+/** Returns the command that waits for a script left running by an earlier attempt. It exits with BUSY if the script does not finish. */
 export function waitCommand(args: UpgradeScriptArgs): string {
   const { lock } = scriptPathsOf(args);
   return `[ ! -e ${quote(lock)} ] || flock -w ${BUSY_SECONDS} ${quote(lock)} true || exit ${BUSY}`;
 }
 
-/** Returns the command that runs the script on a terminal; the lock is its own and its children's, so no second one runs beside it. */
+/**
+ * Returns the command that runs the script on a terminal. The script and its children hold the lock, so no second
+ * one can run at the same time.
+ */
 export function scriptCommand(args: UpgradeScriptArgs): string {
   const { folder, lock, hook } = scriptPathsOf(args);
   return [
