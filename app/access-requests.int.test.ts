@@ -35,7 +35,7 @@ function as(role: RoleName | undefined): void {
   request.headers = new Headers(role ? { cookie: cookies.get(role) ?? '' } : {});
 }
 
-/** Calls a route as a page would; without `init`, with nothing that could do something. */
+/** Calls a route as a page would. Without `init`, the request has no input that could have an effect. */
 async function call(name: string, init: RequestInit = {}): Promise<Response> {
   const [method = '', address] = name.split(' ');
   const asked = new Request(`http://deck${address}`, { method, ...init });
@@ -52,7 +52,10 @@ async function codeOf(name: string): Promise<string | undefined> {
   return (await answer.json()).error.code;
 }
 
-/** Deck as its network sees it: the front, and behind it whatever a request names. Returns how to ask, and gets the code of the answer. */
+/**
+ * Serves Deck as seen from the network: the request guard in front of the route or action that a request names. The
+ * returned `ask` sends a request and returns the response's error code.
+ */
 async function open() {
   const behind: RequestListener = async ({ url = '', headers }, response) => {
     request.headers = new Headers(headers.cookie ? { cookie: headers.cookie } : {});
@@ -115,7 +118,7 @@ test('the first administrator is made under no name that another site could have
     expect(await codeUnder(name), name).toBe('INVALID');
 });
 
-/** Begins to read the live status; returns what waits for its end. */
+/** Starts reading the live status. Returns a function that waits for the stream to close. */
 async function reads(): Promise<() => Promise<void>> {
   const reader = ((await call('GET /api/live')).body as ReadableStream<Uint8Array>).getReader();
   expect((await reader.read()).done).toBe(false);

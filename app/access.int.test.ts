@@ -114,7 +114,7 @@ async function ask(
 const closed = () => listed.filter(([, rule]) => rule !== 'public');
 const higher = (...held: (RoleName | undefined)[]) => roles.findLast((role) => held.includes(role));
 
-/** Returns the codes that may refuse a request, or else the role that it acts with. */
+/** Returns the error codes with which a request may be rejected, or else the role that it runs with. */
 function verdict(rule: Rule, person: Person, target: Target): string[] | RoleName {
   if (person === guest) return ['AUTH-REQUIRED'];
   const [needed, scope] = rule.split(' on ') as [RoleName, string];
@@ -158,7 +158,7 @@ test('a forbidden cluster looks like a missing one', async () => {
     }
 });
 
-/** Returns the names of the pages, layouts and reading routes whose real response has a trace of the forbidden cluster. */
+/** Returns the names of the pages, layouts and read routes whose real response mentions the forbidden cluster. */
 async function showingForbidden(person: Person): Promise<string[]> {
   const reading = closed().flatMap(([name]) => (/^(page|GET|API GET) /.test(name) ? [name] : []));
   const { name, clusterId, runId, alertId, hostId } = forbidden;
@@ -167,7 +167,7 @@ async function showingForbidden(person: Person): Promise<string[]> {
   for (const each of [...reading, ...surface.layouts.keys()])
     for (const target of person.deck ? [permitted] : [permitted, forbidden]) {
       const { text } = await ask(each, person, target);
-      // A layout may repeat the id from its own address, in the links of its tabs.
+      // A layout may repeat the id from its own URL in its tab links.
       const shown = surface.layouts.has(each) ? text.replaceAll(`/clusters/${target.clusterId}/`, '') : text;
       if (traces.some((trace) => shown.includes(trace))) showing.add(each);
     }
@@ -177,7 +177,7 @@ async function showingForbidden(person: Person): Promise<string[]> {
 test('no page, list, export or stream shows anything of a forbidden cluster', async () => {
   for (const person of [...limited.filter(({ own }) => own !== 'operator'), ...tokens.slice(-1)])
     expect.soft(await showingForbidden(person), person.name).toEqual([]);
-  // The same search finds the cluster where it may be seen.
+  // The same search finds the cluster for a user who is allowed to see it.
   expect(await showingForbidden(people[0] as Person)).toEqual(
     expect.arrayContaining([
       ...['/clusters', '/hosts', '/runs', '/alerts', '/alerts/history', '/alerts/rules'].map(

@@ -8,10 +8,11 @@ import './globals.css';
 
 export const metadata: Metadata = { title: { default: 'DolphinDB Deck', template: '%s · DolphinDB Deck' } };
 
-// Every page depends on the reader; without this a build would run pages, and with them open a database, to find that out.
+// Every page depends on the user. Without this, the build would render pages, and so open a database, to find that
+// out.
 export const dynamic = 'force-dynamic';
 
-// Sets the theme before the first paint for readers who follow their system.
+// Sets the theme before the first paint for users who follow their system theme.
 const followSystem = `(function(){var e=document.documentElement;if(e.dataset.theme==='system')e.dataset.theme=matchMedia('(prefers-color-scheme: dark)').matches?'dark':'light'})()`;
 
 export default async function RootLayout({ children }: { children: ReactNode }) {
@@ -20,7 +21,7 @@ export default async function RootLayout({ children }: { children: ReactNode }) 
   return (
     <html lang={locale === 'zh' ? 'zh-CN' : 'en'} data-theme={await getTheme()} suppressHydrationWarning>
       <head>
-        {/* A browser hides the nonce from scripts, so that it differs when React looks. */}
+        {/* Browsers hide the nonce from scripts, so it differs when React hydrates. */}
         {/* biome-ignore lint/security/noDangerouslySetInnerHtml: a constant of this file */}
         <script nonce={nonce} suppressHydrationWarning dangerouslySetInnerHTML={{ __html: followSystem }} />
       </head>

@@ -2,7 +2,8 @@ import { buttonClass } from '@/components/ui/button';
 import { EmptyState } from '@/components/ui/panel';
 import { getT } from '@/lib/i18n/locale';
 
-// A plain link, because this page belongs to the root: the code of `Link` would be in the first load of every page twice.
+// Uses a plain link because this page belongs to the root: `Link` would add its code twice to every page's first
+// load.
 export default async function NotFound() {
   const t = await getT();
   return (

@@ -29,7 +29,7 @@ export interface Work {
   command: string;
 }
 
-/** Writes inventory, settings, playbook and files into a new folder and gives that folder. */
+/** Writes the inventory, settings, playbook and files to a new folder. Returns that folder. */
 export async function makePlaybook(folder: string, style: Style, work: Work): Promise<string> {
   const { directory, names, texts, command } = work;
   await mkdir(path.join(folder, 'files'), { recursive: true });
@@ -57,7 +57,10 @@ export async function makePlaybook(folder: string, style: Style, work: Work): Pr
   return folder;
 }
 
-/** Runs the playbook of a folder; its own folder for SSH's shared connections makes it start without any. */
+/**
+ * Runs the playbook in a folder. It has its own SSH control socket directory, so it starts with no shared
+ * connections.
+ */
 export async function runPlaybook(folder: string, style: Style): Promise<void> {
   const env = {
     ...process.env,

@@ -13,7 +13,7 @@ const NAMES = ['controller.cfg', 'agent.cfg', 'cluster.nodes', 'cluster.cfg'];
 const FILES = NAMES.map((name) => `${DIRECTORY}/${name}`);
 const COMMAND = `sha256sum ${FILES.join(' ')}`;
 
-/** About a kilobyte each, different in every round so that nobody may skip one as unchanged. */
+/** About a kilobyte each, and different in every round so that no tool can skip a file as unchanged. */
 function contents(round: string): string[] {
   return NAMES.map(
     (name) =>
@@ -43,7 +43,7 @@ async function proveFiles(hosts: SshTarget[], texts: string[]): Promise<void> {
   });
 }
 
-/** Four configuration files and one command to every host: Deck's SSH layer and Ansible, turn by turn. */
+/** Sends four config files and one command to every host, alternating between Deck's SSH layer and Ansible. */
 export async function benchConfig(): Promise<void> {
   const hosts = await targets();
   console.log(

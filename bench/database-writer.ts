@@ -1,4 +1,5 @@
-// Writes to Deck's database until it is killed and says on standard output what was acknowledged. argv: number of transactions after which it counts its open files again
+// Writes to Deck's database until it is killed, and prints the acknowledged writes to stdout.
+// argv: the number of transactions after which it counts its open files again.
 import { readdirSync } from 'node:fs';
 import { db } from '@/lib/db/client';
 

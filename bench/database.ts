@@ -15,7 +15,7 @@ interface Seen {
   locks: number;
 }
 
-/** Runs the writer in a child process, takes its lock now and then, and kills it while it writes. */
+/** Runs the writer in a child process, periodically takes the database lock, and kills the writer while it writes. */
 async function writeAndKill(dir: string, database: Database.Database): Promise<Seen> {
   const seen: Seen = { kept: [], files: [], locks: 0 };
   const writer = spawn(
@@ -44,7 +44,7 @@ async function writeAndKill(dir: string, database: Database.Database): Promise<S
   return seen;
 }
 
-/** Counts open files after ten and after all transactions, and looks for acknowledged writes that are not in the file. */
+/** Counts open files after ten transactions and after all of them, and checks for acknowledged writes missing from the file. */
 export async function benchDatabase(): Promise<void> {
   const dir = mkdtempSync(path.join(os.tmpdir(), 'deck-bench-database-'));
   const file = path.join(dir, 'deck.db');

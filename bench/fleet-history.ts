@@ -6,7 +6,7 @@ const AUDIT_ROWS = 1_000_000;
 const numbers = (count: number): string =>
   `WITH RECURSIVE numbers(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < ${count})`;
 
-/** Stores a week of metrics as Deck keeps them: a day by the minute, and six days by ten minutes. */
+/** Stores a week of metrics as Deck keeps them: one day at 1-minute and six days at 10-minute resolution. */
 export async function seedMetrics(clusterId: string, aliases: string[]): Promise<void> {
   const now = Math.floor(Date.now() / 600_000) * 600;
   const figures = Object.fromEntries(metricNames.map((name) => [name, Math.round(Math.random() * 1e4)]));

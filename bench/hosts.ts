@@ -3,14 +3,14 @@ import { connectHost } from '@/lib/ssh/connect';
 import { probeHostKey } from '@/lib/ssh/host-key';
 import type { HostConnection, SshTarget } from '@/lib/ssh/types';
 
-/** Returns a variable of the sandbox around this process; throws when there is none. */
+/** Returns a variable of the sandbox that this process runs in. Throws if it is not set. */
 export function sandbox(name: string): string {
   const value = process.env[`SANDBOX_${name}`];
   if (!value) throw new Error(`SANDBOX_${name} is not set: start this with \`npm run bench\`.`);
   return value;
 }
 
-/** Returns the sandbox's hosts as root with the key each shows now, pinned. */
+/** Returns the sandbox's hosts as root SSH targets, each pinned to its current host key. */
 export function targets(): Promise<SshTarget[]> {
   const privateKey = readFileSync(sandbox('KEY'), 'utf8');
   return Promise.all(
@@ -30,7 +30,7 @@ export function targets(): Promise<SshTarget[]> {
   );
 }
 
-/** Does something on each host at once, on a connection of its own that is opened for it and closed after it. */
+/** Runs `work` on all hosts in parallel, opening and closing a separate connection for each. */
 export function onEach<T>(hosts: SshTarget[], work: (host: HostConnection) => Promise<T>): Promise<T[]> {
   return Promise.all(
     hosts.map(async (target) => {

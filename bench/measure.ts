@@ -5,20 +5,19 @@ export async function seconds(work: () => Promise<unknown>): Promise<number> {
   return (performance.now() - start) / 1000;
 }
 
-/** Returns the median. */
 export function median(values: number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   const middle = sorted.length >> 1;
   return sorted.length % 2 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
 }
 
-/** Returns one line: a name, the median in seconds, and every round. */
+/** Returns a report line: the name, the median in seconds, and each round's value. */
 export function line(name: string, values: number[]): string {
   const rounds = values.map((value) => value.toFixed(2)).join('  ');
   return `  ${name.padEnd(34)} ${median(values).toFixed(2).padStart(8)} s   (${rounds})`;
 }
 
-/** Returns a comparison with what is wanted, and whether it is reached. */
+/** Returns a report line that compares a ratio with its target and shows whether the target was met. */
 export function verdict(
   name: string,
   ratio: number,

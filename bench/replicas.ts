@@ -55,7 +55,7 @@ function leaderList(corrupted: boolean) {
   });
 }
 
-/** Returns a node's prepared answers, each with the part of the script that asks for it. */
+/** Returns a node's canned responses, each with the script fragment that requests it. */
 function answersOf(alias: string, corrupted: boolean): [string, Buffer][] {
   const own = chunks.filter(({ holders }) => holders.includes(alias));
   const id = texts(own, (chunk) => chunk.id);

@@ -10,13 +10,13 @@ import {
   root,
 } from '../scripts/prepare.mjs';
 
-// a small init in the hosts: twenty systemds want more inotify instances than the kernel's default of 128
+// Use a minimal init on the hosts: twenty systemds need more inotify instances than the kernel's default of 128.
 const sshOnly = { hosts: 20, env: { SANDBOX_VERSION: 'none', SANDBOX_RUNG: '2' } };
 const BENCHES = {
   config: { ...sshOnly, debian: [{ command: 'ansible-playbook', package: 'ansible-core' }] },
   upload: { ...sshOnly, debian: [{ command: 'scp', package: 'openssh-client' }] },
   status: { hosts: 3, env: {}, server: true, debian: [] },
-  // a process of its own, as one process has one database
+  // Runs in its own process, because a process has only one database.
   upgrade: { hosts: 3, env: { DECK_BENCH: 'upgrade' }, client: true, debian: [] },
   database: { hosts: 0, env: {}, client: true, debian: [] },
   explain: { hosts: 0, env: {}, debian: [] },
@@ -38,7 +38,7 @@ installDebian(names.flatMap((name) => BENCHES[name].debian));
 if (names.some((name) => BENCHES[name].server || BENCHES[name].client)) generateClient();
 if (names.some((name) => BENCHES[name].server)) buildWhenStale();
 
-/** Runs benchmarks of one kind of sandbox; returns the exit code. */
+/** Runs the benchmarks that share one kind of sandbox. Returns the exit code. */
 function run(hosts, env, own) {
   // The react-server condition is what makes `server-only` importable outside Next.
   const node = [process.execPath, '--conditions=react-server', '--import', 'tsx', 'bench/main.ts', ...own];

@@ -11,7 +11,7 @@ interface Frames {
   blank: number;
 }
 
-/** Scrolls the node table up and down in the page itself, a step a frame, as a wheel held on would. */
+/** Scrolls the node table up and down from inside the page, one step per frame, like continuous wheel scrolling. */
 function scrollTable(page: Page): Promise<Frames> {
   return page.getByRole('grid', { name: 'Nodes' }).evaluate(
     (grid, { seconds, step }) =>
@@ -41,7 +41,7 @@ function scrollTable(page: Page): Promise<Frames> {
   );
 }
 
-/** Prints the frame rate in Chromium while the node table of a cluster is scrolled and its figures change. */
+/** Prints Chromium's frame rate while a cluster's node table scrolls and its metrics change. */
 export async function benchScroll(deck: { url: string; cookie: string }, clusterId: string): Promise<void> {
   const browser = await chromium.launch({
     executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell',
@@ -52,7 +52,7 @@ export async function benchScroll(deck: { url: string; cookie: string }, cluster
     const [name = '', value = ''] = deck.cookie.split(/=(.*)/s);
     await context.addCookies([{ name, value, url: deck.url }]);
     const page = await context.newPage();
-    // tsx marks functions with a helper that a page does not have
+    // tsx wraps functions in a helper that the page does not have.
     await page.addInitScript('globalThis.__name = (named) => named');
     await page.goto(`${deck.url}/clusters/${clusterId}`);
     await page.getByRole('grid', { name: 'Nodes' }).getByRole('row').nth(10).waitFor({ timeout: 60_000 });

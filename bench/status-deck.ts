@@ -5,7 +5,7 @@ import { newDataDir } from '@/lib/testing/empty-database';
 import { administrator } from '../e2e/support/arrange';
 import { type Deck, startDeck } from '../e2e/support/server';
 
-/** A data directory whose database this process uses too; call it before anything else of Deck. */
+/** Returns a data directory whose database this process also uses. Call it before any other Deck code. */
 export function benchData(): string {
   // The machine's proxy must not see the traffic between Deck and its hosts.
   for (const name of ['http_proxy', 'https_proxy', 'HTTP_PROXY', 'HTTPS_PROXY']) delete process.env[name];

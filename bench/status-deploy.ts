@@ -10,7 +10,7 @@ import { ClusterSpec } from '@/lib/topology/spec';
 
 const DEPLOY_MS = 300_000;
 
-/** Deploys a draft with Deck's own engine in this process; returns what was deployed, throws when the run fails. */
+/** Deploys a draft with Deck's engine in this process. Returns the deployed spec; throws if the run fails. */
 export async function deployed(clusterId: string): Promise<ClusterSpec> {
   wireSources();
   registerOperations();

@@ -14,7 +14,7 @@ const SECONDS = Number(process.env.BENCH_SECONDS ?? 60);
 const ROWS_ON_SCREEN = 40;
 const TICKS_PER_S = 100;
 
-/** Processor time of a process so far, in s. */
+/** Returns the CPU time that a process has used, in seconds. */
 export function cpuSeconds(pid: number): number {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
     .replace(/^.*\) /s, '')
@@ -57,7 +57,7 @@ function measureBaseline(): number[] {
   return [...output.matchAll(/([\d.]+) % CPU/g)].map(([, percent]) => Number(percent));
 }
 
-/** Leaves Deck and the simulated cluster running for whoever wants to look, or for a command given in BENCH_RUN. */
+/** Leaves Deck and the simulated cluster running for manual inspection, or for the command in BENCH_RUN. */
 export async function stay(url: string, clusterId: string): Promise<void> {
   const { username, password } = administrator;
   console.log(`\n  ${url}/clusters/${clusterId}   user ${username}, password ${password}`);
@@ -72,7 +72,10 @@ export async function stay(url: string, clusterId: string): Promise<void> {
   await once(child, 'exit');
 }
 
-/** 1,000 simulated nodes on 100 addresses, every figure new each second: what one open page costs Deck and its reader. */
+/**
+ * Measures what one open page costs Deck and the user, with 1,000 simulated nodes on 100 addresses and every metric
+ * changing each second.
+ */
 export async function benchScale(): Promise<void> {
   const baseline = measureBaseline();
   const dataDir = benchData();

@@ -116,15 +116,15 @@ function perf(nodes: NodeSpec[], isHealthy: boolean): Value {
 }
 
 export interface Simulation {
-  /** Closes a node's port and connections, as the end of its process does. */
+  /** Closes a node's port and connections, as if its process had exited. */
   kill(alias: string): void;
   end(): void;
 }
 
-/** Returns the whole answer to a request, by its text; undefined leaves the request to the usual answers. */
+/** Returns the complete response to a request, given its text. Undefined falls back to the default responses. */
 type MoreAnswers = (node: NodeSpec, request: string) => Buffer | undefined;
 
-/** Serves every node's port; the controllers speak the protocol as far as the live status asks. */
+/** Listens on every node's port. The controllers implement as much of the protocol as the live status needs. */
 export async function startSimulation(
   { nodes }: ClusterSpec,
   { isHealthy = false, more }: { isHealthy?: boolean; more?: MoreAnswers } = {},

@@ -26,7 +26,7 @@ export class Tab {
     this.asked.end();
   }
 
-  /** Says which rows are on screen. */
+  /** Reports which rows are on screen. */
   async show(aliases: string[]): Promise<void> {
     await until('the stream’s name', () => this.stream !== undefined, this.changes);
     const { status } = await fetch(`${this.deck.url}/api/live/view`, {

@@ -19,7 +19,7 @@ interface Node {
   port: number;
 }
 
-/** Ends or halts a process of a node; returns the host's time of it in ms since 1970. */
+/** Sends a signal that kills or suspends a node's process. Returns the host's time of the signal in epoch ms. */
 async function signal({ alias, host }: Node, role: string, name: string): Promise<number> {
   const own = (await processesOf(host, DIR)).find(({ command }) =>
     role === 'controller' ? command.includes('-mode controller') : command.includes(`:${alias} `),
@@ -63,7 +63,7 @@ class Faults {
     this.rows.push(row);
   }
 
-  /** Does the same several times, with everything running before each; kills fall at any moment between two polls. */
+  /** Repeats a measurement, with all nodes running before each round. Kills happen at a random time between two polls. */
   private async rounds(count: number, once: (round: number) => Promise<number>): Promise<number[]> {
     const delays: number[] = [];
     for (let round = 0; round < count; round++) {
@@ -157,7 +157,10 @@ class Faults {
   }
 }
 
-/** Delays from a fault to the event on /api/live, with a page of the cluster open, on real hosts with stand-ins. */
+/**
+ * Measures the delay from a fault to its event on /api/live, with a cluster page open, on real hosts with simulated
+ * nodes.
+ */
 export async function benchStatus(): Promise<void> {
   const dataDir = benchData();
   const { clusterId = '' } = await arrange(dataDir, readyDraft);

@@ -32,7 +32,7 @@ const sums = (partitions: number) => {
   });
 };
 
-/** Prepared answers, each with the part of the request that asks for it. A node holds two thirds of the chunks. */
+/** Canned responses, each with the request fragment that selects it. A node holds two thirds of the chunks. */
 const answers = Object.entries({
   login: int(0),
   getClusterDFSTables: stringVector(databases.flatMap((path) => tables.map((name) => `${path}/${name}`))),
@@ -46,7 +46,7 @@ const answers = Object.entries({
 const nodeAddress = (at: number): string =>
   `${process.env.SANDBOX_HOSTS?.split('.', 3).join('.')}.${at + 11}`;
 
-/** The sandbox's hosts keep their SSH service, and this process plays their nodes. */
+/** The sandbox's hosts keep their SSH service, and this process simulates their nodes. */
 async function storeLargeCluster() {
   const hosts = await db().host.findMany({ orderBy: { address: 'asc' } });
   const spec = defaultHaSpec(
@@ -96,7 +96,7 @@ async function rounds(
   return median(times);
 }
 
-/** What a run does with the nodes' lists before it copies, for one database with all the chunks. */
+/** Times how a run processes the nodes' lists before it copies, for one database with all the chunks. */
 function batching(): Promise<number> {
   const chunks = Array.from({ length: 100_000 }, (_, at) => ({
     ...{ chunkId: randomUUID(), dfsPath: `/db/${(at * 7919) % 100_003}/2`, table: 't' },

@@ -19,7 +19,7 @@ const ROWS = 2000;
 const DIRECTORY = '/opt/dolphindb/table-backups';
 const [host = ''] = hosts;
 
-/** Returns the bytes that a backup wrote. They are counted on the disk, so Deck's own accounting plays no part. */
+/** Returns the bytes that a backup wrote, counted on disk so that Deck's own accounting is not involved. */
 async function backUp(clusterId: string, policyId: string, name: string): Promise<number> {
   await onHost(host, 'touch /tmp/before-backup');
   const took = await seconds(async () => {

@@ -5,7 +5,7 @@ interface Step {
 }
 
 export interface Spans {
-  /** Seconds in which steps on hosts ran, stage by stage, added up. */
+  /** Elapsed seconds of host steps, summed over the stages. */
   together: number;
   /** Seconds of each host's own steps. */
   hosts: Map<string, number>;
@@ -13,7 +13,7 @@ export interface Spans {
 
 const seconds = (from: string, to: string) => (Date.parse(to) - Date.parse(from)) / 1000;
 
-/** Adds up the time of a run's steps on hosts: as it passed, and host by host; steps on the whole cluster are left out. */
+/** Sums the duration of a run's host steps, both as elapsed time and per host. Cluster-wide steps are excluded. */
 export function spansOf(stages: readonly { steps: readonly Step[] }[]): Spans {
   const hosts = new Map<string, number>();
   let together = 0;

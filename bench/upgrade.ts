@@ -52,7 +52,7 @@ async function upgraded(clusterId: string, packageId: string) {
   return view;
 }
 
-/** A full upgrade of three hosts: how long their steps took together, and how long those of the slowest host alone. */
+/** Runs a full upgrade of three hosts, and compares the elapsed time of their steps with the slowest host's time. */
 export async function benchUpgrade(): Promise<void> {
   const dataDir = benchData();
   const { clusterId = '' } = await arrange(dataDir, readyDraft);

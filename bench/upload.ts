@@ -56,7 +56,7 @@ async function scp(hosts: SshTarget[], { file }: LocalFile): Promise<void> {
   );
 }
 
-/** Compares what arrived, removes it, and lets the disk come to rest before the next turn. */
+/** Verifies the uploaded file's checksum, removes the file, and syncs the disk before the next round. */
 async function proveAndClear(hosts: SshTarget[], { sha256 }: LocalFile): Promise<void> {
   await onEach(hosts, async (host) => {
     const { stdout } = await host.exec(`sha256sum ${REMOTE} && rm ${REMOTE} && sync`, { timeoutMs: 300_000 });
@@ -64,7 +64,7 @@ async function proveAndClear(hosts: SshTarget[], { sha256 }: LocalFile): Promise
   });
 }
 
-/** A 200 MB package to one host and to five at once: Deck's upload and scp, turn by turn. */
+/** Uploads a 200 MB package to one host and to five at once, alternating between Deck's upload and scp. */
 export async function benchUpload(): Promise<void> {
   const all = await targets();
   const folder = await mkdtemp(path.join(tmpdir(), 'deck-bench-'));
@@ -97,7 +97,7 @@ async function compare(hosts: SshTarget[], local: LocalFile): Promise<void> {
 
 const LINE = '20mbit';
 
-/** As a deployment brings its package to the hosts. */
+/** Distributes the package to the hosts as a deployment does. */
 async function distribute(hosts: SshTarget[], { sha256 }: LocalFile): Promise<void> {
   const spec = defaultHaSpec(hosts.map(({ address }, at) => ({ name: `P${at + 1}`, address })));
   const known = hosts.map(({ address }) => ({ id: address, address }));
@@ -124,14 +124,14 @@ async function distribute(hosts: SshTarget[], { sha256 }: LocalFile): Promise<vo
   }
 }
 
-/** The same from a Deck whose line is slower than those between the hosts: sent to each of five, it would take five times as long. */
+/** The same, with Deck on a slower link than those between the hosts. Sending to each of five hosts directly would take five times as long. */
 async function compareOnSlowLine(hosts: SshTarget[], local: LocalFile): Promise<void> {
   setSources({
     packageFile: async () => ({ path: local.file, sizeBytes: SIZE_BYTES, sha256: local.sha256 }),
     licenceContent: async () => Buffer.alloc(0),
     consoleAccount: async () => ({ user: '', password: '' }),
   });
-  // What leaves by the bridge itself comes from here; hosts reach each other past it.
+  // Traffic sent by the bridge itself comes from this machine. Host-to-host traffic bypasses the limit.
   const shape = (how: string) => execFileSync('tc', `qdisc ${how}`.split(' '));
   console.log(`\n${SIZE_BYTES / MEGABYTE} MB over a line of ${LINE}, as a deployment does it`);
   shape(`replace dev decksb0 root tbf rate ${LINE} burst 256kb latency 400ms`);

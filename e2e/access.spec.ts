@@ -3,7 +3,8 @@ import { fillSignIn, signInByForm } from './support/pages.ts';
 import { act, apiRoutes, type Route, type ServerAction, serverActions } from './support/surface.ts';
 import { expect, test } from './support/test.ts';
 
-// Who may call which route and action is proven for each of them in app/access.int.test.ts; here one of each is asked for, of the server as it is built.
+// app/access.int.test.ts verifies who may call each route and action. This file calls one of each on the built
+// server.
 
 const viewer = { username: 'vera', password: 'viewing-is-enough', role: 'viewer' } as const;
 const operator = { username: 'otto', password: 'operating-is-fun', role: 'operator' } as const;
@@ -22,7 +23,7 @@ test('guests, pages of other origins and viewers reach what is for them; a page 
   watch,
   allowConsole,
 }) => {
-  // Streams of a page end with its session.
+  // A page's streams close when its session ends.
   allowConsole(/401/);
 
   await test.step('a guest is sent to the sign-in page by every page, and gets nothing from routes and actions', async () => {

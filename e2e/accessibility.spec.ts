@@ -149,7 +149,7 @@ test.describe('browser tests that only read', () => {
 test.describe('before anyone has signed in', () => {
   test.use({ scenario: false, locale: 'zh-CN', shared: true });
 
-  /** Opens a page of a guest in both languages, in English last. */
+  /** Checks a signed-out page in both languages, English last. */
   async function inspect(page: Page, url: string, address: string): Promise<void> {
     for (const locale of ['zh', 'en'] as const) {
       await prefer(page, url, locale, 'dark');

@@ -27,7 +27,7 @@ const told = () =>
     .flatMap(({ body }) => (JSON.parse(body) as Told).alerts)
     .map(({ event, rule, subject }) => `${event} ${rule} ${subject}`);
 
-/** Makes node down a matter of seconds through the page of rules. */
+/** Shortens the delays of the "Node down" rule to seconds, on the rules page. */
 async function hurryNodeDown(page: Page): Promise<void> {
   await page.goto('/alerts/rules');
   const row = page.getByRole('row').filter({ hasText: 'Node down' });
@@ -50,7 +50,7 @@ async function addWebhook(page: Page, name: string, address: string): Promise<vo
   await expect(page.getByRole('row').filter({ hasText: name })).toBeVisible();
 }
 
-/** A data node of the first host: its alias and the process. */
+/** Returns the alias and process of a data node on the first host. */
 async function dataNode(): Promise<{ address: string; alias: string; pid: number }> {
   const address = hosts[0] ?? '';
   const found = (await processesOf(address)).find(({ command }) => command.includes('-mode datanode'));
@@ -59,7 +59,7 @@ async function dataNode(): Promise<{ address: string; alias: string; pid: number
   return { address, alias, pid: found.pid };
 }
 
-/** Starts a node as DolphinDB's console does, past Deck. */
+/** Starts a node as DolphinDB's console does, bypassing Deck. */
 async function startThroughLeader(page: Page, clusterId: string, alias: string): Promise<void> {
   const { leader } = await (await page.request.get(`/api/clusters/${clusterId}/status`)).json();
   await once(`${leader.host}:${leader.port}`, 'startDataNode', [alias]);
@@ -135,7 +135,8 @@ test.describe('on a running cluster', () => {
     await stopNode(page, clusterId, alias);
     const stopped = async () => (await healthOf(page, clusterId, alias)) === 'stopped';
     await until('Deck sees that the node is stopped', stopped);
-    // That nothing comes of it however long it lasts is proven with a clock of its own: lib/alerts/evaluator.int.test.ts.
+    // lib/alerts/evaluator.int.test.ts uses a fake clock to verify that no alert follows, however long the node
+    // stays stopped.
     const database = createClient({ url: `file:${deck.dataDir}/deck.db` });
     await until('Deck has noted that it is meant to be stopped', async () => {
       const { rows } = await database.execute(

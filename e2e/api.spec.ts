@@ -22,7 +22,7 @@ async function newToken(page: Page, url: string, name: string, role: string): Pr
   return /deck_[\w-]{43}/.exec(answer)?.[0] ?? answer;
 }
 
-/** A client that knows only the token and what the OpenAPI document says. */
+/** Returns a client that knows only the token and the OpenAPI document. */
 async function clientFrom(url: string, token: string) {
   const document = await (await fetch(`${url}/api/v1/openapi.json`)).json();
   const paths: Record<string, Record<string, { operationId: string }>> = document.paths;

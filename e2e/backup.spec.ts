@@ -9,7 +9,10 @@ import { until } from './support/poll.ts';
 import type { Deck } from './support/server.ts';
 import { deckGone, expect, test } from './support/test.ts';
 
-/** Backups of a running cluster: taken, proven, found damaged, deleted by typing the name, resumed after Deck was killed, and taken by schedule. */
+/**
+ * Backups of a running cluster: taken, test-restored, found damaged, deleted by typing the name, resumed after Deck
+ * was killed, and taken on a schedule.
+ */
 
 test.use({ scenario: runningCluster });
 
@@ -41,7 +44,10 @@ async function take(page: Page, clusterId: string, note: string, inspect = false
   await page.waitForURL('**/runs/*');
 }
 
-/** Deck dies when two hosts have their part of a backup and the third has not; resumed, the backup is whole. */
+/**
+ * Kills Deck when two hosts have finished their part of a backup and the third has not. After resuming, the backup
+ * is complete.
+ */
 async function cutOff(page: Page, clusterId: string, deck: Deck): Promise<void> {
   await fault(third, 'freeze');
   await take(page, clusterId, 'cut off');
@@ -55,7 +61,7 @@ async function cutOff(page: Page, clusterId: string, deck: Deck): Promise<void> 
   await deck.restart();
   await page.reload();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('interrupted');
-  // Whole copies only have a name without `.part`.
+  // Only complete copies have a name without `.part`.
   expect(await onHost(third, `find ${base} -name manifest.json 2>/dev/null || true`)).toBe('');
   await resume(page, page.url().split('/').at(-1) as string);
   await runEnds(page);
@@ -76,7 +82,7 @@ test('a backup is taken while the cluster runs, proven, told apart from a damage
   deck,
   allowConsole,
 }) => {
-  // Deck is restarted, and once killed.
+  // Deck is restarted, and killed once.
   allowConsole(deckGone);
   // An aborted script load raises an exception without a message.
   allowConsole(/^exception: $/);

@@ -34,7 +34,7 @@ async function save(page: Page): Promise<void> {
   await expect(page.getByText('Saved.')).toBeVisible();
 }
 
-/** Freezes the cluster from an hour ago until `end`, in another time zone than the browser's. */
+/** Freezes the cluster from an hour ago until `end`, in a different time zone from the browser's. */
 async function freezeUntil(page: Page, clusterId: string, end: number, approval: boolean): Promise<void> {
   const timeZone = 'Asia/Kolkata';
   const clock = (at: number) => new Date(at).toLocaleTimeString('en-GB', { timeZone, timeStyle: 'short' });

@@ -43,14 +43,14 @@ test.use({ scenario: { hosts: true } });
 test.beforeEach(() => removeByHand(hosts, all));
 test.afterEach(() => removeByHand(hosts, all));
 
-/** The bytes of every configuration file of every host, one character each. */
+/** Returns the bytes of every config file on every host, one character per byte. */
 async function filesIn(dir: string): Promise<string[]> {
   const command = `cd ${dir}; for f in *.cfg *.nodes; do [ ! -f $f ] || { base64 -w0 $f; echo; }; done`;
   const encoded = (await Promise.all(hosts.map((host) => onHost(host, command)))).join('\n').split(/\n+/);
   return encoded.map((each) => Buffer.from(each, 'base64').toString('latin1'));
 }
 
-/** Returns the address of the cluster's Config tabs. */
+/** Returns the URL of the cluster's Config tabs. */
 async function takeOver(page: Page, name: string, port: string): Promise<string> {
   await page.goto('/clusters/take-over');
   await page.getByRole('button', { name: 'Scan for clusters' }).click();

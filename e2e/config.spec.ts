@@ -20,7 +20,7 @@ const [first = '', , third = ''] = hosts;
 
 test.use({ scenario: runningCluster });
 
-/** Everything that a page or route answers to a reader, but streams, which do not end. */
+/** Returns the response of every page and GET route, except streams, which never finish. */
 async function readAll(page: Page, clusterId: string): Promise<{ url: string; body: Buffer }[]> {
   const { runs } = await (await page.request.get(`/api/runs?cluster=${clusterId}`)).json();
   const numbers = (await revisions(page, clusterId)).map(({ number }) => number);
@@ -53,7 +53,7 @@ const online = async (name: string) =>
 
 const bar = (page: Page) => page.getByRole('region', { name: 'Pending edits' });
 
-/** Reviews with the keyboard and applies; returns back when the run has succeeded. */
+/** Opens the review by keyboard and applies the edits. Returns once the run has succeeded. */
 async function applyEdits(page: Page, note: string): Promise<void> {
   await page.keyboard.press('Control+s');
   await review(page).getByLabel('Note').fill(note);
@@ -77,7 +77,7 @@ db.createPartitionedTable(t, "t", "k").append!(t)`);
   });
 }
 
-/** A second browser of the same console. */
+/** Opens a second browser on the same console. */
 async function secondBrowser(
   browser: Browser,
   url: string,

@@ -22,7 +22,7 @@ test.afterEach(() =>
   onEveryHost(`echo 'root:${sandbox('ROOT_PASSWORD')}' | chpasswd; rm -f /run/standin-logins`),
 );
 
-/** Requests, all at once, what the tabs of a cluster poll. */
+/** Requests everything that a cluster's tabs poll, all at once. */
 async function readEverything(page: Page, clusterId: string): Promise<void> {
   const reads = [
     'work',

@@ -7,7 +7,10 @@ import { hosts, onHost, sandbox } from './support/hosts.ts';
 import { beginShown, runEnds, signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
-/** A cluster in containers from the wizard to its second version and back, on a host with a real engine. */
+/**
+ * Deploys a cluster in containers from the wizard, upgrades it and rolls it back, on a host with a real container
+ * engine.
+ */
 
 test.use({ scenario: readyDraft });
 
@@ -23,7 +26,7 @@ test.beforeAll(() => {
 });
 test.afterAll(() => onHost(host, 'docker ps -aq | xargs -r docker rm -f'));
 
-/** What the deployment has set. */
+/** The password that the deployment set. */
 let password = '';
 
 async function ask(script: string): Promise<unknown> {

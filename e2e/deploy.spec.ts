@@ -22,7 +22,7 @@ interface PerfRow {
 const sha256 = (data: string | Buffer) => createHash('sha256').update(data).digest('hex');
 const panel = (page: Page, title: string) =>
   page.locator('section').filter({ has: page.getByRole('heading', { name: title, exact: true }) });
-/** Goes on; the step left behind must be gone, because both have links of the same names. */
+/** Goes to the next step and waits for the previous one to disappear, because both have links with the same names. */
 async function nextStep(page: Page): Promise<void> {
   const left = page.url();
   await page.getByRole('link', { name: 'Next step' }).click();
@@ -51,7 +51,10 @@ async function firstVisit(page: Page): Promise<void> {
   await expect(page.getByText('No clusters yet')).toBeVisible();
 }
 
-/** Counts what a newcomer clicks on the way to the first query; what only this test looks at happens aside. */
+/**
+ * Counts the clicks that a new user needs to reach the first query. Test-only checks run in `aside` and do not
+ * count.
+ */
 async function countClicks(page: Page) {
   const way = { clicks: 0, isAside: false };
   await page.exposeFunction('countClick', () => {
@@ -69,7 +72,7 @@ async function countClicks(page: Page) {
       way.isAside = false;
       return seen;
     },
-    /** The button that asks for a file is one click too. */
+    /** The button that opens the file picker counts as one click. */
     async choose(label: string, path: string) {
       await page.getByLabel(label).setInputFiles(path);
       way.clicks += 1;
@@ -151,7 +154,7 @@ async function licenceStep(page: Page, { choose }: Clicks): Promise<void> {
   await expect(row).toContainText('64 GB');
 }
 
-/** Settings fit the hosts from the start; returns the hashes of the previewed files by `address file`. */
+/** Checks that the initial settings fit the hosts. Returns the hashes of the previewed files by `address file`. */
 async function configurationStep(page: Page): Promise<Map<string, string>> {
   await expect(page.getByText('no errors')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Saved' })).toBeVisible();
@@ -202,7 +205,7 @@ async function seePlan(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
-/** Runs the plan and watches it: state and log lines come over the event stream, not by asking again. Returns the password that was shown. */
+/** Runs the plan and checks that state and log lines arrive over the event stream, without polling. Returns the password that was shown. */
 async function watchRun(page: Page): Promise<string> {
   const streams: string[] = [];
   page.on('request', (request) => {
@@ -217,7 +220,7 @@ async function watchRun(page: Page): Promise<string> {
   const grid = page.getByRole('table');
   for (const address of hosts) await expect(grid.getByRole('columnheader', { name: address })).toBeVisible();
   await runEnds(page);
-  // The page before had one of its own.
+  // The previous page had its own stream.
   expect(streams.slice(streams.findIndex((url) => url.includes('/events')))).toHaveLength(1);
   await expect(grid.getByRole('button', { name: /^(done|already done)/ })).toHaveCount(
     await grid.getByRole('button').count(),
@@ -313,7 +316,7 @@ test.use({ scenario: false });
 test('from the first visit to 1.21 million rows on three hosts, and again without a change', async ({
   page,
 }) => {
-  // A reload with edits asks first.
+  // Reloading with unsaved edits asks for confirmation.
   page.on('dialog', (dialog) => dialog.accept());
   const clicks = await countClicks(page);
   await test.step('first visit makes the first administrator', () => firstVisit(page));

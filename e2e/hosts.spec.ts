@@ -13,7 +13,7 @@ interface Credential {
   password: string;
 }
 
-/** Adds hosts with a new credential and accepts their keys; returns the table's row of the first. */
+/** Adds hosts with a new credential and accepts their keys. Returns the first host's table row. */
 async function addWith(page: Page, addresses: string, credential: Credential) {
   await page.goto('/hosts');
   await page.getByRole('button', { name: 'Add hosts' }).first().click();

@@ -12,14 +12,14 @@ import { expect, test } from './support/test.ts';
 const file = '/opt/dolphindb/server/dolphindb.lic';
 const client = 'Deck Sandbox Enterprise';
 
-/** A licence in DolphinDB's form, signed as worthlessly as the sandbox's own. */
+/** Returns a licence in DolphinDB's format, with the same dummy signature as the sandbox's licence. */
 function licence(line: string) {
   const own = readFileSync(path.join(sandbox('LICENCES'), 'enterprise.lic'), 'utf8');
   const buffer = Buffer.from([line, ...own.split('\n').slice(1)].join('\n'));
   return { buffer, sha256: createHash('sha256').update(buffer).digest('hex') };
 }
 
-/** One day less when midnight comes in between. */
+/** One day less if the test runs past midnight. */
 const tenDays = new Date(Date.now() + 10 * 86_400_000).toISOString().slice(0, 10);
 const expired = licence(`2023.01.31,128,32,60,${client},0,-1,,1`);
 const small = licence(`2044.06.30,128,32,6,${client},0,-1,,1`);
@@ -27,7 +27,7 @@ const stranger = licence('2044.06.30,128,32,60,Another Client,0,-1,,1');
 const better = licence(`2044.06.30,128,32,60,${client},0,-1,,1`);
 const ending = licence(`${tenDays.replaceAll('-', '.')},128,32,60,${client},0,-1,,1`);
 
-/** Every process of every host with its start: another one after a restart. */
+/** Returns an id for every process on every host. The id includes the start time, so it changes after a restart. */
 async function processes(): Promise<string[]> {
   const all = await Promise.all(hosts.map((address) => processesOf(address)));
   return all.flat().map(({ instance }) => instance);
@@ -35,7 +35,7 @@ async function processes(): Promise<string[]> {
 
 const files = async () => (await Promise.all(hosts.map((address) => hashesOf(address, [file])))).flat();
 
-/** What the page and its dialog show. */
+/** Returns locators for the page and its dialog. */
 function parts(page: Page) {
   const dialog = page.getByRole('dialog');
   const prediction = dialog.getByRole('region', { name: 'Expected result' });
@@ -52,7 +52,7 @@ function parts(page: Page) {
   };
 }
 
-/** Opens the page of the licence and its dialog. */
+/** Opens the Licence page and its dialog. */
 async function openDialog(page: Page, id: string): Promise<void> {
   await page.goto(`/clusters/${id}/licence`);
   await page.getByRole('button', { name: 'Replace…' }).click();
@@ -64,7 +64,7 @@ async function runToEnd(page: Page): Promise<void> {
   await runEnds(page);
 }
 
-/** Has the alert of a licence that ends soon raised at once instead of after a minute. */
+/** Makes the alert for an expiring licence fire immediately instead of after a minute. */
 async function hurryAlert(page: Page): Promise<void> {
   await page.goto('/alerts/rules');
   const row = page.getByRole('row').filter({ hasText: 'Licence expiring' });

@@ -23,7 +23,7 @@ async function open(page: Page, clusterId: string, parameters: string): Promise<
   await expect(log(page)).toHaveAttribute('aria-busy', 'false');
 }
 
-/** Times of the lines in view, in order. */
+/** Returns the timestamps of the visible lines, in order. */
 async function stampsOf(page: Page): Promise<string[]> {
   const rows = await log(page).locator('[data-index]').allTextContents();
   return rows.map((text) => text.slice(0, 23)).filter((text) => /^\d{4}-\d\d-\d\d \d\d:/.test(text));
@@ -47,7 +47,7 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
   const streams = openStreams(page);
   const runId = arranged.runId as string;
   await page.goto(`/runs/${runId}`);
-  // Browsers have six connections to one address: a tab takes one of them.
+  // Browsers allow six connections per address, so a tab uses only one.
   await expect.poll(streams).toEqual([`/api/runs/${runId}/events`]);
 
   await test.step('a data node’s log comes through its agent, newest first', async () => {
@@ -102,7 +102,7 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
       `cd ${logDir}; ${awk} > old; cat datanode1.log >> old; cat old > datanode1.log; rm old`,
     );
     await open(page, clusterId, 'nodes=datanode1');
-    // Lines come once the page is live; what is typed before that is lost.
+    // Lines appear once the page is hydrated. Input typed before that is lost.
     await expect(log(page)).toContainText('$(touch');
     await page.getByLabel('Time on the node’s clock').fill('2020-02-03T13:45:07');
     await page.getByRole('button', { name: 'Go to time' }).click();

@@ -6,7 +6,7 @@ import { runEnds, signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
 import { expect, test } from './support/test.ts';
 
-/** Operating a running cluster from the overview: restart of chosen nodes, refusals with a remedy, and services. */
+/** Operating a running cluster from the overview: restarting selected nodes, rejections with a remedy, and services. */
 
 test.use({ scenario: runningCluster });
 
@@ -17,7 +17,7 @@ async function select(page: Page, clusterId: string, aliases: string[]): Promise
   await page.goto(`/clusters/${clusterId}`);
   for (const [at, alias] of aliases.entries()) {
     const box = page.getByLabel(`Select ${alias}`);
-    // A click before the page's own code runs is lost.
+    // A click before the page is hydrated is lost.
     await expect(async () => {
       if (!(await box.isChecked())) await box.click();
       await expect(page.getByText(`${at + 1} selected`)).toBeVisible({ timeout: 1000 });
@@ -25,13 +25,13 @@ async function select(page: Page, clusterId: string, aliases: string[]): Promise
   }
 }
 
-/** Begins an operation on the selection once its plan is there; returns the run's id. */
+/** Starts an operation on the selection once its plan is shown. Returns the run's id. */
 async function begin(page: Page, operation: string): Promise<string> {
   await page.getByRole('button', { name: `${operation}…`, exact: true }).click();
   return confirm(page, operation);
 }
 
-/** Accepts what the open dialog says and begins the run; returns its id. */
+/** Confirms the open dialog and starts the run. Returns its id. */
 async function confirm(page: Page, operation: string): Promise<string> {
   const accept = dialog(page).getByLabel('I understand what this means.');
   if (operation !== 'Start') await accept.check();

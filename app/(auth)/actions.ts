@@ -12,7 +12,7 @@ export interface AuthFormState {
   username?: string;
 }
 
-/** Runs `work` and goes to the page that it returns. Anything may be sent to an action, not only what its form has. */
+/** Runs `work` and redirects to the page it returns. An action can receive any input, not only its form's fields. */
 async function attempt(
   form: unknown,
   work: (input: SignInInput, fields: FormData) => Promise<string>,
@@ -37,7 +37,7 @@ export async function signInAction(_state: AuthFormState, form: FormData): Promi
 
 export async function setupAction(_state: AuthFormState, form: FormData): Promise<AuthFormState> {
   return attempt(form, async (input, fields) => {
-    // The token already stops a page of another site, under whatever name Deck was opened.
+    // The token already blocks cross-site requests, whichever host name Deck was opened under.
     if (needsSetupToken()) requireSetupToken(fields.get('token'));
     else await requireSafeName();
     await createFirstAdministrator(input);

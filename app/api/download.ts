@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 
-/** Returns the answer that a browser saves as a text file of this name. */
+/** Returns a response that the browser saves as a text file with this name. */
 export function download(name: string, type: string, text: BodyInit | Readable): Response {
   const body = text instanceof Readable ? (Readable.toWeb(text) as ReadableStream<Uint8Array>) : text;
   return new Response(body, {

@@ -1,9 +1,9 @@
 import { healthz } from '@/lib/status/healthz';
 
-/** For load balancers: 200 only from the active Deck. A standby answers before Next does (lib/standby/notice.ts). */
+/** For load balancers: 200 only from the active Deck. A standby responds before Next does (lib/standby/notice.ts). */
 export async function GET(): Promise<Response> {
   const { engine, status } = await healthz();
-  // With a full disk the console still works, and says what is wrong.
+  // With a full disk the console still works and reports the problem.
   const ready = engine && status;
   return Response.json(
     { ready, state: ready ? 'active' : 'starting' },

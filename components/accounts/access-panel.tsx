@@ -10,7 +10,7 @@ import type { ClusterAccounts } from '@/lib/accounts/types';
 import { useT } from '@/lib/i18n/client';
 import { useObjects, Verdict } from './rights-of';
 
-/** What each account may do with one table, and through which group. */
+/** Each account's permissions on one table, and the group that grants them. */
 export function AccessPanel({
   clusterId,
   accounts,

@@ -27,7 +27,7 @@ function PasswordField({ value, onChange }: { value: string; onChange: (value: s
   );
 }
 
-/** Asks for a new account of a cluster. */
+/** Form for a new cluster account. */
 export function AddAccount(props: {
   clusterId: string;
   groups: string[];
@@ -72,7 +72,7 @@ export function AddAccount(props: {
   );
 }
 
-/** Asks for another password of an account. */
+/** Form for resetting an account's password. */
 export function ResetPassword(props: {
   clusterId: string;
   name: string;

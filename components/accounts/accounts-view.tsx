@@ -145,7 +145,7 @@ function AccountsTable(props: Deeds & { accounts: ClusterAccount[]; onAdd: () =>
   );
 }
 
-/** Who may sign in to a cluster, and what each may do there. */
+/** A cluster's accounts and their permissions. */
 export function AccountsView(props: Props) {
   const { clusterId, mayChange, create, resetPassword, changeRight, groupActions } = props;
   const t = useT();

@@ -31,7 +31,7 @@ export interface Ending {
 
 type Props = Ending & { clusterId: string; act: Action<AccountRef, void>; onClose: () => void };
 
-/** Asks before an account is disabled or deleted. Mount it to open it. */
+/** Confirms disabling or deleting an account. Mount it to open it. */
 export function EndAccount({ clusterId, how, name, act, onClose }: Props) {
   const t = useT();
   const { action, success, about } = words[how];

@@ -11,18 +11,18 @@ import { useT } from '@/lib/i18n/client';
 interface Props {
   clusterId: string;
   accounts: ClusterAccounts['accounts'];
-  /** Absent for a new one. */
+  /** Absent for a new group. */
   group?: ClusterAccounts['groups'][number];
   save: Action<GroupInput, void>;
   done: () => void;
 }
 
-/** Asks for a new group's name, and who is in a group. */
+/** Form for a new group's name and for a group's members. */
 export function GroupForm({ clusterId, accounts, group, save, done }: Props) {
   const t = useT();
   const [name, setName] = useState(group?.name ?? '');
   const [members, setMembers] = useState(group?.members ?? []);
-  // Deck leaves the account alone that it uses itself.
+  // Deck does not change the account that it uses itself.
   const offered = accounts.filter(({ own }) => !own);
   return (
     <ActionForm

@@ -26,11 +26,11 @@ interface Props extends ClusterAccounts {
   mayChange: boolean;
   actions: GroupActions;
   onRights: (name: string) => void;
-  /** The cluster has other groups or members now. */
+  /** Called after the cluster's groups or their members change. */
   changed: () => void;
 }
 
-/** The groups of a cluster with their members and what these may do by them. */
+/** A cluster's groups with their members and the permissions that they grant. */
 export function GroupsPanel({ clusterId, accounts, groups, mayChange, actions, onRights, changed }: Props) {
   const t = useT();
   const [editing, setEditing] = useState<Group | 'new'>();

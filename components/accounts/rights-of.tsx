@@ -34,7 +34,7 @@ function RightLine({ allowed, right, object }: { allowed: boolean; right: string
   );
 }
 
-/** What an account or a group may do, folded. */
+/** The permissions of an account or group, collapsed. */
 export function Rights({ rights }: { rights: AccountRight[] }) {
   const t = useT();
   if (rights.length === 0)
@@ -87,7 +87,7 @@ interface Props {
   name: string;
   rights: AccountRight[];
   change: Action<RightChange, void>;
-  /** Has the rights read again. */
+  /** Called to refetch the permissions. */
   changed: () => void;
 }
 
@@ -164,7 +164,7 @@ function AddRight({ clusterId, name, change, changed }: Omit<Props, 'rights'>) {
   );
 }
 
-/** Shows the rights of an account or a group one by one, takes them back and adds others. */
+/** Lists the permissions of an account or group, and lets the user revoke or grant them. */
 export function ChangeRights({ rights, ...props }: Props) {
   const { clusterId, name, change, changed } = props;
   const t = useT();

@@ -26,7 +26,7 @@ export function ClusterLink({ cluster }: Pick<AlertRow, 'cluster'>) {
   );
 }
 
-/** The line that an alert is about begins with its time, and the subject with its node. */
+/** The alert's log line starts with its timestamp, and the subject starts with the node's alias. */
 function lineHref(clusterId: string, { subject, seen }: AlertRow): string {
   const at = lineHead(seen)?.stamp;
   const query = new URLSearchParams({ node: nodeOf(subject), ...(at && { at }) });
@@ -66,7 +66,7 @@ const pages: Partial<Record<AlertRow['rule'], Text>> = {
   'run-ended': runs,
 };
 
-/** What an alert is about: a node (its log), a host, a job, or the cluster's configuration or backups. */
+/** Links to an alert's subject: a node (its log), a host, a job, or the cluster's configuration or backups. */
 export function SubjectLink({ alert }: { alert: AlertRow }) {
   const t = useT();
   const href = subjectHref(alert);

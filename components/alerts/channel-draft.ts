@@ -3,19 +3,19 @@ import type { ChannelInput, ChannelRow } from '@/lib/alerts/channel-schemas';
 export interface PartProps {
   draft: ChannelDraft;
   set: (change: Partial<ChannelDraft>) => void;
-  /** The stored channel, whose secrets stay unless others are typed. */
+  /** The stored channel. Its secrets are kept unless new ones are entered. */
   row?: ChannelRow;
 }
 
 type Webhook = Extract<ChannelInput, { kind: 'webhook' }>;
 type Email = Extract<ChannelInput, { kind: 'email' }>;
 
-/** What the form holds, for both kinds at once; secrets are empty until something is typed. */
+/** The form's values for both channel kinds. Secrets are empty until the user enters them. */
 export interface ChannelDraft
   extends Required<Omit<Webhook, 'kind'>>,
     Required<Omit<Email, 'kind' | 'to' | 'name' | 'enabled' | 'severity' | 'language'>> {
   kind: ChannelInput['kind'];
-  /** Addresses apart by commas, spaces or lines. */
+  /** Addresses separated by commas, spaces or newlines. */
   to: string;
   /** Remove the stored secret. */
   dropSecret: boolean;
@@ -27,7 +27,7 @@ const empty: ChannelDraft = {
   ...{ host: '', port: 587, tls: 'starttls', user: '', password: '', from: '', to: '' },
 };
 
-/** Returns the form of a new channel, or of a stored one without its secrets. */
+/** Returns the form values for a new channel, or for a stored one without its secrets. */
 export function draftOf(row: ChannelRow | undefined, language: 'en' | 'zh'): ChannelDraft {
   if (!row) return { ...empty, language };
   const common = {
@@ -47,7 +47,7 @@ function secretOf(typed: string, drop: boolean): string | undefined {
   return drop ? '' : typed || undefined;
 }
 
-/** Returns what the form says as input for the server. */
+/** Converts the form values to input for the server. */
 export function inputOf(draft: ChannelDraft): ChannelInput {
   const { name, enabled, severity, language, dropSecret } = draft;
   const common = { name, enabled, severity, language };

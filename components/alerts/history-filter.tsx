@@ -13,7 +13,7 @@ interface Props {
   clusters: { id: string; name: string }[];
 }
 
-/** The filter lives in the address, so that a view of the history can be sent to someone else. */
+/** The filter is kept in the URL, so that a view of the history can be shared. */
 export async function HistoryFilterForm({ filter, clusters }: Props) {
   const t = await getT();
   const lists = [

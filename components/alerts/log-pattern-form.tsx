@@ -19,7 +19,7 @@ export interface ClusterNodes {
 }
 
 interface Props {
-  /** Absent for a new one. */
+  /** Absent for a new pattern. */
   pattern?: LogPattern;
   clusters: ClusterNodes[];
   save: Action<PatternInput, void>;
@@ -36,7 +36,7 @@ const empty: Omit<PatternInput, 'id'> = {
   nodes: [],
 };
 
-/** What to look for in logs, where, and how grave it is. */
+/** Form for a log pattern: what to match, where, and with which severity. */
 export function LogPatternForm({ pattern, clusters, save, done }: Props) {
   const t = useT();
   const [draft, setDraft] = useState<PatternInput>(() => {

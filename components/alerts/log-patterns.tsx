@@ -21,7 +21,7 @@ interface Props {
   remove: Action<{ id: string }, void>;
 }
 
-/** What new lines in the logs of nodes are looked through for. */
+/** The patterns that new lines in node logs are matched against. */
 export function LogPatterns({ patterns, clusters, mayEdit, save, remove }: Props) {
   const t = useT();
   const [editing, setEditing] = useState<LogPattern | 'new'>();

@@ -20,7 +20,7 @@ import { AlertWords, ClusterLink, SeverityBadge, SilenceLink, SubjectLink } from
 
 type Acknowledge = Action<{ id: string }, void>;
 
-/** Should the stream miss something, it is seen after this time. */
+/** Refetch interval, in case the stream misses an event. */
 const againMs = 5000;
 
 interface Props {

@@ -6,7 +6,7 @@ import { useT } from '@/lib/i18n/client';
 interface Props {
   label: string;
   help?: string;
-  /** There is one already, which is never shown. */
+  /** A secret is already stored. It is never shown. */
   stored: boolean;
   value: string;
   drop: boolean;

@@ -18,7 +18,7 @@ export interface SilenceChoices {
   create: Action<SilenceInput, string>;
 }
 
-/** Returns the browser's local time in two hours, as a `datetime-local` field holds it. */
+/** Returns the browser's local time two hours from now, as a `datetime-local` value. */
 function inTwoHours(): string {
   const at = new Date(Date.now() + 2 * 3_600_000);
   return new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);

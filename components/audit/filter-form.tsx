@@ -10,7 +10,7 @@ import { getLocale, getT } from '@/lib/i18n/locale';
 import { ExportLink, RangeFields } from './range-fields';
 import { addressOf } from './words';
 
-/** The filter lives in the address, so that a view of the audit log can be sent to someone else. */
+/** The filter is kept in the URL, so that a view of the audit log can be shared. */
 export async function AuditFilterForm({ filter, actions }: { filter: AuditFilter; actions: string[] }) {
   const [t, locale] = await Promise.all([getT(), getLocale()]);
   return (

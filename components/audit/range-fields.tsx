@@ -11,7 +11,7 @@ import { addressOf } from './words';
 
 const own = 'own';
 
-/** The time that a filter covers; own days begin by the reader's clock. */
+/** The filter's time range. Custom dates start at midnight in the user's time zone. */
 export function RangeFields({ filter }: { filter: AuditFilter }) {
   const t = useT();
   const zone = useZone();
@@ -54,7 +54,7 @@ export function RangeFields({ filter }: { filter: AuditFilter }) {
   );
 }
 
-/** Returns every row that the filter finds as a file, with times by the reader's clock. */
+/** Link that downloads all rows matching the filter, with times in the user's time zone. */
 export function ExportLink({ filter }: { filter: AuditFilter }) {
   const t = useT();
   const zone = useZone();

@@ -8,7 +8,7 @@ export const outcomeTones: Record<string, Tone> = {
   failed: 'failed',
 };
 
-/** Returns the address that has a filter in its query. */
+/** Returns the URL with the filter in its query string. */
 export function addressOf(path: string, filter: AuditFilter): string {
   const given = Object.entries(filter).flatMap(([key, value]) =>
     value === undefined ? [] : [[key, String(value)]],

@@ -8,7 +8,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/i18n/client';
 import { RestoreDialog } from './restore-dialog';
 
-/** What can be done with one backup. */
+/** The actions for one backup. */
 export function BackupActions({ clusterId, id }: { clusterId: string; id: string }) {
   const t = useT();
   const [asking, setAsking] = useState(false);

@@ -38,7 +38,7 @@ function Check({ backup }: { backup: BackupView }) {
   );
 }
 
-/** The backups that are whole on every host, newest first. */
+/** The backups that are complete on every host, newest first. */
 export function BackupsTable({ clusterId, backups, mayOperate }: Props) {
   const t = useT();
   const heads = [
@@ -71,7 +71,7 @@ export function BackupsTable({ clusterId, backups, mayOperate }: Props) {
             </div>
           </Td>
           <Td className="whitespace-nowrap">{backup.version || '–'}</Td>
-          {/* Paths and hashes break anywhere, so that the buttons stay in sight. */}
+          {/* Paths and hashes wrap anywhere, so that the buttons stay visible. */}
           <Td className="w-full min-w-56 [overflow-wrap:anywhere]">
             {t(holds(kindsIn(backup)))}
             {backup.note ? <div className="text-muted">{backup.note}</div> : null}

@@ -11,7 +11,7 @@ interface Props {
   onChange: (copyTo: BackupSettings['copyTo']) => void;
 }
 
-/** Where backups get a copy that outlives their hosts. */
+/** Fields for where backups are copied, so that they survive the loss of their hosts. */
 export function CopyFields({ hosts, copyTo, mayEdit, onChange }: Props) {
   const t = useT();
   const { hostId = '', dir = '/var/backups/dolphindb' } = copyTo ?? {};

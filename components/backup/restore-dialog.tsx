@@ -27,7 +27,7 @@ const parts: { part: Part; text: Text; help: Text }[] = [
   },
 ];
 
-/** What a restore would do and lose. Mount it to open it. */
+/** Shows what a restore would do and what would be lost. Mount it to open it. */
 export function RestoreDialog(props: { clusterId: string; id: string; onClose: () => void }) {
   const t = useT();
   const { clusterId, id, onClose } = props;

@@ -12,18 +12,18 @@ import { CopyFields } from './copy-fields';
 interface Props {
   clusterId: string;
   value: BackupSettings;
-  /** When the next one is taken, in ms since 1970. */
+  /** Time of the next backup, in epoch ms. */
   next: number | undefined;
   hosts: { id: string; name: string }[];
   mayEdit: boolean;
   save: Action<{ clusterId: string; settings: BackupSettings }, void>;
 }
 
-/** The time of day of a moment, where the reader is. */
+/** Returns a timestamp's time of day in the user's time zone. */
 const clockOf = (iso: string, timeZone: string) =>
   iso && new Date(iso).toLocaleTimeString('en-GB', { timeZone, hour: '2-digit', minute: '2-digit' });
 
-/** The next moment at which the reader's clock shows this. */
+/** Returns the next occurrence of this time of day in the user's time zone. */
 function nextAt(clock: string): string {
   const [hours = 0, minutes = 0] = clock.split(':').map(Number);
   const at = new Date();

@@ -27,7 +27,7 @@ export const consistencyWords: Record<BackupView['consistency'], { text: Text; h
   },
 };
 
-/** What the last check of a backup says, in a word. */
+/** Short labels for the result of a backup's last check. */
 export const verdictWords: Record<Verdict, { text: Text; tone: Tone }> = {
   never: { text: { en: 'never', zh: '从未校验' }, tone: 'plain' },
   damaged: { text: { en: 'damaged', zh: '已损坏' }, tone: 'failed' },

@@ -15,7 +15,7 @@ const byAt = (name: string | null, at: string | null) =>
     </>
   ) : null;
 
-/** Who asked for what, who decided, and when the run starts. */
+/** Who requested what, who decided, and when the run starts. */
 export async function RequestFacts({ request }: { request: RequestView }) {
   const t = await getT();
   const { state, startAt, review } = request;

@@ -51,7 +51,7 @@ function UnlockForm({ clusterId, unlockedUntil, unlock }: Props & { unlock: Acti
   );
 }
 
-/** Says that changes outside runs are locked, and lets an administrator unlock them. */
+/** Shows that changes outside runs are locked, and lets an administrator unlock them. */
 export function UnlockPanel({ unlock, ...props }: Props) {
   const t = useT();
   const { time } = useWhen();

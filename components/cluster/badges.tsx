@@ -21,7 +21,7 @@ interface QuorumBadgeProps {
   short?: boolean;
 }
 
-/** Raft members that answer, of all, with what that means. */
+/** How many of the Raft members respond, with the resulting quorum state. */
 export function QuorumBadge({ quorum, short }: QuorumBadgeProps) {
   const t = useT();
   const { tone, text } = quorumWords[quorumState(quorum)];
@@ -34,7 +34,7 @@ export function QuorumBadge({ quorum, short }: QuorumBadgeProps) {
   );
 }
 
-/** Last day of a licence; attention when it has less than 30 days. */
+/** A licence's expiry date, highlighted when fewer than 30 days remain. */
 export function LicenceBadge({ expires, at }: { expires: string; at: number }) {
   const t = useT();
   const days = licenceDaysLeft(expires, new Date(at), useZone()) ?? Number.POSITIVE_INFINITY;

@@ -75,7 +75,7 @@ function LeaderFact({ clusterId, status, https }: Seen & { https: string[] }) {
 function useAttention(clusterId: string, first: ClusterAttention): ClusterAttention {
   const [attention, setAttention] = useState(first);
   const ask = useCallback(async () => {
-    // Deck may be gone before the answer, or in the middle of it.
+    // Deck may go down before or during the response.
     const now = await fetch(`/api/clusters/${clusterId}/attention`)
       .then((answer) => (answer.ok ? answer.json() : undefined))
       .catch(() => undefined);
@@ -144,7 +144,7 @@ function UpgradeFact({ clusterId, upgrade }: { clusterId: string; upgrade: Clust
   );
 }
 
-/** Returns whether everything about a cluster is well, not only its nodes. */
+/** Returns whether the whole cluster is healthy, not only its nodes. */
 function isWell(status: ClusterStatus, { findings, drift, upgrade }: ClusterAttention): boolean {
   return (
     leadership(status) === 'led' &&

@@ -21,7 +21,7 @@ interface Props {
 
 const waitS = 5;
 
-/** Counts down and then goes to the address, unless the reader stays. */
+/** Counts down and then navigates to the URL, unless the user chooses to stay. */
 function useDeparture(url: string | undefined, stays: boolean): number {
   const [left, setLeft] = useState(waitS);
   useEffect(() => {
@@ -36,7 +36,7 @@ function useDeparture(url: string | undefined, stays: boolean): number {
   return left;
 }
 
-/** Says that a controller does not lead and goes to the console of the one that does. */
+/** Explains that a controller is not the leader, and redirects to the leader's console. */
 export function ConsoleRedirect({ clusterId, asked, https }: Props) {
   const t = useT();
   const host = useViewerHost();

@@ -6,14 +6,14 @@ import { getT } from '@/lib/i18n/locale';
 interface Props {
   clusterId: string;
   alias: string;
-  /** Address of the console once the command runs. */
+  /** The console's URL while the command is running. */
   url: string;
   command: string;
-  /** The controller that leads in its place. */
+  /** The leader, if it is a different controller. */
   leader?: string | undefined;
 }
 
-/** Says why a node's own console does not open in the browser, and how it can be had all the same. */
+/** Explains why the browser cannot open a node's console, and how to reach it anyway. */
 export async function ConsoleTunnel({ clusterId, alias, url, command, leader }: Props) {
   const t = await getT();
   const link = 'text-accent hover:underline';

@@ -5,7 +5,7 @@ import { Time } from '@/components/ui/time';
 import type { ClusterSummary } from '@/lib/clusters/schemas';
 import { getT } from '@/lib/i18n/locale';
 
-/** Clusters that have not been deployed in full; they open in the wizard for those who may deploy. */
+/** Clusters that are not fully deployed. They open in the wizard for users who may deploy. */
 export async function DraftTable({ drafts, mayOperate }: { drafts: ClusterSummary[]; mayOperate: boolean }) {
   const t = await getT();
   const heads = [

@@ -76,7 +76,7 @@ function Rows({
   );
 }
 
-/** The server functions that differ and, folded, those that are confirmed. */
+/** The server functions that differ and, collapsed, those that are confirmed. */
 export function FunctionTable({ report, t }: { report: CompatibilityReport; t: Translate }) {
   const sorted = report.functions.toSorted((a, b) => a.name.localeCompare(b.name, 'en'));
   const differing = sorted.filter(({ differences }) => differences.length > 0);

@@ -18,7 +18,7 @@ interface Props {
   onAdd: (name: string, value: string) => void;
 }
 
-/** Sets a parameter by name, known or not, with a word on what may have been meant. */
+/** Sets a known or unknown parameter by name, with a "did you mean" suggestion. */
 export function AddParameter({ file, taken, onAdd }: Props) {
   const t = useT();
   const id = useId();
@@ -71,7 +71,7 @@ export function AddParameter({ file, taken, onAdd }: Props) {
   );
 }
 
-/** Sends the form of a new parameter, once that is `usable`. */
+/** Submits the form for a new parameter, once it is `usable`. */
 export function AddButton({ usable }: { usable: boolean }) {
   const t = useT();
   return (
@@ -92,7 +92,7 @@ export function AddButton({ usable }: { usable: boolean }) {
   );
 }
 
-/** Names that a field may offer. */
+/** Parameter names for a field to suggest. */
 export function ParameterNames({ id, file, taken = [] }: { id: string; file: CfgName; taken?: string[] }) {
   const t = useT();
   return (
@@ -108,7 +108,7 @@ export function ParameterNames({ id, file, taken = [] }: { id: string; file: Cfg
   );
 }
 
-/** Asks whether another name is meant when the one typed is not known. */
+/** Suggests another name when the typed one is unknown. */
 export function Meant({ name, onTake }: { name: string; onTake: (name: string) => void }) {
   const t = useT();
   if (name === '' || isKnownName(name)) return null;

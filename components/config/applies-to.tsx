@@ -5,7 +5,7 @@ import { Badge } from '@/components/ui/badge';
 import { useT } from '@/lib/i18n/client';
 import type { NodeRow } from '@/lib/topology/node-rows';
 
-/** The nodes that a line is for; the list shows on hover and focus. Where another line wins, that is said. */
+/** The nodes that a line applies to, listed on hover and focus. Notes where another line overrides it. */
 export function AppliesTo({ row, total }: { row: NodeRow; total: number }) {
   const t = useT();
   const id = useId();

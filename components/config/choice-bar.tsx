@@ -2,7 +2,7 @@
 
 import { cx } from '@/components/ui/cx';
 
-/** A row of buttons of which one is chosen: views, scopes. */
+/** A row of buttons for selecting one option, such as a view or scope. */
 export function ChoiceBar<T extends string>({
   label,
   value,

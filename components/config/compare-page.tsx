@@ -24,7 +24,7 @@ function differences(from: RevisionView, to: RevisionView): DocumentDiff[] {
     .map((key) => ({ key, places: [], lines: diffLines(textIn(from, key), textIn(to, key)) }));
 }
 
-/** What differs between any two revisions. */
+/** The diff between any two revisions. */
 export function ComparePage({ from, to }: { from: number; to: number }) {
   const t = useT();
   const when = useWhen();

@@ -5,7 +5,7 @@ import type { AdoptReview, DriftReport } from '@/lib/revisions/types';
 
 type Keys = { clusterId: string; keys?: string[] };
 
-/** The server actions of the configuration pages alone; the layout hands them in. */
+/** The server actions that only the configuration pages use. The layout passes them in. */
 export interface ConfigActions {
   revert: Action<{ clusterId: string; number: number }, Revert>;
   setAside: Action<{ clusterId: string; number: number }, void>;

@@ -22,7 +22,7 @@ import { shownError, useRead } from './requests';
 
 export interface ConfigSession {
   clusterId: string;
-  /** The documents as they are; absent while they are read for the first time. */
+  /** The current config files. Absent during the first load. */
   view?: ConfigView;
   loading: boolean;
   failed?: ShownError;
@@ -31,17 +31,20 @@ export interface ConfigSession {
   actions: ConfigActions;
   session: Session;
   drafts: Record<string, Draft>;
-  /** A document's text as edited, or as it is. */
+  /** Returns a config file's edited text, or its current text if it has no edits. */
   text: (key: string) => string | undefined;
   edit: (key: string, text: string) => void;
   editMany: (texts: Record<string, string>) => void;
-  /** Forgets the edits of one document, or all. */
+  /** Discards the edits to one config file, or to all. */
   discard: (key?: string) => void;
   update: (change: (session: Session) => Session) => void;
   reviewing: boolean;
   openReview: () => void;
   closeReview: () => void;
-  /** Puts a change in the place of everything that was edited when this function was given, and opens its review; refuses when something was edited since. */
+  /**
+   * Replaces the pending edits with a change and opens its review. Shows an error instead if the user has made
+   * further edits since this function was created.
+   */
   putUp: (change: ConfigChange) => Promise<void>;
   refetch: () => void;
 }

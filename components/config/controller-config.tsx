@@ -15,7 +15,7 @@ import { RawView } from './raw-view';
 
 type FileName = 'controller.cfg' | 'agent.cfg';
 
-/** controller.cfg of every controller and agent.cfg of every agent: together, one by one, or as text; `node` is the one to begin with. */
+/** Edits every controller.cfg and agent.cfg: together, individually, or as text. `node` is selected initially. */
 export function ControllerConfig({ node }: { node: string | undefined }) {
   return <Loaded>{(documents) => <Files key={node} documents={documents} node={node} />}</Loaded>;
 }

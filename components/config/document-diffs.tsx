@@ -4,7 +4,7 @@ import { DiffView } from '@/components/ui/diff-view';
 import { useT } from '@/lib/i18n/client';
 import type { DocumentDiff } from '@/lib/revisions/types';
 
-/** What a change does to each document, and where each is written. */
+/** A change's diff for each config file, and where each file is written. */
 export function DocumentDiffs({ diffs }: { diffs: DocumentDiff[] }) {
   const t = useT();
   if (diffs.length === 0)

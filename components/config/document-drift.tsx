@@ -19,7 +19,7 @@ interface Props {
   onReport: (report: DriftReport) => void;
 }
 
-/** One document that does not say the same everywhere, and what can be done about it. */
+/** One config file whose copies differ, with the actions that resolve the drift. */
 export function DocumentDrift({ documentKey: key, items, onReport }: Props) {
   const t = useT();
   const { clusterId, mayEdit, actions } = useConfig();

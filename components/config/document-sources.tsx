@@ -18,7 +18,7 @@ const sources: Record<CurrentDocument['source'], { tone: Tone; text: Text }> = {
 
 const encodings = { gb18030: 'GBK', mixed: 'UTF-8 + GBK', 'utf-16le': 'UTF-16', 'utf-16be': 'UTF-16' };
 
-/** Where each document was read, and which could not be read and why; those are not edited. */
+/** Where each config file was read from, and which files could not be read and why. Those cannot be edited. */
 export function DocumentSources({ documents }: { documents: CurrentDocument[] }) {
   const t = useT();
   const { loading, refetch, failed, mayEdit } = useConfig();

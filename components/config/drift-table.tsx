@@ -15,7 +15,7 @@ interface Props {
   onIgnore?: (item: DriftItem) => void;
 }
 
-/** Entries that are not the same everywhere: stored, in the group, and in each host's file. */
+/** Entries that differ between the stored configuration, the Raft group and each host's file. */
 export function DriftTable({ items, busy, onIgnore }: Props) {
   const t = useT();
   const withGroup = items.some((item) => item.group !== undefined);

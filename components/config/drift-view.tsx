@@ -37,7 +37,7 @@ export function DriftView() {
   return (
     <div className="flex flex-col gap-4">
       <div className="flex flex-wrap items-center gap-3">
-        {/* Before the text, whose width changes when the report arrives: a button that moves under the pointer is missed. */}
+        {/* Placed before the text, whose width changes when the report arrives, so that the button does not move under the pointer. */}
         {mayEdit ? (
           <Button small busy={checking.isPending} onClick={() => checking.mutate()}>
             <RefreshCw aria-hidden className="size-3.5" />

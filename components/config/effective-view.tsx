@@ -15,7 +15,7 @@ interface Props {
   first: string | undefined;
 }
 
-/** Every value that one node gets, and the line that decides it; `first` is the node to begin with. */
+/** Every effective value of one node, and the line that sets it. `first` is the node selected initially. */
 export function EffectiveView({ text, aliases, first }: Props) {
   const t = useT();
   const [chosen, setChosen] = useState(first);

@@ -17,7 +17,7 @@ interface History {
   marks: RestartMarkView[];
 }
 
-/** Returns how soon a history is asked for again, in ms: soon while a node waits for a restart or a revision is being applied. */
+/** Returns the history's refetch interval in ms. It is short while a node awaits a restart or a revision is being applied. */
 const askAgainMs = (history: History | undefined): number =>
   history && (history.marks.length > 0 || history.revisions.some(({ status }) => status === 'pending'))
     ? 5000
@@ -38,10 +38,10 @@ export function useRevision(clusterId: string, number: number) {
   );
 }
 
-/** Address of the drift report of a cluster. */
+/** Returns the URL of a cluster's drift report. */
 export const driftAddress = (clusterId: string): string => `/api/clusters/${clusterId}/config/drift`;
 
-/** Reads what the last comparison of inventory, group and files has found. */
+/** Reads the result of the last comparison of inventory, Raft group and files. */
 export function useDrift(clusterId: string) {
   return useRead<DriftReport>(['config-drift', clusterId], driftAddress(clusterId), {
     refetchInterval: 60_000,
@@ -56,7 +56,7 @@ const revisionKinds: Record<RevisionKind, Text> = {
   setup: { en: 'nodes', zh: '节点变更' },
 };
 
-/** Returns what kind of change a revision is, and which revision it brings back. */
+/** Returns the label for a revision's kind, including the revision that it restores. */
 export function kindText(kind: RevisionKind, revertOf: number | undefined): Text {
   const { en, zh } = revisionKinds[kind];
   if (revertOf === undefined) return { en, zh };

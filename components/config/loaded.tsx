@@ -8,7 +8,7 @@ import type { CurrentDocument } from '@/lib/config/document';
 import { useT } from '@/lib/i18n/client';
 import { useConfig } from './config-provider';
 
-/** Shows something about the documents once they are read; until then that they are being read, or why they cannot be. */
+/** Renders its children once the config files are loaded. Until then, shows a loading indicator or the error. */
 export function Loaded({ children }: { children: (documents: CurrentDocument[]) => ReactNode }) {
   const t = useT();
   const { view, failed, refetch, loading } = useConfig();

@@ -22,7 +22,7 @@ interface Props {
   /** Id of the list of known names. */
   names: string;
   editable: boolean;
-  /** The value before the edit, where the line was there. */
+  /** The value before the edit, if the line existed. */
   present: string | undefined;
   onRename: (qualifier: string, name: string) => void;
   onValue: (value: string) => void;

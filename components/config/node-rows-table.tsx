@@ -26,7 +26,7 @@ interface Props {
   aliases: string[];
 }
 
-/** The lines of cluster.cfg as the vendor shows them, with the nodes that each is for. */
+/** The lines of cluster.cfg as DolphinDB displays them, with the nodes that each applies to. */
 export function NodeRows({ document, text, aliases }: Props) {
   const t = useT();
   const names = useId();
@@ -124,7 +124,7 @@ export function NodeRows({ document, text, aliases }: Props) {
   );
 }
 
-/** Lines that the edit takes out. */
+/** Lines that the edit removes. */
 function Removed({ names, onBack }: { names: string[]; onBack: (name: string) => void }) {
   const t = useT();
   if (names.length === 0) return null;

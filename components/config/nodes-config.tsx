@@ -14,7 +14,7 @@ import { Loaded } from './loaded';
 import { NodeRows } from './node-rows-table';
 import { RawView } from './raw-view';
 
-/** cluster.cfg: its lines, what one node makes of them, or the text; with `node` it begins with what that one gets. */
+/** Shows cluster.cfg as lines, as one node's effective values, or as text. With `node`, opens on that node's values. */
 export function NodesConfig({ node }: { node: string | undefined }) {
   const t = useT();
   return (

@@ -19,16 +19,16 @@ import { useConfig } from './config-provider';
 interface Props {
   parameter: Parameter;
   value: string;
-  /** What the configuration has already. */
+  /** The value currently in the configuration. */
   stored?: string | undefined;
-  /** Nodes that the setting is for. */
+  /** Nodes that the setting applies to. */
   aliases: string[];
-  /** Puts the value into the document that is being edited. */
+  /** Writes the value into the config file that is being edited. */
   onKeep: (value: string) => void;
   onClose: () => void;
 }
 
-/** The button that opens it, for a setting called `of`. */
+/** The button that opens the dialog for the setting named `of`. */
 export function OnlineButton({ of, ...rest }: Omit<Props, 'onClose'> & { of: string }) {
   const t = useT();
   const [open, setOpen] = useState(false);
@@ -45,7 +45,7 @@ export function OnlineButton({ of, ...rest }: Omit<Props, 'onClose'> & { of: str
   );
 }
 
-/** Sets a parameter in running nodes, with the choice to write it into the configuration too. */
+/** Sets a parameter on running nodes, and optionally in the configuration too. */
 function OnlineDialog({ parameter, value, stored, aliases, onKeep, onClose }: Props) {
   const t = useT();
   const { clusterId, update, openReview } = useConfig();

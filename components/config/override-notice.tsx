@@ -15,7 +15,7 @@ export function OverrideList({ overrides }: { overrides: Override[] }) {
   );
 }
 
-/** Says which values come from the command line instead of the files. */
+/** Shows which values come from the command line instead of the files. */
 export function OverrideNotice({ overrides }: { overrides: Override[] }) {
   const t = useT();
   if (overrides.length === 0) return null;

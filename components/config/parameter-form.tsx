@@ -49,7 +49,7 @@ export function ParameterForm({ file, documents, all, onScope }: Props) {
         present: drafts[d.key]?.base ?? d.text,
       }));
     const everywhere = new Map(formRows(file, form(all)).map((row) => [row.name, row]));
-    // What cannot be edited does not keep the others from having one value.
+    // Ignore files that cannot be edited, so that the others can still show a common value.
     const shown = open.length > 0 ? open : documents;
     return formRows(file, form(shown)).map((row) => ({ row, others: everywhere.get(row.name) ?? row }));
   }, [file, documents, open, all, drafts]);

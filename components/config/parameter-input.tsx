@@ -7,7 +7,7 @@ import type { Parameter } from '@/lib/config/catalogue';
 import { useT } from '@/lib/i18n/client';
 import type { Text } from '@/lib/text';
 
-/** Looks of an input in a dense row. */
+/** Classes for an input in a dense row. */
 export const cellClass =
   'h-7 min-w-0 scroll-mb-20 rounded border border-line-strong bg-panel px-1.5 font-mono text-[13px] placeholder:text-muted disabled:opacity-60 aria-invalid:border-failed';
 
@@ -21,7 +21,7 @@ interface TypedInputProps
   value: string;
   /** Called with the trimmed input. */
   onType: (value: string) => void;
-  /** Called when the field is left empty; without it an empty value is typed like any other. */
+  /** Called when the field is left empty. Without it, an empty value is treated like any other. */
   onEmpty?: () => void;
 }
 
@@ -82,13 +82,13 @@ interface Props {
   placeholder: string;
   disabled: boolean;
   label: string;
-  /** The value is typed and shown as a password is. */
+  /** Masks the value like a password. */
   secret: boolean;
   invalid: boolean;
   describedBy?: string | undefined;
-  /** The line stays whatever its value is. */
+  /** The line is never removed, whatever its value. */
   required?: boolean;
-  /** `undefined` takes the setting out. */
+  /** `undefined` removes the setting. */
   onChange: (value: string | undefined) => void;
 }
 

@@ -20,7 +20,7 @@ interface Props {
   row: FormRow;
   /** The same parameter in all files of the kind. */
   others: FormRow;
-  /** Follows from the topology. */
+  /** The value is derived from the topology. */
   fixed: boolean;
   editable: boolean;
   onChange: (value: string | undefined) => void;
@@ -63,7 +63,7 @@ export const effectOf = ({ onlineEffective }: Parameter): Text =>
 interface ProblemProps {
   id: string;
   problem: ValueProblem;
-  /** Takes the suggested value. */
+  /** Applies the suggested value. */
   onUse?: ((value: string) => void) | undefined;
 }
 
@@ -200,7 +200,7 @@ function RowButtons({ row, onChange, onUndo }: Pick<Props, 'row' | 'onChange' | 
   );
 }
 
-/** Each node's own value, where they are not the same. */
+/** Each node's value, when they differ. */
 function Values({ row, onScope }: { row: FormRow; onScope: (alias: string) => void }) {
   const t = useT();
   return (

@@ -13,7 +13,7 @@ import { isEditable, useConfig } from './config-provider';
 
 const unix = (text: string): string => text.replace(/\r\n?/g, '\n');
 
-/** A document as text, with what differs from the cluster's present version. */
+/** A config file as text, with its diff against the cluster's current version. */
 export function RawView({ document }: { document: CurrentDocument }) {
   const t = useT();
   const config = useConfig();
@@ -57,7 +57,7 @@ export function RawView({ document }: { document: CurrentDocument }) {
         wrap="off"
         spellCheck={false}
         readOnly={!isEditable(config.mayEdit, document)}
-        // A text field knows only one kind of line end; those of the document are put back.
+        // A textarea supports only one newline style, so the file's own line endings are restored.
         value={unix(text)}
         onChange={(event) => config.edit(document.key, withLineEndings(text, event.target.value))}
       />

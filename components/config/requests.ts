@@ -1,7 +1,7 @@
 import { type UseQueryOptions, useQuery } from '@tanstack/react-query';
 import { offline, type ShownError } from '@/components/ui/error-notice';
 
-/** Reads JSON from Deck; what it throws carries the server's error for `shownError`. */
+/** Fetches JSON from Deck. A thrown error carries the server's error for `shownError`. */
 export async function readShown<T>(address: string, init?: RequestInit): Promise<T> {
   const response = await fetch(address, init);
   if (response.ok) return (await response.json()) as T;
@@ -10,7 +10,7 @@ export async function readShown<T>(address: string, init?: RequestInit): Promise
   throw Object.assign(new Error(body?.error?.code ?? response.status), { shown: body?.error });
 }
 
-/** Keeps what an address answers under a key. */
+/** Fetches a URL and caches the response under `queryKey`. */
 export function useRead<T>(queryKey: unknown[], address: string, options?: Partial<UseQueryOptions<T>>) {
   return useQuery<T>({ queryKey, queryFn: () => readShown<T>(address), ...options });
 }
@@ -22,7 +22,7 @@ export const asJson = (body: object): RequestInit => ({
   body: JSON.stringify(body),
 });
 
-/** That there was no answer, without the remedy. */
+/** The "no response" error without its remedy. */
 export const unanswered: ShownError = { code: offline.code, text: offline.text };
 
 /** Returns the part of a thrown error that can be shown. */

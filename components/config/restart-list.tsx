@@ -1,6 +1,6 @@
 import type { RestartNeed } from '@/lib/revisions/types';
 
-/** Nodes that have to be restarted, each with the parameters that ask for it. */
+/** Nodes that need a restart, each with the parameters that require it. */
 export function RestartList({ nodes }: { nodes: RestartNeed[] }) {
   return (
     <ul className="max-h-40 overflow-auto text-[13px]">

@@ -11,7 +11,7 @@ import type { RestartMarkView } from '@/lib/revisions/types';
 import { counted } from '@/lib/text';
 import { useConfig } from './config-provider';
 
-/** What running nodes would take now, each value once with the nodes that lack it. */
+/** Returns the values that can be set on running nodes, each listed once with the nodes that lack it. */
 function settable(marks: RestartMarkView[]) {
   const offers = new Map<string, { name: string; value: string; aliases: string[] }>();
   for (const { alias, open } of marks)
@@ -44,7 +44,7 @@ function SetNow({ marks }: { marks: RestartMarkView[] }) {
   );
 }
 
-/** Nodes that run with older configuration: what they lack, and the ways to give it to them. */
+/** Nodes running with an outdated configuration: the values they lack, and the ways to apply them. */
 export function RestartMarks({ marks }: { marks: RestartMarkView[] }) {
   const t = useT();
   const { clusterId, mayEdit } = useConfig();

@@ -19,7 +19,7 @@ const moments = {
   },
 };
 
-/** Which nodes have to be restarted and why, what can take effect without, and the choice of when. */
+/** Shows which nodes need a restart and why, what can take effect without one, and the choice of when to restart. */
 export function RestartPanel({ review }: { review: ConfigReview }) {
   const t = useT();
   const { session, update } = useConfig();

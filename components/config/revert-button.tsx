@@ -7,7 +7,7 @@ import type { Revert } from '@/lib/revisions/history';
 import { useConfig } from './config-provider';
 import { ReviewButton } from './review-button';
 
-/** Puts up for review what brings a revision back. */
+/** Opens the review of the change that reverts to a revision. */
 export function RevertButton({ number }: { number: number }) {
   const t = useT();
   const { clusterId, actions, putUp } = useConfig();

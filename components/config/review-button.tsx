@@ -15,16 +15,16 @@ interface Props<I, T> {
   /** Fetches a change that replaces the pending edits. */
   action: Action<I, T>;
   input: I;
-  /** Belongs to the action: the button is busy until it has ended. */
+  /** Runs as part of the action: the button stays busy until it finishes. */
   done: (answer: T) => Promise<void>;
-  /** What the change does, as the head of dialogs. */
+  /** Dialog title that describes the change. */
   title: string;
   hint?: string;
   quiet?: boolean;
   children: ReactNode;
 }
 
-/** A button behind which a whole change is put up for review; asks first where edits would give way to it. */
+/** A button that loads a complete change for review. Asks first if that would replace pending edits. */
 export function ReviewButton<I, T>({ action, input, done, title, hint, quiet, children }: Props<I, T>) {
   const t = useT();
   const { view, session } = useConfig();

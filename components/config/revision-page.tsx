@@ -84,7 +84,7 @@ function Head({ revision }: { revision: RevisionView }) {
   );
 }
 
-/** What a failed revision wanted goes back into the editor. */
+/** Loads the changes of a failed revision back into the editor. */
 function EditAgain({ revision }: { revision: RevisionView }) {
   const t = useT();
   const { view, editMany, openReview } = useConfig();

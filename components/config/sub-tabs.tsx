@@ -21,7 +21,7 @@ const tabs: { path: string; text: Text; of: (key: string) => boolean }[] = [
   { path: 'drift', text: { en: 'Drift', zh: '配置漂移' }, of: () => false },
 ];
 
-/** The pages of a cluster's configuration, with how many documents are being edited in each, revisions and drift. */
+/** The Config sub-tabs, with counts of the edited config files in each, of revisions and of drift. */
 export function SubTabs() {
   const t = useT();
   const path = usePathname();

@@ -8,10 +8,13 @@ import type { ConfigReview } from '@/lib/revisions/types';
 import { useConfig } from './config-provider';
 import { asJson, readShown, shownError } from './requests';
 
-/** Waits this long for more typing. */
+/** Debounce delay while the user types. */
 const pauseMs = 500;
 
-/** Returns what the present edits come to and what forbids them; while their dialog is open, that one asks. Every caller shares one request. */
+/**
+ * Returns the review of the pending edits and the findings that block them. Disabled while the review dialog is
+ * open, because it makes its own request. All callers share one request.
+ */
 export function useReview() {
   const { clusterId, session, mayEdit, view, reviewing } = useConfig();
   const { note: _unsent, ...change } = changeOf(clusterId, session);
@@ -34,9 +37,9 @@ export function useReview() {
   });
   return {
     review: data?.shown,
-    /** What forbids to apply them. */
+    /** Findings that block applying the edits. */
     against: data?.findings.filter(forbids) ?? [],
-    /** True while the answer is not about the latest edit. */
+    /** True until the review reflects the latest edit. */
     checking: isFetching || isPlaceholderData,
     failed: error ? shownError(error) : undefined,
   };

@@ -11,7 +11,7 @@ import { useT } from '@/lib/i18n/client';
 
 const page = '/connections';
 
-/** Says on every page that Deck has stopped signing in somewhere, and links to the fix. */
+/** Warns on every page that Deck has stopped signing in somewhere, and links to the fix. */
 export function ConnectionBanner({ initial }: { initial: ConnectionProblem[] }) {
   const t = useT();
   const isThere = usePathname() === page;
@@ -21,7 +21,7 @@ export function ConnectionBanner({ initial }: { initial: ConnectionProblem[] }) 
   const [fetched, setFetched] = useState<{ over: ConnectionProblem[]; problems: ConnectionProblem[] }>();
   const [hasMoved, setMoved] = useState(false);
   if (trigger !== first && !hasMoved) setMoved(true);
-  // Each problem raises an alert, so the live count says when to ask again.
+  // Each problem raises an alert, so a change in the live alert count triggers a refetch.
   // biome-ignore lint/correctness/useExhaustiveDependencies: `trigger` is the reason to fetch
   useEffect(() => {
     if (!hasMoved) return;

@@ -10,7 +10,7 @@ import type { TableRef } from '@/lib/data/types';
 import { useT } from '@/lib/i18n/client';
 import type { DdbValue } from '@/lib/query/as-table';
 
-/** Rows are shown on request only, to those who may run queries. */
+/** Rows are shown only on request, and only to users who may run queries. */
 export function FirstRows(props: { clusterId: string; table: TableRef; mayRead: boolean }) {
   const { clusterId, table, mayRead } = props;
   const t = useT();

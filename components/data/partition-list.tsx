@@ -41,7 +41,7 @@ function Copies({ replicas }: Pick<Partition, 'replicas'>) {
   );
 }
 
-/** The partitions of a table, each with its copies and how they are. */
+/** A table's partitions, each with its replicas and their state. */
 export function PartitionList({ clusterId, table }: { clusterId: string; table: TableRef }) {
   const t = useT();
   const [offset, setOffset] = useState(0);

@@ -38,7 +38,7 @@ export function Missed({ missed, title = withoutSizes }: Pick<DataList, 'missed'
   );
 }
 
-/** Which rows of how many are shown, and the way to the others. */
+/** Shows the range of visible rows and the total, with paging buttons. */
 export function Pager(props: Paging) {
   const { offset, shown, total, size } = props;
   const t = useT();

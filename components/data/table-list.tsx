@@ -17,7 +17,7 @@ type Order = 'size' | 'name';
 
 const nameOf = ({ database, name }: TableLine) => `${database}/${name}`;
 
-/** A head that sorts by its column. */
+/** A column header that sorts by its column. */
 function SortHead(props: { order: Order; by: Order; onSort: (by: Order) => void; text: string; end?: true }) {
   const { order, by, onSort, text, end } = props;
   const direction = by === 'size' ? 'descending' : 'ascending';
@@ -30,7 +30,7 @@ function SortHead(props: { order: Order; by: Order; onSort: (by: Order) => void;
   );
 }
 
-/** Tables a page at a time; what takes a question for each of them is asked for those that are shown. */
+/** A paged list of tables. Statistics that need a query per table are fetched only for the current page. */
 export function TableList({ clusterId, tables }: { clusterId: string; tables: TableLine[] }) {
   const t = useT();
   const [order, setOrder] = useState<Order>('size');

@@ -126,7 +126,7 @@ function Nodes({ clusterId, nodes }: Pick<TableDetail, 'nodes'> & { clusterId: s
   );
 }
 
-/** One table: what it is made of, where its copies are and how they are, and its first rows. */
+/** One table: its structure, the location and state of its replicas, and its first rows. */
 export function TableView(props: { clusterId: string; table: TableRef; mayRead: boolean }) {
   const { clusterId, table, mayRead } = props;
   const t = useT();

@@ -9,11 +9,11 @@ import type { Text } from '@/lib/text';
 import { type Action, useAction } from './use-action';
 
 interface Props<T> {
-  /** Calls the server action with what the fields hold. */
+  /** Calls the server action with the fields' values. */
   send: Action<void, T>;
   done: (data: T) => void;
   success: Text;
-  /** What the button says. */
+  /** Label of the submit button. */
   verb?: Text;
   buttonClass?: string;
   children: ReactNode;
@@ -21,7 +21,7 @@ interface Props<T> {
 
 const save: Text = { en: 'Save', zh: '保存' };
 
-/** Fields that go to one server action: below them what went wrong, and the button that sends them. */
+/** A form for one server action: its fields, then any error and the submit button. */
 export function ActionForm<T>({ send, done, success, verb = save, buttonClass, children }: Props<T>) {
   const t = useT();
   const { run, busy, error } = useAction(send, { done, success });

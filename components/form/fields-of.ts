@@ -1,6 +1,9 @@
 type TextKey<T> = { [K in keyof T]-?: T[K] extends string ? K : never }[keyof T];
 
-/** Returns the function that ties a field to one text of a draft; a choice has to offer only what the draft may hold. */
+/**
+ * Returns a function that binds a field to one string property of a draft. A select must offer only values that the
+ * draft allows.
+ */
 export const fieldsOf =
   <T>(draft: T, set: (change: Partial<T>) => void) =>
   (key: TextKey<T>) => ({

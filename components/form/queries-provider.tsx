@@ -17,7 +17,7 @@ function clientOfTab(): QueryClient {
   return shared;
 }
 
-/** What uses `useQuery` stands inside this. It is not in the root layout: pages that ask nothing need not fetch the library. */
+/** Must wrap anything that uses `useQuery`. It is not in the root layout, so pages without queries do not load the library. */
 export function QueriesProvider({ children }: { children: ReactNode }) {
   const [client] = useState(clientOfTab);
   return <QueryClientProvider client={client}>{children}</QueryClientProvider>;

@@ -14,7 +14,7 @@ interface Props {
   title: Text;
   action?: Text;
   success: Text;
-  /** Called after success as well as when the reader thinks better of it. */
+  /** Called after success and when the user cancels. */
   onClose: () => void;
   onRemoved?: () => void;
   children: ReactNode;
@@ -22,7 +22,7 @@ interface Props {
 
 const standard: Text = { en: 'Remove', zh: '删除' };
 
-/** Asks before a row is removed, and stays open with the error when that fails. */
+/** Confirms removing a row, and stays open with the error if the removal fails. */
 export function RemoveDialog({
   row,
   remove,

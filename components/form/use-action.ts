@@ -7,10 +7,13 @@ import type { ActionResult } from '@/lib/auth/action';
 import { useT } from '@/lib/i18n/client';
 import type { Text } from '@/lib/text';
 
-/** A server action as a component gets it. */
+/** A server action as it is passed to a component. */
 export type Action<I, T> = (input: I) => Promise<ActionResult<T>>;
 
-/** Runs a server action with its busy state and error; `done` is called after success, and a promise that it gives belongs to the action. */
+/**
+ * Runs a server action and tracks its busy state and error. `done` is called after success; a promise that it
+ * returns counts as part of the action.
+ */
 export function useAction<I, T>(
   action: Action<I, T>,
   options: { done?: (data: T) => unknown; failed?: () => void; success?: Text } = {},

@@ -19,7 +19,7 @@ function keep<T extends object>(key: string, value: T, empty: T): void {
     if (value === empty) sessionStorage.removeItem(key);
     else sessionStorage.setItem(key, JSON.stringify(value));
   } catch {
-    // A browser without storage keeps the value as long as the page is open.
+    // Without storage, the value lasts only while the page is open.
   }
 }
 
@@ -36,7 +36,10 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-/** Returns what this tab keeps under a key, and the function that changes it; it outlasts going elsewhere and reloading, and all that ask for the key see the same. */
+/**
+ * Returns the value that this browser tab stores under a key, and its setter. The value survives navigation and
+ * reloads, and is shared by all users of the key.
+ */
 export function useTabState<T extends object>(key: string, empty: T) {
   const value = useSyncExternalStore(
     subscribe,

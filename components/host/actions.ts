@@ -5,7 +5,7 @@ import type { OfferedKey } from '@/lib/hosts/host-key';
 import type { AddHostsInput } from '@/lib/hosts/schemas';
 import type { Text } from '@/lib/text';
 
-/** The server actions behind the page of hosts; the page hands them in. */
+/** The server actions of the Hosts page, which passes them in. */
 export interface HostActions {
   add: Action<AddHostsInput, string[]>;
   check: Action<{ ids: string[] }, { reached: number; failed: number }>;

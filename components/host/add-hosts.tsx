@@ -13,12 +13,12 @@ import { directWay, RouteFields } from './route-fields';
 interface Props {
   credentials: CredentialChoice[];
   actions: HostActions;
-  /** Those through which new ones may be reached; absent for who may not say so. */
+  /** Possible jump hosts for the new hosts. Absent for users who may not choose one. */
   jumps?: { id: string; name: string }[] | undefined;
   done: (ids: string[]) => void;
 }
 
-/** Takes addresses and the login for them. */
+/** Form for host addresses and their login. */
 export function AddHosts({ credentials, actions, jumps, done }: Props) {
   const t = useT();
   const credential = useCredential(credentials, actions.createCredential);

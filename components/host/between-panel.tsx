@@ -19,7 +19,7 @@ interface Props {
   check: Action<{ ids: string[]; ports: string }, BetweenReport>;
 }
 
-/** Checks between hosts: clocks, and whether each port can be reached from all the others. */
+/** Checks between hosts: clocks, and whether each port is reachable from all other hosts. */
 export function BetweenPanel({ hosts, check }: Props) {
   const t = useT();
   const [ports, setPorts] = useState('8800-8803');

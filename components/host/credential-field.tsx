@@ -10,7 +10,7 @@ import type { CredentialChoice, CredentialInput } from '@/lib/hosts/credential-s
 import { useT } from '@/lib/i18n/client';
 import { previewHosts } from './preview-hosts';
 
-/** The credential that a form chooses for hosts, or the new one that is typed in it. */
+/** Holds the stored credential that a form selects for hosts, or the new one entered in it. */
 export function useCredential(
   offered: CredentialChoice[],
   create: Action<CredentialInput, string>,
@@ -20,7 +20,7 @@ export function useCredential(
   const [id, setId] = useState(first);
   const [draft, setDraft] = useState(offered.length === 0 ? emptyCredential : undefined);
   const choices = [...offered, ...typed.filter((own) => offered.every((each) => each.id !== own.id))];
-  /** Returns the action with the credential; a new one is stored before. */
+  /** Returns the action bound to the credential. A new credential is stored first. */
   const using =
     <I extends { credentialId: string }, T>(action: Action<I, T>): Action<Omit<I, 'credentialId'>, T> =>
     async (input) => {
@@ -39,12 +39,12 @@ export function useCredential(
 
 interface Props {
   credential: ReturnType<typeof useCredential>;
-  /** The hosts that it is for, as typed. */
+  /** The hosts that the credential is for, as entered. */
   addresses: string;
   port: number;
 }
 
-/** Chooses a credential or takes a new one, and says when the chosen one may not be sent to the hosts and what to do then. */
+/** Selects a credential or accepts a new one. Warns if the selected one may not be sent to the hosts, and explains what to do. */
 export function CredentialField({ credential, addresses, port }: Props) {
   const t = useT();
   const { id, setId, choices, draft, setDraft } = credential;

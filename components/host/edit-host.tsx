@@ -18,7 +18,7 @@ import { RouteFields } from './route-fields';
 interface Props {
   host: HostRow;
   credentials: CredentialChoice[];
-  /** Those through which it may be reached; absent for who may not say so. */
+  /** Possible jump hosts for this host. Absent for users who may not choose one. */
   jumps?: { id: string; name: string }[] | undefined;
   update: Action<UpdateHostInput, void>;
   createCredential: Action<CredentialInput, string>;
@@ -33,7 +33,7 @@ const inUse = {
   zh: '主机已属于某个集群，该地址已写入集群配置，无法修改。',
 };
 
-/** Another name, credential, way or address for nodes. */
+/** Edits a host's name, credential, route or node address. */
 export function EditHost({ host, credentials, jumps, update, createCredential }: Props) {
   const t = useT();
   const router = useRouter();

@@ -17,7 +17,7 @@ interface Props {
   fix: Action<{ hostId: string; fix: string }, void>;
 }
 
-/** Pre-checks of one host: run again, and remedy with one click where that is safe. */
+/** One host's pre-checks, with a button to rerun them and one-click fixes where those are safe. */
 export function HostChecks({ host, mayOperate, check, fix }: Props) {
   const t = useT();
   const router = useRouter();

@@ -10,7 +10,7 @@ interface Props {
   onChange: (chosen: string[]) => void;
 }
 
-/** Chooses hosts of the inventory. */
+/** Selects hosts from the inventory. */
 export function HostChoice({ hosts, chosen, onChange }: Props) {
   const t = useT();
   const toggle = (id: string) =>

@@ -15,15 +15,15 @@ interface Props {
   asking: Asking;
   onChange: (asking: Asking) => void;
   hosts: HostRow[];
-  /** May have hosts be reached through others. */
+  /** Whether the user may configure jump hosts. */
   mayRoute: boolean;
   credentials: CredentialChoice[];
   actions: HostActions;
-  /** The inventory is another one now. */
+  /** Called after the inventory changes. */
   onChanged: () => void;
 }
 
-/** Adds hosts to the inventory, then has their keys compared. */
+/** Adds hosts to the inventory, then asks the user to verify their keys. */
 export function HostDialogs(props: Props) {
   const { asking, onChange, hosts, mayRoute, credentials, actions, onChanged } = props;
   const t = useT();
@@ -32,7 +32,7 @@ export function HostDialogs(props: Props) {
     <>
       <Dialog
         open={asking === 'hosts'}
-        // It closes by itself when the keys are asked for next.
+        // This also fires when the dialog closes to make way for the key dialog.
         onClose={() => asking === 'hosts' && close()}
         title={t({ en: 'Add hosts', zh: '添加主机' })}
       >

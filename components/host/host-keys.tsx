@@ -18,7 +18,7 @@ interface Props {
   done: () => void;
 }
 
-/** Shows the fingerprints the hosts offer now, so that a person compares them before Deck logs in for the first time. */
+/** Shows the hosts' current key fingerprints, so that the user can verify them before Deck first logs in. */
 export function HostKeys({ ids, hosts, actions, done }: Props) {
   const t = useT();
   const accept = useAction(actions.accept, {

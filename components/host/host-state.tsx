@@ -5,7 +5,7 @@ import type { HostRow } from '@/lib/hosts/schemas';
 import { useT } from '@/lib/i18n/client';
 import { counted } from '@/lib/text';
 
-/** One word for where a host stands: key not accepted, contact failed, findings, ready. */
+/** A host's state in a word: key not accepted, contact failed, findings, or ready. */
 export function HostState({ host }: { host: HostRow }) {
   const t = useT();
   if (host.lastError?.code === 'SSH-HOST-KEY-CHANGED')

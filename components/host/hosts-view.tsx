@@ -21,7 +21,7 @@ interface Props {
   initial: HostRow[];
   credentials: CredentialChoice[];
   mayOperate: boolean;
-  /** May say through which hosts others are reached. */
+  /** Whether the user may configure jump hosts. */
   mayRoute: boolean;
   actions: HostActions;
 }

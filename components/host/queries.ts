@@ -1,6 +1,6 @@
 import type { HostRow } from '@/lib/hosts/schemas';
 
-/** Reads JSON from Deck; throws what the server says, or a plain sentence when it does not answer. */
+/** Fetches JSON from Deck. Throws the server's error, or a generic message if it does not respond. */
 export async function readJson<T>(address: string): Promise<T> {
   const response = await fetch(address);
   if (!response.ok) throw new Error(`${address}: ${response.status}`);

@@ -4,17 +4,20 @@ import { NamedOptions, SelectField } from '@/components/ui/field';
 import type { Way } from '@/lib/hosts/schemas';
 import { useT } from '@/lib/i18n/client';
 
-/** The way to a host that Deck reaches by itself. */
+/** The route to a host that Deck reaches directly. */
 export const directWay: Way = { viaId: null, nodePorts: 'direct' };
 
 interface Props {
   way: Way;
   onChange: (way: Way) => void;
-  /** Those through which it may be reached. */
+  /** Possible jump hosts. */
   hosts: { id: string; name: string }[];
 }
 
-/** How Deck gets to a host and to its nodes. Behind a jump host their ports are seldom open to Deck, so that choice brings the other. */
+/**
+ * How Deck connects to a host and its nodes. Node ports behind a jump host are rarely open to Deck, so choosing a
+ * jump host also selects SSH for them.
+ */
 export function RouteFields({ way, onChange, hosts }: Props) {
   const t = useT();
   return (

@@ -17,16 +17,19 @@ import { hostsQuery } from './queries';
 const AddHosts = lazily(async () => ({ default: (await import('./add-hosts')).AddHosts }));
 const HostDialogs = lazily(async () => ({ default: (await import('./host-dialogs')).HostDialogs }));
 
-/** What a page needs on which hosts are chosen, and missing ones added on the spot. */
+/** Props for a page on which the user selects hosts and can add missing ones. */
 export interface ForHosts {
   initial: HostRow[];
-  /** May have hosts be reached through others. */
+  /** Whether the user may configure jump hosts. */
   mayRoute: boolean;
   credentials: CredentialChoice[];
   hostActions: HostActions;
 }
 
-/** Returns the inventory, those chosen of it, and what adds to both: a button with its dialogs, and the form for the first hosts. */
+/**
+ * Returns the inventory, the selected hosts, and the controls that add to both: a button with its dialogs, and the
+ * form for the first hosts.
+ */
 export function useHostChoice(
   { initial, mayRoute, credentials, hostActions }: ForHosts,
   proposed: (hosts: HostRow[]) => HostRow[],

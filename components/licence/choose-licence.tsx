@@ -13,7 +13,7 @@ interface Props {
   onChoose: (licenceId: string) => void;
 }
 
-/** Takes a licence that Deck knows, or a file. */
+/** Selects a stored licence or uploads a file. */
 export function ChooseLicence({ licences, chosen, add, onChoose }: Props) {
   const t = useT();
   const { button, input, error } = useLicenceUpload(add, onChoose);

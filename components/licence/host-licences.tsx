@@ -19,7 +19,7 @@ interface Props {
   hosts: HostLicence[];
   at: number;
   busy: boolean;
-  /** Absent for those who may only look. */
+  /** Absent for read-only users. */
   onPutBack?: (kept: KeptChoice) => void;
 }
 

@@ -29,7 +29,7 @@ interface Props {
   storeKept: Action<KeptChoice & { clusterId: string }, string>;
 }
 
-/** The licences of a cluster: loaded by nodes, lying on hosts, and their replacement. */
+/** A cluster's licences: those loaded by nodes, those stored on hosts, and their replacement. */
 export function LicencePage({ clusterId, mayOperate, licences, add, storeKept }: Props) {
   const t = useT();
   // A licence id, or '' for one that is yet to be chosen.

@@ -67,7 +67,7 @@ function NodeRow({ node, at }: { node: NodeLicence; at: number }) {
   );
 }
 
-/** What every node has loaded. */
+/** The licence that each node has loaded. */
 export function NodeLicences({ nodes, at }: { nodes: NodeLicence[]; at: number }) {
   const t = useT();
   const terms = ['client', 'kind', 'expiration', 'nodes', 'cores', 'memory', 'version'] as const;

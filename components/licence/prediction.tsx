@@ -7,7 +7,7 @@ import { useT } from '@/lib/i18n/client';
 import type { NodePrediction } from '@/lib/operations/licence/predict';
 import { wayWords } from './words';
 
-/** Nodes with the same way for the same reasons share a row. */
+/** Nodes with the same predicted outcome and reasons share a row. */
 function groups(nodes: NodePrediction[]): NodePrediction[][] {
   return [...groupBy(nodes, ({ way, reasons }) => JSON.stringify([way, reasons])).values()];
 }

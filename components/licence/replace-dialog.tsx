@@ -20,7 +20,7 @@ interface Props {
   onClose: () => void;
 }
 
-/** How the nodes that need a restart get it. */
+/** The restart options for nodes that need a restart. */
 const restarts = {
   rolling: {
     en: 'Rolling restart: restart one node at a time, ending with the leader controller. A high-availability cluster stays available if it has more data nodes than replicas of each partition',
@@ -32,7 +32,7 @@ const restarts = {
   },
 };
 
-/** Chooses a licence, shows what every node would do with it, and begins the run. Mount it to open it. */
+/** Selects a licence, shows how each node would handle it, and starts the run. Mount it to open it. */
 export function ReplaceDialog({ clusterId, licences, add, initial, onClose }: Props) {
   const t = useT();
   const [licenceId, setLicenceId] = useState(initial);

@@ -7,7 +7,7 @@ import type { LicenceTerms } from '@/lib/licences/terms';
 import { counted } from '@/lib/text';
 import { kindWords, noLimit } from './words';
 
-/** The last day with the days that are left; `at` in ms since 1970. */
+/** The expiry date and the days remaining. `at` is in epoch ms. */
 export function Expiry({ last, at }: { last: string; at: number }) {
   const t = useT();
   const days = licenceDaysLeft(last, new Date(at), useZone());
@@ -28,14 +28,14 @@ export function Expiry({ last, at }: { last: string; at: number }) {
   );
 }
 
-/** The kind of authorization in the reader's language. */
+/** The authorization type in the user's language. */
 export function Kind({ kind }: { kind: string }) {
   const t = useT();
   const word = kindWords[kind];
   return <>{word ? t(word) : kind || '—'}</>;
 }
 
-/** A limit, or that there is none. */
+/** Shows a limit, or "no limit". */
 export function Limit({ value, unit = '' }: { value: number | null; unit?: string }) {
   const t = useT();
   if (value === null) return <>—</>;

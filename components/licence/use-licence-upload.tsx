@@ -6,7 +6,7 @@ import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { useT } from '@/lib/i18n/client';
 
-/** Longer than any licence; the server says what is wrong with the rest. */
+/** Larger than any licence. A larger file is truncated, and the server reports it as invalid. */
 const MOST_BYTES = 120_000;
 
 export type AddLicence = Action<{ fileName: string; base64: string }, string>;
@@ -15,7 +15,10 @@ function toBase64(bytes: Uint8Array): string {
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
 }
 
-/** Takes a licence file: the button that asks for it, the hidden input behind the button, and the error of the last try. `done` gets the id of the stored licence. */
+/**
+ * Returns the controls for uploading a licence file: the button, its hidden file input, and the last error. `done`
+ * receives the stored licence's id.
+ */
 export function useLicenceUpload(add: AddLicence, done: (licenceId: string) => void, small = false) {
   const t = useT();
   const input = useRef<HTMLInputElement>(null);

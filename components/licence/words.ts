@@ -20,7 +20,7 @@ export const wayWords: Record<LicenceWay, { tone: Tone; text: Text }> = {
   refused: { tone: 'failed', text: { en: 'rejected', zh: '拒绝' } },
 };
 
-/** What each row of a licence is called. */
+/** Labels of the licence terms. */
 export const termWords = {
   client: { en: 'Client', zh: '客户名称' },
   kind: { en: 'Kind', zh: '类型' },
@@ -33,5 +33,5 @@ export const termWords = {
   modules: { en: 'Modules', zh: '功能模块' },
 } satisfies Record<string, Text>;
 
-/** What replaces a limit that a licence does not have. */
+/** Shown for a limit that a licence does not set. */
 export const noLimit: Text = { en: 'no limit', zh: '不限' };

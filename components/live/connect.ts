@@ -2,7 +2,7 @@ import { keepStream } from '@/lib/sse-reader';
 import { applyDelta, type LiveEvents, readSnapshot } from '@/lib/status/wire';
 import type { LiveStore } from './store';
 
-/** The stream beats every second or two; a connection that is silent for longer has been cut without a word. */
+/** The stream sends a heartbeat every second or two. A connection that is silent for longer has been dropped. */
 const silenceMs = 10_000;
 
 type Handlers = { [E in keyof LiveEvents]: (data: LiveEvents[E]) => void };
@@ -16,7 +16,7 @@ function handlersOf(store: LiveStore, again: () => void): Handlers {
     },
     glances: ({ changed, gone = [] }) => {
       const out = new Set([...gone, ...changed.map(({ clusterId }) => clusterId)]);
-      // The first ones of a stream are all there are; a cluster may have gone while Deck could not be reached.
+      // A stream's first event lists all clusters. A cluster may have been removed while Deck was unreachable.
       const before = complete ? store.state.glances.filter(({ clusterId }) => !out.has(clusterId)) : [];
       complete = true;
       store.set({ glances: [...before, ...changed] });
@@ -44,7 +44,7 @@ function handlersOf(store: LiveStore, again: () => void): Handlers {
   };
 }
 
-/** Keeps one event stream open, for one cluster or for the glances alone, until the function that it gives is called. */
+/** Keeps one event stream open, for one cluster or for the summaries only, until the returned function is called. */
 export function connect(store: LiveStore, clusterId: string | undefined): () => void {
   // The previous cluster's timestamp does not apply to this one.
   delete store.clock.at;

@@ -4,7 +4,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { diskFull } from '@/lib/errors';
 import { useDiskFull } from './use-live';
 
-/** Says on every page that Deck's own disk is full, for as long as it is. */
+/** Warns on every page while Deck's own disk is full. */
 export function DiskNotice() {
   return useDiskFull() ? (
     <div className="mb-4">

@@ -30,7 +30,7 @@ export function LiveProvider({ first, children }: LiveProviderProps) {
     () => true,
   );
   useEffect(() => {
-    // A part of the page may have said so after this one was drawn.
+    // A component may have registered its own stream since this one rendered.
     if (shared !== (store.state.ownStreams === 0)) return;
     return shared ? connect(store, clusterId) : askNow(store, clusterId);
   }, [store, clusterId, shared]);

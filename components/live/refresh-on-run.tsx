@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useRunNudge } from './use-live';
 
-/** Reads the page again when a run of the cluster begins, moves on or ends. */
+/** Refreshes the page when a run of the cluster starts, progresses or finishes. */
 export function RefreshOnRun({ clusterId }: { clusterId: string }) {
   const router = useRouter();
   useRunNudge(clusterId, () => router.refresh());

@@ -18,9 +18,9 @@ export interface LiveState {
   diskFull?: boolean;
   /** How many parts of the page have an event stream of their own. */
   ownStreams: number;
-  /** Name of the open stream, for telling Deck which nodes are on screen. */
+  /** Name of the open stream, used to report which nodes are on screen. */
   stream?: string;
-  /** The last nudge about a run. */
+  /** The latest run notification. */
   run?: { clusterId: string; runId: string; status: string };
 }
 
@@ -34,7 +34,7 @@ export interface LiveClock {
 /** State from the tab's event stream. The clock is kept separately so that its ticks do not re-render tables. */
 export class LiveStore {
   state: LiveState;
-  /** What the server knew while it made the page. */
+  /** The state at the time the server rendered the page. */
   readonly first: LiveState;
   clock: LiveClock = { aheadMs: 0 };
   /** Nodes on screen, by the part of the page that shows them. */

@@ -22,7 +22,7 @@ export function useLiveCluster(id: string): ClusterStatus | undefined {
   return live ?? (first?.clusterId === id ? first : undefined);
 }
 
-/** One line for every cluster that is deployed. */
+/** Returns a summary of each deployed cluster. */
 export function useLiveGlances(): ClusterGlance[] {
   return useLive(({ glances }) => glances);
 }
@@ -43,7 +43,7 @@ export function useLiveLink(): LiveLink {
   return useLive(({ link }) => link);
 }
 
-/** Calls `changed` whenever a run of the cluster begins, moves on or ends. */
+/** Calls `changed` whenever a run of the cluster starts, progresses or finishes. */
 export function useRunNudge(clusterId: string, changed: () => void): void {
   const run = useLive((state) => (state.run?.clusterId === clusterId ? state.run : undefined));
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a new nudge counts, not a new function
@@ -52,7 +52,7 @@ export function useRunNudge(clusterId: string, changed: () => void): void {
   }, [run]);
 }
 
-/** Says that this part of the page has an event stream of its own while `on`, so that the tab opens no other one. */
+/** Declares that this component has its own event stream while `on`, so that the tab does not open another. */
 export function useOwnStream(on: boolean): void {
   const store = useLiveStore();
   useEffect(() => {
@@ -64,7 +64,7 @@ export function useOwnStream(on: boolean): void {
 }
 
 const debounceMs = 300;
-/** Nodes of a cluster of which the stream sends every figure exactly. */
+/** The number of a cluster's nodes for which the stream sends every metric exactly. */
 const sentInFull = 64;
 const mostNamed = 200;
 

@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react';
 import type { Finding } from '@/lib/finding';
 
-/** Returns why Start would be rejected: null if it would not, undefined while that is unknown. Asks each time `wanted` becomes true. */
+/** Returns why Start would be rejected: null if it would not, undefined while that is unknown. Refetches each time `wanted` becomes true. */
 export function useStartBlocker(clusterId: string, wanted: boolean): Finding | null | undefined {
   const [blocker, setBlocker] = useState<Finding | null>();
   useEffect(() => {

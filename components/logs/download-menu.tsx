@@ -21,7 +21,7 @@ const addressOf = (clusterId: string, { kind, via }: LogQuery, node: string) => 
   return `/api/clusters/${clusterId}/logs/download?${params}`;
 };
 
-/** The file itself: one link for one node, a list of them for several. */
+/** Downloads the log file: a link for one node, or a list of links for several. */
 export function DownloadMenu({ clusterId, query }: { clusterId: string; query: LogQuery }) {
   const t = useT();
   const [first, ...others] = query.nodes;

@@ -26,24 +26,24 @@ interface Props {
   newestFirst: boolean;
   named: boolean;
   highlight: string;
-  /** The first entry not older than this (µs) is gone to and marked. */
+  /** The list scrolls to and highlights the first entry at or after this time (µs). */
   target: number | undefined;
   loading: Loading;
   more: { older: boolean; newer: boolean };
   onOlder: () => void;
   onNewer: () => void;
   empty: string;
-  /** When runs have stopped nodes. */
+  /** The times at which runs stopped nodes. */
   stops: KnownStop[];
 }
 
 const ROW_PX = 20;
-/** This close to the end counts as being there. */
+/** Within this distance of the end, the list counts as scrolled to the end. */
 const END_PX = 30;
 
 type Rows = Virtualizer<HTMLDivElement, Element>;
 
-/** Keeps what the reader sees in its place when entries come in above it. */
+/** Keeps the visible entries in place when entries are inserted above them. */
 function useAnchor(
   rows: Rows,
   first: string | undefined,
@@ -63,7 +63,7 @@ function useAnchor(
   }, [rows, first, keys, count]);
 }
 
-/** Follows the end of the list until the reader scrolls away from it. */
+/** Follows the end of the list until the user scrolls away from it. */
 function useStick(on: boolean, rows: Rows, count: number, last: string | undefined) {
   const [stuck, setStuck] = useState(true);
   const [missed, setMissed] = useState(0);
@@ -84,7 +84,7 @@ function useStick(on: boolean, rows: Rows, count: number, last: string | undefin
   return { paused: on && !stuck, missed, onScroll, resume: () => setStuck(true) };
 }
 
-/** The lines, only those in view in the document; older and newer ones are loaded at the ends. */
+/** A virtualized list of log lines. Older and newer lines are loaded at either end. */
 export function LogList(props: Props) {
   const { entries, newestFirst, named, highlight, target, loading, more, empty, stops } = props;
   const t = useT();
@@ -208,7 +208,7 @@ function indexOf(
   return -1;
 }
 
-/** Where a key leads; the first press begins with the first line in view. */
+/** Returns the index that a key moves to. The first press selects the first visible line. */
 function moveBy(key: string, from: number, rows: Rows, count: number): number | undefined {
   const step = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0;
   if (step === 0 || count === 0) return undefined;
@@ -216,7 +216,7 @@ function moveBy(key: string, from: number, rows: Rows, count: number): number | 
   return Math.min(count - 1, Math.max(0, from + step));
 }
 
-/** Goes to the moment asked for as soon as its surroundings are loaded; returns the entry there. */
+/** Scrolls to the requested time once the entries around it are loaded. Returns the entry at that time. */
 function useTarget(
   rows: Rows,
   entries: ShownEntry[],
@@ -238,7 +238,7 @@ function useTarget(
   return target === undefined ? undefined : entries[index]?.key;
 }
 
-/** Loads more when the reader scrolls to an end of what is loaded. */
+/** Loads more when the user scrolls to either end of the loaded entries. */
 function useEnds(
   box: RefObject<HTMLDivElement | null>,
   rows: Rows,
@@ -260,7 +260,7 @@ function useEnds(
   }, [nearEnd, nearStart, loading]);
 }
 
-/** Loads more by a button too, for those who do not scroll. */
+/** A button that loads more, as an alternative to scrolling. */
 function Edge({ side, more, loading, onOlder, onNewer, entries }: Props & { side: 'older' | 'newer' }) {
   const t = useT();
   if (!more[side] || entries.length === 0) return null;

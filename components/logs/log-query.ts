@@ -12,7 +12,7 @@ import {
   logWays,
 } from '@/lib/logs/types';
 
-/** What the page shows; all of it is in its address. */
+/** The page's view state, all of which is kept in the URL. */
 export interface LogQuery {
   nodes: string[];
   kind: LogKind;
@@ -20,12 +20,12 @@ export interface LogQuery {
   levels: LogLevel[];
   text: string;
   matchCase: boolean;
-  /** A moment to go to; '' for the newest. */
+  /** The time to jump to, or '' for the newest entries. */
   at: string;
   follow: boolean;
 }
 
-/** As many nodes as the server reads at once. */
+/** The maximum number of nodes that the server reads at once. */
 export const mostNodes = 12;
 
 const listOf = (value: string | null) => (value ?? '').split(',').filter(Boolean);

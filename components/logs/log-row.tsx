@@ -20,7 +20,7 @@ const CUT_LINES = 8;
 interface Props {
   entry: ShownEntry;
   id: string;
-  /** Several nodes are shown, so each line says whose it is. */
+  /** Several nodes are shown, so each line names its node. */
   named: boolean;
   current: boolean;
   marked: boolean;
@@ -35,7 +35,7 @@ function shorten(text: string): string {
   return lines.slice(0, CUT_CHARS);
 }
 
-/** The found text stands out wherever it occurs. */
+/** Highlights every occurrence of the search text. */
 function Highlighted({ text, find }: { text: string; find: string }): ReactNode {
   if (!find) return text;
   const [low, needle] = [text.toLowerCase(), find.toLowerCase()];
@@ -62,7 +62,7 @@ function Gap({ gap }: { gap: NonNullable<ShownEntry['gap']> }) {
   );
 }
 
-/** One entry: time, level as word and colour, node, message with its further lines, and what is known about the error. */
+/** One entry: time, level (text and colour), node, message with continuation lines, and any explanation of the error. */
 export function LogRow({ entry, id, named, current, marked, whole, highlight, explain, onWhole }: Props) {
   const t = useT();
   const message = useMemo(() => messageOf(entry.text), [entry.text]);

@@ -27,7 +27,7 @@ function SourceBadge({ alias, source }: { alias: string; source: LogSource }) {
   );
 }
 
-/** From where each node's lines come, why, and whose clock goes differently; what could not be read, with what to do. */
+/** Shows where each node's lines come from and why, which clocks are off, and what could not be read, with a remedy. */
 export function LogSources({ logs }: { logs: NodeLog[] }) {
   const t = useT();
   const read = logs.filter((log) => log.source);

@@ -1,7 +1,7 @@
 import { type NodeEntry, withTimes } from '@/lib/logs/merge';
 import type { FollowEvents, LogCursor, LogEntry, LogPart } from '@/lib/logs/types';
 
-/** An entry with a name of its own in the list: offsets repeat after a rotation. */
+/** An entry with its own unique key in the list, because offsets repeat after a rotation. */
 export interface ShownEntry extends NodeEntry {
   key: string;
 }
@@ -28,7 +28,7 @@ function shown(
   }));
 }
 
-/** Returns what a first answer loads of a node. */
+/** Returns a node's log from its first response. */
 export function firstLog(part: LogPart): NodeLog {
   const base = { ...part, generation: 0 };
   return { ...base, entries: shown(base, part.entries) };
@@ -54,7 +54,7 @@ export function withNewer(log: NodeLog, part: LogPart): NodeLog {
   return dropOldest({ ...log, entries: [...log.entries, ...fresh], atEnd, ...(end && { end }) });
 }
 
-/** Where the clock was put back between two parts, the later part keeps its place behind the earlier. */
+/** If the clock was set back between two parts, keeps the later part ordered after the earlier one. */
 function notBefore(micros: number, entries: ShownEntry[]): ShownEntry[] {
   if ((entries[0]?.micros ?? micros) >= micros) return entries;
   return entries.map((entry) => (entry.micros < micros ? { ...entry, micros } : entry));
@@ -75,7 +75,7 @@ function dropOldest(log: NodeLog): NodeLog {
   };
 }
 
-/** Adds lines that were written just now; those without a time go to the entry they belong to. */
+/** Appends newly written lines. Lines without a timestamp are joined to the entry they belong to. */
 export function withLines(log: NodeLog, { entries, end }: FollowEvents['lines']): NodeLog {
   const [first, ...rest] = entries;
   const last = log.entries.at(-1);
@@ -90,7 +90,7 @@ function joined(last: ShownEntry, more: LogEntry): ShownEntry {
   return { ...last, text: `${last.text}\n${more.text}`, end: more.end };
 }
 
-/** Notes between the lines that the file was replaced or lines were skipped. */
+/** Inserts a marker showing that the file was replaced or that lines were skipped. */
 export function withGap(log: NodeLog, { alias, what, bytes }: FollowEvents['gap']): NodeLog {
   const generation = log.generation + 1;
   const micros = log.entries.at(-1)?.micros ?? 0;

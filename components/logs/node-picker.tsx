@@ -20,7 +20,7 @@ interface Props {
 
 const roles = Object.keys(roleWords) as LogNode['role'][];
 
-/** The button with the chosen nodes and the list behind it. */
+/** A button that shows the selected nodes and opens the node list. */
 export function NodePicker({ nodes, chosen, onChoose }: Props) {
   const t = useT();
   const [open, setOpen] = useState(false);

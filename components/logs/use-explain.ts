@@ -9,17 +9,17 @@ export interface Explanation {
   code: string;
   cause: Text;
   remedy: Text;
-  /** The run that did it. */
+  /** The run that stopped the node. */
   run?: KnownStop['run'];
 }
 
 export type Explain = (entry: ShownEntry) => Explanation | undefined;
 
 const nothing: Explain = () => undefined;
-/** Clocks of hosts differ, and nodes take a while to end. */
+/** Tolerance, because host clocks differ and nodes take a while to exit. */
 const BLUR_MS = 30_000;
 
-/** Who shut the node down, where it was Deck. */
+/** Returns an explanation if a Deck run shut the node down. */
 function byRun({ alias, micros }: ShownEntry, stops: KnownStop[]): Explanation | undefined {
   const at = micros / 1000;
   const found = stops.find(

@@ -11,7 +11,7 @@ export type Loading = 'first' | 'older' | 'newer' | undefined;
 
 export interface Logs {
   logs: NodeLog[];
-  /** The moment gone to, by node. */
+  /** The time jumped to, by node. */
   at: Record<string, string>;
   loading: Loading;
   failed: ShownError | undefined;
@@ -49,7 +49,7 @@ function cursorsOf(logs: NodeLog[], side: 'start' | 'end'): Record<string, LogCu
   return Object.fromEntries(known);
 }
 
-/** Loads logs: the newest or what surrounds a time at first, then older and newer parts on demand. */
+/** Loads logs: first the newest entries or those around a given time, then older and newer parts on demand. */
 export function useLogs(clusterId: string, query: LogQuery): Logs {
   const [logs, setLogs] = useState<NodeLog[]>([]);
   const [at, setAt] = useState<Record<string, string>>({});

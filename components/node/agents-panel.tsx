@@ -8,7 +8,7 @@ import { NodeState } from './node-state';
 
 const openUpTo = 12;
 
-/** The agents with state and host: those that do not run first; folded where there are many and all run. */
+/** The agents with their state and host, those not running first. Collapsed if there are many and all are running. */
 export const AgentsPanel = memo(
   function AgentsPanel({ agents, onOpen }: { agents: NodeStatus[]; onOpen: (alias: string) => void }) {
     const t = useT();

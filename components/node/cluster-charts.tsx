@@ -39,7 +39,7 @@ interface Props {
   onOpen: (alias: string) => void;
 }
 
-/** How the data and compute nodes of a cluster fare, and have fared together. */
+/** Current and past resource usage of a cluster's data and compute nodes. */
 export default function ClusterCharts({ clusterId, nodes, onOpen }: Props) {
   const t = useT();
   const [{ hours }, change] = useView();

@@ -12,7 +12,7 @@ export interface ColumnChoiceProps {
   onChange: (hidden: ColumnId[]) => void;
 }
 
-/** Which columns are shown; says which ones the cluster's version does not have. */
+/** Selects the visible columns, and lists those that the cluster's version does not support. */
 export default function ColumnChoice({ offered, lacking, hidden, onChange }: ColumnChoiceProps) {
   const t = useT();
   const choices = offered.filter(({ id }) => id !== 'name');

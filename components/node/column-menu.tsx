@@ -9,7 +9,7 @@ import type { ColumnChoiceProps } from './column-choice';
 
 const ColumnChoice = lazily(() => import('./column-choice'), <Spinner />);
 
-/** The button that opens the choice of the columns. */
+/** The button that opens the column selector. */
 export function ColumnMenu(props: ColumnChoiceProps) {
   const t = useT();
   const label = (

@@ -10,7 +10,7 @@ interface Extreme {
   metric: NodeMetric;
   text: Text;
   show: (figure: Figure | undefined) => Shown;
-  /** The smallest figure is the one to know. */
+  /** Show the lowest value instead of the highest. */
   least?: true;
   /** Values below this are not shown. */
   from?: number;
@@ -55,7 +55,7 @@ function extremeOf(nodes: NodeStatus[], { metric, least, from = 0 }: Extreme) {
 /** More would wrap and shift the content below. */
 const shownAtOnce = 3;
 
-/** The nodes that an administrator looks for first: busiest, fullest, slowest. */
+/** The nodes that an administrator checks first: busiest, fullest, slowest. */
 export function ExtremeNodes({ nodes, onOpen }: { nodes: NodeStatus[]; onOpen: (alias: string) => void }) {
   const t = useT();
   const known = extremes.flatMap((each) => {

@@ -23,7 +23,7 @@ export interface ChartKind {
   show: (figure: Figure) => Shown;
 }
 
-/** Names a figure in a chart. */
+/** Returns a named chart line for a metric. */
 export const line = (metric: NodeMetric, en: string, zh: string): Line => ({ metric, name: { en, zh } });
 
 const hourMs = 3_600_000;
@@ -34,7 +34,7 @@ interface Props {
   /** Absent for the cluster as a whole. */
   alias?: string;
   kinds: ChartKind[];
-  /** How far back. */
+  /** How many hours of history to show. */
   hours: number;
   className: string;
   /** The text shown when there is no data. */

@@ -49,7 +49,7 @@ function HostCard({ group, name, onOpen }: Opening & { group: HostGroup; name?: 
     <section
       aria-label={name ?? group.host}
       className="rounded border border-line bg-panel px-3 py-2"
-      // Cards beyond the window are not laid out: a cluster may have a hundred hosts.
+      // Off-screen cards are not laid out, because a cluster may have a hundred hosts.
       style={{ contentVisibility: 'auto', containIntrinsicSize: 'auto 18rem' }}
     >
       <h3 className="flex items-center gap-2 font-semibold">
@@ -77,7 +77,7 @@ interface Props {
   onOpen: (alias: string) => void;
 }
 
-/** A card a host, with the state and the use of CPU, memory and disk of each of its nodes. */
+/** One card per host, with the state and the CPU, memory and disk usage of each of its nodes. */
 export default function HostCards({ nodes, hostNames, onOpen }: Props) {
   return (
     <div className="grid grid-cols-[repeat(auto-fill,minmax(20rem,1fr))] gap-3 p-3">

@@ -9,11 +9,11 @@ interface Props {
   title: string;
   /** Milliseconds since 1970. */
   at: number[];
-  /** What the time axis shows. */
+  /** The range of the time axis. */
   span: [from: number, to: number];
   lines: { name: string; values: (number | null)[] }[];
   words: (value: number) => string;
-  /** What the steps of the scale are multiples of: 1024 for bytes, whose words are binary. */
+  /** The base of the axis steps: 1024 for bytes, whose units are binary. */
   base?: 10 | 1024;
 }
 
@@ -72,7 +72,7 @@ function optionsFor(
   };
 }
 
-/** A line chart of the last values over time, with its latest and highest value in words. */
+/** A line chart of recent values, with the latest and highest value as text. */
 export function LineChart(props: Props) {
   const { title, at, lines, words } = props;
   const t = useT();

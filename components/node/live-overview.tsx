@@ -40,7 +40,6 @@ interface Props {
   spec: Pick<ClusterSpec, 'ha' | 'hosts' | 'nodes'>;
   /** Ids of the hosts by address. */
   hostIds: Record<string, string>;
-  /** Whether the nodes' own consoles are served over HTTPS. */
   /** Aliases of the nodes that serve HTTPS. */
   https: string[];
   mayOperate: boolean;

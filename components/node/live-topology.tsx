@@ -12,7 +12,7 @@ import { TopologyPicture } from './topology-picture';
 interface Props {
   spec: Pick<ClusterSpec, 'ha' | 'hosts' | 'nodes'>;
   nodes: NodeStatus[];
-  /** Those of the nodes that the filters leave. */
+  /** The nodes that match the filters. */
   rows: NodeStatus[];
   roles: DdbRole[];
   onOpen: (alias: string) => void;

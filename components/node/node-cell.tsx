@@ -34,7 +34,7 @@ function leaderCell(node: NodeStatus, t: CellContext['t']): ReactNode {
   );
 }
 
-/** What one column shows of a node; a plain function, because a screen has more than a thousand cells. */
+/** Renders one column of a node. A plain function, because a screen has more than a thousand cells. */
 export function nodeCell(
   node: NodeStatus,
   column: NodeColumn,

@@ -24,7 +24,7 @@ interface Props {
   node: NodeStatus;
   /** Why the node is down, once known. */
   outage: Outage | undefined;
-  /** Nodes of the cluster. */
+  /** Number of nodes in the cluster. */
   total: number;
   hostId?: string;
   /** Aliases of the nodes that serve HTTPS. */
@@ -110,7 +110,7 @@ function Figures({ node }: { node: NodeStatus }) {
   );
 }
 
-/** Everything that Deck knows of one node. */
+/** All details of one node. */
 export default function NodeDrawer(props: Props) {
   const { clusterId, node, outage, total, hostId, https, mayOperate, onClose } = props;
   const t = useT();

@@ -9,7 +9,7 @@ import { vendorConsoleUrl } from '@/lib/status/vendor-link';
 
 const never = () => () => undefined;
 
-/** The host name by which the viewer reaches Deck; empty while the server makes the page. */
+/** Returns the host name by which the user reaches Deck. Empty during server rendering. */
 export function useViewerHost(): string {
   return useSyncExternalStore(
     never,
@@ -57,11 +57,11 @@ export function ConsoleLink({ clusterId, node, https }: Props) {
   );
 }
 
-/** Address of the page on the way to a node's own console. */
+/** Returns the URL of the page shown before a node's own console. */
 export const consolePath = (clusterId: string, alias: string) =>
   `/clusters/${clusterId}/console/${encodeURIComponent(alias)}`;
 
-/** Address of the page with a node's configuration. */
+/** Returns the URL of a node's configuration page. */
 export function configurationPath(clusterId: string, node: NodeStatus): string {
   const own = node.role === 'controller' || node.role === 'agent';
   return `/clusters/${clusterId}/config/${own ? 'controller' : 'nodes'}?node=${encodeURIComponent(node.alias)}`;

@@ -16,14 +16,14 @@ interface Props {
   clusterId: string;
   selectable: boolean;
   selected: boolean;
-  /** Whether Tab comes to this row. */
+  /** Whether this row is the table's tab stop. */
   current: boolean;
   onSelect: (alias: string, at: number, toMark: boolean) => void;
   onOpen: (alias: string) => void;
   onKey: (event: KeyboardEvent<HTMLTableRowElement>, at: number) => void;
 }
 
-/** One row of the node table; drawn again only when its node, its columns or its marks change. */
+/** One row of the node table. Re-renders only when its node, columns, selection or focus state change. */
 export const NodeRow = memo(function NodeRow(props: Props) {
   const { node, at, columns, clusterId, selectable, selected, current, onSelect, onOpen, onKey } = props;
   const t = useT();

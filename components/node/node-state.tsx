@@ -10,7 +10,7 @@ import { isHeld } from '@/lib/overview/picture';
 import type { NodeStatus } from '@/lib/status/types';
 import { healthWords } from './words';
 
-/** The state of a node; what Deck saw and since when on hover, and a sign when it has to be restarted. */
+/** A node's state, with what Deck observed and since when on hover, and an indicator if it needs a restart. */
 export function NodeState({ node }: { node: NodeStatus }) {
   const t = useT();
   const when = useWhen();

@@ -16,12 +16,12 @@ import type { useSelection } from './use-selection';
 interface Props {
   clusterId: string;
   rows: NodeStatus[];
-  /** Nodes of the cluster, shown or not. */
+  /** Number of nodes in the cluster, including hidden ones. */
   total: number;
   columns: NodeColumn[];
   sort?: Sort;
   onSort: (column: ColumnId) => void;
-  /** Absent for readers who may not act on nodes. */
+  /** Absent for users who may not operate nodes. */
   selection?: ReturnType<typeof useSelection>;
   onOpen: (alias: string) => void;
 }
@@ -30,7 +30,7 @@ const checkboxWidth = 36;
 
 type Notes = typeof import('@/lib/overview/column-notes')['columnNotes'];
 
-/** What the columns say in words, fetched once the page stands. */
+/** Returns the column descriptions, which are loaded after the page renders. */
 function useNotes(): Notes | undefined {
   const [notes, setNotes] = useState<Notes>();
   useEffect(() => {
@@ -108,7 +108,7 @@ function Head({ columns, sort, onSort, selection }: Omit<Props, 'rows' | 'cluste
   );
 }
 
-/** The node table: only the rows on screen are drawn; arrows move, Space selects, Enter opens. */
+/** The node table. Only visible rows are rendered. Arrow keys move, Space selects, Enter opens. */
 export function NodeTable({ clusterId, rows, total, columns, sort, onSort, selection, onOpen }: Props) {
   const t = useT();
   const scroller = useRef<HTMLElement>(null);

@@ -60,7 +60,7 @@ function RoleToggles({ nodes, view, change }: Pick<Props, 'nodes' | 'view' | 'ch
   );
 }
 
-/** Names the sort that this browser remembers, whose column may be out of sight, and ends it. */
+/** Shows the sort order saved in this browser, whose column may not be visible. A click resets it. */
 function SortChip({ view: { sort, show }, change }: Pick<Props, 'view' | 'change'>) {
   const t = useT();
   const column = nodeColumns.find(({ id }) => id === sort?.column);
@@ -80,7 +80,7 @@ function SortChip({ view: { sort, show }, change }: Pick<Props, 'view' | 'change
   );
 }
 
-/** Text, role and state filters of the overview, and its shape. */
+/** The overview's text, role and state filters, and its view selector. */
 export function OverviewToolbar({ nodes, view, change, text, onText }: Props) {
   const t = useT();
   const states = Object.keys(healthWords) as NodeHealth[];

@@ -27,7 +27,7 @@ interface Props {
   mayOperate: boolean;
 }
 
-/** What the list of nodes itself and the notices above it say already. */
+/** Problems that the node list and the notices above it already show. */
 const toldElsewhere = ['node-down', 'host-unreachable', 'no-leader', 'quorum-lost', 'quorum-at-risk'];
 const named = 3;
 

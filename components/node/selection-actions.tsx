@@ -13,7 +13,7 @@ interface Props {
   onClear: () => void;
 }
 
-/** Takes the place of the filters' counts while nodes are selected. */
+/** Replaces the filter counts while nodes are selected. */
 export function SelectionActions({ clusterId, selected, hidden, onClear }: Props) {
   const t = useT();
   return (

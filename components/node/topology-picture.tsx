@@ -17,11 +17,11 @@ interface Props {
   spec: Pick<ClusterSpec, 'ha' | 'hosts' | 'nodes'>;
   /** The nodes to draw; all of them when absent. */
   shown?: NodeSpec[];
-  /** What follows a node's alias instead of its port: its state, where the cluster runs. */
+  /** Shown after a node's alias instead of its port: its state, if the cluster is running. */
   mark?: (node: NodeSpec) => ReactNode;
 }
 
-/** Hosts as boxes with their nodes inside; the words below say how many controllers may fail. */
+/** Draws hosts as boxes that contain their nodes. The caption states how many controllers may fail. */
 export function TopologyPicture({ spec, shown = spec.nodes, mark }: Props) {
   const t = useT();
   const controllers = spec.nodes.filter((n) => n.role === 'controller').length;

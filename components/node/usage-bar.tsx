@@ -2,7 +2,7 @@
 
 import { cx } from '@/components/ui/cx';
 
-/** A share from 0 to 1 as a bar with its words beside it; attention from 85 % and failed from 95 %. */
+/** A fraction from 0 to 1 as a bar with a label. Uses the attention colour from 85% and the failure colour from 95%. */
 export function UsageBar({ label, share, words }: { label: string; share: number | null; words: string }) {
   const percent = Math.round(Math.min(1, Math.max(0, share ?? 0)) * 100);
   return (

@@ -10,7 +10,7 @@ import type { NodeStatus } from '@/lib/status/types';
 export interface Problems {
   outages: Outage[];
   alerts: AlertRow[];
-  /** Deck did not answer the last question. */
+  /** The last request to Deck failed. */
   failed?: boolean;
 }
 

@@ -26,7 +26,7 @@ export function useRowKeys(scroller: RefObject<HTMLElement | null>, { rows, sele
       const room = element.clientHeight - 2 * rowHeight;
       if (top < element.scrollTop) element.scrollTop = top;
       else if (top > element.scrollTop + room) element.scrollTop = top - room;
-      // The row may have to be drawn first.
+      // The row may have to be rendered first.
       let tries = 10;
       const focus = () => {
         const row = element.querySelector<HTMLElement>(`[data-row="${at}"]`);

@@ -4,12 +4,15 @@ import { type RefObject, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 
 export const rowHeight = 32;
-/** Rows drawn beyond both edges, so that a quick wheel meets no white. */
+/** Rows rendered beyond both edges, so that fast scrolling shows no blank space. */
 const spare = 12;
 /** Rows rendered before the viewport height is known. */
 const firstRows = 40;
 
-/** Returns the range of rows of equal height to draw in a scrolling element; renewed only when it moves by more than half of the spare rows. */
+/**
+ * Returns the range of equal-height rows to render in a scrolling element. It updates only after scrolling by more
+ * than half of the spare rows.
+ */
 export function useRowWindow(
   scroller: RefObject<HTMLElement | null>,
   count: number,
@@ -27,7 +30,7 @@ export function useRowWindow(
         return covered && tight ? now : { first: Math.max(0, top - spare), end: top + visible + spare };
       });
     };
-    // Rows must be there in the frame that shows the new position.
+    // The rows must be rendered in the frame that shows the new position.
     const onScroll = () => flushSync(measure);
     const resize = new ResizeObserver(measure);
     resize.observe(element);

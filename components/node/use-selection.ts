@@ -3,7 +3,7 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 import type { NodeStatus } from '@/lib/status/types';
 
-/** Which nodes are selected; those that leave the cluster leave the selection. `shown` are the rows in their order. */
+/** Tracks the selected nodes. Nodes removed from the cluster are deselected. `shown` lists the rows in display order. */
 export function useSelection(nodes: NodeStatus[], shown: NodeStatus[]) {
   const [marked, setMarked] = useState<ReadonlySet<string>>(new Set());
   const mark = useRef(0);

@@ -54,7 +54,7 @@ function write(view: OverviewView): void {
   try {
     localStorage.setItem(key, text);
   } catch {
-    // A browser that keeps nothing shows the choice until the page is left.
+    // Without storage, the choice lasts until the user leaves the page.
     kept = { text: stored(), view };
   }
   for (const listener of listeners) listener();
@@ -69,7 +69,7 @@ function subscribe(listener: () => void): () => void {
   };
 }
 
-/** How this browser shows overviews, and the function that changes it; remembered. */
+/** Returns the overview settings saved in this browser, and their setter. */
 export function useView(): [OverviewView, (change: Partial<OverviewView>) => void] {
   const view = useSyncExternalStore(subscribe, read, () => usual);
   const change = useCallback((part: Partial<OverviewView>) => write({ ...read(), ...part }), []);

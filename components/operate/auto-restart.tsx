@@ -16,7 +16,7 @@ interface Props {
   letComeBack: StartAction<{ clusterId: string; on: boolean }>;
 }
 
-/** Says what becomes of data and compute nodes when a host has booted, and lets it be changed. */
+/** Shows whether data and compute nodes restart automatically after a host reboot, and lets the user change that. */
 export function ComeBack({ clusterId, seconds, toRestart = [], mayOperate, letComeBack }: Props) {
   const t = useT();
   const change = useStart(letComeBack);

@@ -26,7 +26,7 @@ const choices = [
   { choice: 'remove', Icon: Trash2, text: removeWords },
 ] as const;
 
-/** What can be done with the whole cluster, on its overview only; a start needs no second look and is offered while something is down. */
+/** Cluster-wide actions, shown only on the overview. Start needs no confirmation and is offered while a node is down. */
 export function ClusterActions({
   id,
   name,

@@ -20,7 +20,7 @@ interface Props {
   remove: Action<{ id: string; typed: string }, void>;
 }
 
-/** Asks for the cluster's name before it leaves Deck. */
+/** Asks the user to type the cluster's name before it is removed from Deck. */
 export function DeleteClusterDialog({ id, name, remove, onClose }: Props & { onClose: () => void }) {
   const t = useT();
   const router = useRouter();

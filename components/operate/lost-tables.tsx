@@ -14,9 +14,9 @@ const most = 50;
 
 interface Props {
   clusterId: string;
-  /** That go together. */
+  /** The nodes that are down at the same time. */
   nodes: string[];
-  /** Also says that nothing is lost, and that it is being looked up. */
+  /** Also shows a message while the check is running and when nothing would be lost. */
   reassures?: boolean;
 }
 

@@ -20,7 +20,7 @@ interface Props {
 const icons = { start: Play, stop: Square, restart: RotateCw, 'rolling-restart': Layers };
 const operations: Operation[] = ['start', 'stop', 'restart', 'rolling-restart'];
 
-/** Why an operation makes no sense for the selection. */
+/** Returns why an operation does not apply to the selection. */
 function reasonAgainst(operation: Operation, selected: NodeStatus[]): Text | undefined {
   if (selected.length === 0) return { en: 'Select nodes first', zh: '请先选择节点' };
   if (operation === 'start' && selected.every(({ health }) => health === 'running'))
@@ -30,7 +30,7 @@ function reasonAgainst(operation: Operation, selected: NodeStatus[]): Text | und
   return undefined;
 }
 
-/** Starts, stops and restarts the selected nodes, each by a dialog that shows the plan. */
+/** Starts, stops and restarts the selected nodes, each through a dialog that shows the plan. */
 export function NodeActions({ clusterId, selected }: Props) {
   const t = useT();
   const [chosen, setChosen] = useState<{ operation: Operation; aliases: string[] }>();

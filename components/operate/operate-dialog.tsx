@@ -15,11 +15,11 @@ interface Props {
   onClose: () => void;
 }
 
-/** Starts, stops or restarts nodes after their plan was shown. Mount it to open it. */
+/** Shows the plan, then starts, stops or restarts the nodes. Mount it to open it. */
 export function OperateDialog({ clusterId, operation, aliases, onClose }: Props) {
   const t = useT();
   const [startAgents, setStartAgents] = useState(false);
-  // One after the other, each has the copies of those that are back.
+  // When nodes restart one at a time, the replicas on the nodes that are back up stay available.
   const away =
     operation === 'stop' || operation === 'restart' || (operation !== 'start' && aliases?.length === 1);
   const what = aliases ? namesOf(aliases) : t({ en: 'the whole cluster', zh: '整个集群' });

@@ -32,7 +32,7 @@ interface Props {
   onClose: () => void;
 }
 
-/** Chooses hosts, shows the files, and begins the run. Mount it to open it. */
+/** Selects hosts, shows the files, and starts the run. Mount it to open it. */
 export function ServicesDialog({ clusterId, operation, hosts, onClose }: Props) {
   const t = useT();
   const [left, setLeft] = useState<string[]>([]);

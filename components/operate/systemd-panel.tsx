@@ -28,7 +28,7 @@ interface Services {
 
 const operations: UnitOperation[] = ['install', 'enable', 'disable', 'remove'];
 
-/** The systemd units of controllers and agents, host by host, and what can be done with them. */
+/** The systemd units of controllers and agents on each host, with their actions. */
 export function SystemdPanel(props: Omit<ComponentProps<typeof ComeBack>, 'seconds'>) {
   const { clusterId, mayOperate } = props;
   const t = useT();

@@ -2,7 +2,7 @@ import type { UnitOperation } from '@/lib/operations/services/operation';
 import type { Operation } from '@/lib/rollout/operate-facts';
 import type { Text } from '@/lib/text';
 
-/** What the buttons that begin an operation say. */
+/** Labels of the buttons that start an operation. */
 export const operationWords: Record<Operation, Text> = {
   start: { en: 'Start', zh: '启动' },
   stop: { en: 'Stop', zh: '停止' },

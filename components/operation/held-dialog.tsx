@@ -20,7 +20,7 @@ interface Props {
   onClose: () => void;
 }
 
-/** Opens when a freeze or approval holds back a button that normally starts its run at once. */
+/** Opens when a freeze or a required approval blocks a button that normally starts its run immediately. */
 export default function HeldDialog({ review: { title, stages, control }, start, onDone, onClose }: Props) {
   const t = useT();
   const [terms, setTerms] = useState(noTerms);

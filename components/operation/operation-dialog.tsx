@@ -35,11 +35,11 @@ interface Props<K extends Kind> {
   form?: ReactNode;
   /** Button for a finding that different input would resolve. */
   fix?: { text: Text; onFix: () => void };
-  /** What only this operation shows. */
+  /** Content specific to this operation. */
   children?: (shown: ShownOf<K>) => ReactNode;
-  /** Shows it as a part of the page instead. */
+  /** Replaces the dialog frame, to render inline on the page. */
   frame?: typeof Dialog;
-  /** What else is to be done once the run has begun. */
+  /** Called once the run has started. */
   onBegun?: () => void;
   onClose: () => void;
 }
@@ -51,7 +51,7 @@ function whyUnseen(input: unknown, error: unknown): Text {
     : { en: 'Waiting for the checks.', zh: '正在等待检查结果。' };
 }
 
-/** Asks what an operation would do, shows findings and plan, takes the consent and begins the run. Mount it to open it. */
+/** Reviews an operation, shows its findings and plan, collects confirmation and starts the run. Mount it to open it. */
 export function OperationDialog<K extends Kind>(props: Props<K>) {
   const { kind, input, aside, title, verb, danger, form, fix, children, onBegun, onClose } = props;
   const { frame: Frame = Dialog } = props;

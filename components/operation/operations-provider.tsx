@@ -11,11 +11,11 @@ import { type StartAction, useStart } from './use-start';
 
 export interface Asked {
   kind: Kind;
-  /** `InputOf` the kind; the server parses it. */
+  /** The `InputOf` for this kind. The server parses it. */
   input: { clusterId: string };
 }
 
-/** The server actions behind all operations; the layout hands them in. */
+/** The server actions behind all operations. The layout passes them in. */
 export interface OperationActions {
   review: Action<Asked, ControlledReview>;
   dryRun: Action<Asked, PlanPreview>;
@@ -49,7 +49,7 @@ export function useOperations(): Operations {
   return value;
 }
 
-/** Starts operations and opens their runs, after `begun`; without consent, those that need none. */
+/** Starts an operation, calls `begun`, and opens its run. Consent can be omitted for operations that need none. */
 export function useBegin(handlers: { begun?: (() => void) | undefined; refused?: () => void } = {}) {
   const { begin: action, show } = useOperations();
   const { run, busy, error, clear } = useStart(action, { ...handlers, show });

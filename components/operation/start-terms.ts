@@ -21,7 +21,7 @@ export interface Verdict {
   options: StartOptions;
   /** The freeze in force at the start time. */
   freeze?: Freeze | undefined;
-  /** A freeze that begins while the run is likely to last. */
+  /** A freeze that will probably start before the run finishes. */
   ahead?: Freeze | undefined;
   /** Why the form cannot be submitted. */
   why?: Text | undefined;

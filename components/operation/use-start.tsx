@@ -20,7 +20,7 @@ interface Options {
   show?: (dialog: ReactNode) => void;
 }
 
-/** Starts a run and opens its page. If a freeze or approval holds it back, a dialog asks how to go on. */
+/** Starts a run and opens its page. If a freeze or a required approval blocks it, a dialog asks how to proceed. */
 export function useStart<I>(action: StartAction<I>, { begun, refused, show }: Options = {}) {
   const router = useRouter();
   const [dialog, setDialog] = useState<ReactNode>();

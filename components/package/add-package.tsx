@@ -17,7 +17,7 @@ interface Props {
   done: (id: string) => void;
 }
 
-/** The two ways to a package: upload a zip, or name a version that the hosts download. */
+/** The two ways to add a package: upload a zip, or specify a version for the hosts to download. */
 export function AddPackage({ base, register, done }: Props) {
   const t = useT();
   const [version, setVersion] = useState('');

@@ -7,7 +7,7 @@ export interface UploadState {
   fileName: string;
   sent: number;
   total: number;
-  /** All bytes are there; Deck is looking into the file. */
+  /** The upload is complete and Deck is inspecting the file. */
   checking: boolean;
 }
 

@@ -21,7 +21,7 @@ export interface EditorProps {
   label: string;
   value: string;
   onChange: (text: string) => void;
-  /** What Ctrl+Enter does. */
+  /** Called on Ctrl+Enter. */
   onRun?: () => void;
   /** Receives the selection, padded to keep its line numbers. Empty without a selection. */
   onSelect?: (text: string) => void;
@@ -49,13 +49,13 @@ const refresh = EditorView.theme({
   '.cm-completionDetail': { color: 'inherit', opacity: '0.8' },
 });
 
-/** The selection with as many lines before it as in the whole text, so that the server names the right ones in errors. */
+/** Returns the selection, padded with blank lines so that the server's errors have the right line numbers. */
 function selected({ doc, selection: { main } }: EditorState): string {
   if (main.empty) return '';
   return '\n'.repeat(doc.lineAt(main.from).number - 1) + doc.sliceString(main.from, main.to);
 }
 
-/** Takes the chosen completion, or the first one. */
+/** Accepts the selected completion, or the first one. */
 function complete(view: EditorView): boolean {
   if (completionStatus(view.state) !== 'active') return false;
   if (selectedCompletionIndex(view.state) === null) moveCompletionSelection(true)(view);
@@ -63,7 +63,7 @@ function complete(view: EditorView): boolean {
   return true;
 }
 
-/** An editor for DolphinDB's language. Tab takes a completion where some are offered; else it leaves the editor, as it leaves every field. */
+/** An editor for DolphinDB's language. Tab accepts a completion if any are offered, and otherwise moves the focus as in any field. */
 export default function CodeEditor(props: EditorProps) {
   const { label, value } = props;
   const position = useRef<HTMLDivElement>(null);
@@ -119,6 +119,6 @@ export default function CodeEditor(props: EditorProps) {
     const now = editor?.state.doc.toString();
     if (editor && now !== value) editor.dispatch({ changes: { from: 0, to: now?.length, insert: value } });
   }, [value]);
-  // Ten lines at first.
+  // Initially ten lines high.
   return <div ref={position} className="h-53 min-h-16 resize-y overflow-hidden font-mono" />;
 }

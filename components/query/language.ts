@@ -9,10 +9,10 @@ const keywords =
   );
 const isKeyword = new Set(keywords);
 
-/** Completions that a page knows of: functions, tables, variables. */
+/** A completion that a page supplies: a function, table or variable. */
 export interface Word {
   label: string;
-  /** What stands behind it in the list, e.g. a function's parameters. */
+  /** Shown after the word in the list, e.g. a function's parameters. */
   detail?: string;
   type: 'function' | 'class' | 'property';
 }
@@ -21,7 +21,7 @@ interface State {
   comment: boolean;
 }
 
-/** The words of DolphinDB's language, as far as colours go. */
+/** Tokenizes DolphinDB's language, enough for syntax highlighting. */
 export const dolphindb = StreamLanguage.define<State>({
   name: 'dolphindb',
   startState: () => ({ comment: false }),
@@ -78,7 +78,7 @@ function offer(context: CompletionContext, words: Completion[]): CompletionResul
   return { from: word?.from ?? context.pos, options: words, validFor: /^[\p{L}\p{N}_:]*$/u };
 }
 
-/** Completes the word before the cursor from the language and from what the page knows. */
+/** Completes the word before the cursor from the language's words and those that the page supplies. */
 export function completing(words: () => Word[]): Source {
   const own = keywords.map((label) => ({ label, type: 'keyword', boost: 1 }));
   return (context) => offer(context, [...own, ...words()]);
@@ -86,7 +86,7 @@ export function completing(words: () => Word[]): Source {
 
 const mostTables = 5;
 
-/** Completes it from the columns of the tables that the script loads. */
+/** Completes the word before the cursor from the columns of the tables that the script loads. */
 export function completingColumns(columnsOf: (table: NamedTable) => Promise<Word[]>): Source {
   return async (context) => {
     const tables = namedTables(context.state.doc.toString()).slice(0, mostTables);

@@ -8,7 +8,7 @@ import { useT } from '@/lib/i18n/client';
 import type { PastQuery } from '@/lib/query/history';
 import { shellAddress } from './requests';
 
-/** What the reader has run here before; a click opens it in a new tab. */
+/** The user's earlier queries on this cluster. A click opens one in a new tab. */
 export function PastQueries({ clusterId, onPick }: { clusterId: string; onPick: (past: PastQuery) => void }) {
   const t = useT();
   const when = useWhen();

@@ -28,7 +28,7 @@ interface Props {
   onChange: (part: Partial<QueryTab>) => void;
 }
 
-/** A session on a node: runs one script after the other and keeps their variables, also while its page is left. */
+/** A session on a node. It runs scripts in sequence and keeps their variables, even after the user leaves the page. */
 function useSession(
   clusterId: string,
   { node, session }: QueryTab,

@@ -2,11 +2,11 @@ import { asJson, readShown, shownError } from '@/components/config/requests';
 import type { ShownError } from '@/components/ui/error-notice';
 import type { DdbValue } from '@/lib/query/as-table';
 
-/** What came of a script. */
+/** The outcome of a script. */
 export interface Ran {
   prints: string[];
   result?: DdbValue;
-  /** The table whose pages are shown, where the script itself gave none. */
+  /** The table variable to page through when the script itself returned nothing. */
   variable?: string;
   shellId?: string;
   durationMs: number;
@@ -21,10 +21,10 @@ export interface Script {
   completes?: 'database' | 'query' | undefined;
 }
 
-/** Returns the address of a cluster's shells. */
+/** Returns the URL of a cluster's shell API. */
 export const shellAddress = (clusterId: string, part = '') => `/api/clusters/${clusterId}/shell${part}`;
 
-/** Returns a part of a shell's last result, or of a table in it. */
+/** Returns a page of a shell's last result, or of one of its table variables. */
 export function resultPage(
   clusterId: string,
   of: { shellId: string; variable?: string | undefined },
@@ -36,7 +36,7 @@ export function resultPage(
   return readShown<DdbValue>(`${shellAddress(clusterId)}?${query}`);
 }
 
-/** Opens a shell on a node, so that what runs in it can be cancelled; the one that is given where it still lives. */
+/** Opens a shell on a node, so that scripts in it can be cancelled. Reuses the given shell if it is still open. */
 export const openShell = (clusterId: string, shell: { alias: string; shellId?: string | undefined }) =>
   readShown<{ shellId: string }>(shellAddress(clusterId, '/open'), asJson(shell));
 
@@ -44,12 +44,12 @@ export const cancelScript = (clusterId: string, shellId: string) =>
   readShown<null>(shellAddress(clusterId, '/cancel'), asJson({ shellId }));
 
 interface Shown {
-  /** Of the result that is shown at first. */
+  /** Number of result rows shown initially. */
   rows: number;
   variable?: string | undefined;
 }
 
-/** Returns what a script has come to, or what went wrong; never throws. */
+/** Returns a script's result or error. Never throws. */
 async function outcomeOf(
   clusterId: string,
   asked: Promise<Ran & { shellId: string }>,
@@ -68,11 +68,11 @@ async function outcomeOf(
   }
 }
 
-/** Runs a script and gives what it has come to; never throws. */
+/** Runs a script and returns its outcome. Never throws. */
 export const runScript = (clusterId: string, script: Script, shown: Shown): Promise<Ran> =>
   outcomeOf(clusterId, readShown(shellAddress(clusterId), asJson(script)), shown);
 
-/** Waits for what a shell still runs, and gives what its last script has come to; undefined when the shell has ended. */
+/** Waits for a shell's running script and returns the outcome of its last script. Returns undefined if the shell has closed. */
 export async function lastRun(clusterId: string, shellId: string, shown: Shown): Promise<Ran | undefined> {
   const asked = readShown<Ran & { shellId: string }>(
     `${shellAddress(clusterId, '/outcome')}?shellId=${shellId}`,

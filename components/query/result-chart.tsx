@@ -15,10 +15,10 @@ import { shellAddress } from './requests';
 const colours = ['accent', 'attention', 'running', 'failed'];
 const dashes = [[], [6, 3], [2, 3], [10, 3, 2, 3]];
 const height = 260;
-/** Of a place that all bars of it take together. */
+/** The fraction of a label's slot that its bars fill together. */
 const barsWidth = 0.8;
 
-/** Returns each bar a place of its own beside the others of its label. */
+/** Returns plot data in which each bar has its own x position, next to the other bars of its label. */
 function aligned({ kind, at, lines }: Chart): uPlot.AlignedData {
   if (kind === 'lines') return [at, ...lines.map(({ values }) => values)];
   const count = lines.length;
@@ -33,7 +33,7 @@ function aligned({ kind, at, lines }: Chart): uPlot.AlignedData {
 
 const short = (text = '') => (text.length > 14 ? `${text.slice(0, 13)}…` : text);
 
-/** Bars begin at zero. */
+/** Bars start at zero. */
 const fromZero: uPlot.Scale = {
   range: (_plot, low, high) => [Math.min(0, low * 1.1), Math.max(0, high * 1.1) || 1],
 };
@@ -198,7 +198,7 @@ function Choices({
   );
 }
 
-/** A result as lines or bars over one of its columns; the table beside it says the same in words. */
+/** Plots a result as lines or bars against one of its columns. The table beside it is the text equivalent. */
 export default function ResultChart({ clusterId, shellId, ranAt, settings, onChange }: Props) {
   const t = useT();
   const locale = useLocale();

@@ -17,7 +17,7 @@ import { ResultTable } from './result-table';
 
 const ResultChart = lazily(() => import('./result-chart'));
 
-/** That a script has run, and how long it took. */
+/** Shows that a script has finished, and how long it took. */
 export function DoneBadge({ ran }: { ran: Ran | undefined }) {
   const t = useT();
   if (!ran || ran.error) return null;
@@ -31,11 +31,11 @@ export function DoneBadge({ ran }: { ran: Ran | undefined }) {
 interface Props {
   clusterId: string;
   ran: Ran;
-  /** Rows of a page. */
+  /** Rows per page. */
   rows: number;
-  /** What the chart shows, where it is open. */
+  /** The chart's settings, if it is open. */
   chart?: ChartOptions | undefined;
-  /** Absent where no chart is offered. */
+  /** Absent if no chart is offered. */
   onChart?: (chart: ChartOptions | undefined) => void;
 }
 
@@ -114,7 +114,7 @@ function Result({ clusterId, ran, rows, chart, onChart, initial }: Props & { ini
   );
 }
 
-/** What came of a script: what went wrong, what it has printed, and its result in pages. */
+/** A script's outcome: its error, printed output and paged result. */
 export function ResultView(props: Props) {
   const t = useT();
   const { ran } = props;

@@ -3,13 +3,13 @@ import type { ChartOptions } from '@/lib/query/chart';
 
 export interface QueryTab {
   id: string;
-  /** Counts the tabs that there were. */
+  /** The tab's sequence number. */
   number: number;
   node: string;
   text: string;
-  /** Where its scripts run, from the first one on. */
+  /** The session in which its scripts run, set by the first one. */
   session?: { id: string; node: string } | undefined;
-  /** What the chart of its results shows, where it is open. */
+  /** The settings of its result chart, if that is open. */
   chart?: ChartOptions | undefined;
 }
 
@@ -30,7 +30,7 @@ function withTab({ tabs }: Tabs, node: string, text: string): Tabs {
 export function useQueryTabs(userId: string, clusterId: string) {
   const { value, update } = useTabState(`deck-query:${userId}:${clusterId}`, none);
   const open = (node: string, text: string) => update((all) => withTab(all, node, text));
-  /** What the page begins with: a script that is open already is shown, and without one the last ones stay. */
+  /** Sets the initial tab. A script that is already open is selected; without a script, the existing tabs are kept. */
   const begin = (node: string, text?: string) =>
     update((all) => {
       const there = all.tabs.find((tab) => tab.text === text);

@@ -7,7 +7,7 @@ import { useT } from '@/lib/i18n/client';
 import type { Variable } from '@/lib/query/shell';
 import { shellAddress } from './requests';
 
-/** What a session holds. */
+/** The variables of a session. */
 export function Variables({ clusterId, shellId }: { clusterId: string; shellId: string }) {
   const t = useT();
   const { data = [] } = useRead<Variable[]>(

@@ -18,7 +18,7 @@ import { useQueryTabs } from './tabs';
 const selectFrom = (database: string, table: string) =>
   `select top 100 * from loadTable("${database}", "${table}")`;
 
-/** What can be completed on a node: its functions, and its tables. */
+/** Returns a node's completions: its functions and tables. */
 function useWords(clusterId: string, node: string, tables: { path: string; tables: string[] }[]): Word[] {
   const { data = [] } = useRead<Word[]>(
     ['functions', clusterId, node],
@@ -40,11 +40,11 @@ interface Props {
   userId: string;
   /** Data and compute nodes of the cluster. */
   nodes: string[];
-  /** A table to begin with. */
+  /** The table to open initially. */
   table?: { database: string; name: string } | undefined;
 }
 
-/** A place for queries: scripts in tabs, each with a session on a node of its own. */
+/** The query workspace: scripts in tabs, each with its own session on a node. */
 export function Workspace({ clusterId, userId, nodes: all, table }: Props) {
   const t = useT();
   const { tabs, current, open, begin, change, close, show } = useQueryTabs(userId, clusterId);

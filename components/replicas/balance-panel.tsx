@@ -32,7 +32,7 @@ interface Props {
   onRebalance: (() => void) | undefined;
 }
 
-/** The data on each data node, and the way to even it out. */
+/** The amount of data on each data node, with a button to rebalance it. */
 export function BalancePanel({ nodes, measuredAt, onRebalance }: Props) {
   const t = useT();
   const title = t({ en: 'Data on each node', zh: '各节点的数据量' });

@@ -21,7 +21,7 @@ interface Props {
   onRepair: ((choice: RepairChoice) => void) | undefined;
 }
 
-/** Explains one kind of problem, lists its chunks, and offers its repairs from the mildest on. */
+/** Explains one kind of problem, lists its chunks, and offers its repairs, mildest first. */
 export function ProblemPanel({ kind, total, problems, checkedAt, onRepair }: Props) {
   const t = useT();
   if (problems.length === 0) return null;

@@ -74,7 +74,7 @@ export function ReplicasPage({ clusterId, mayOperate }: { clusterId: string; may
   );
 }
 
-/** Says why the check is incomplete, or that it found nothing. */
+/** Shows why the check is incomplete, or that it found nothing. */
 function Verdict({ view: { failure, offline, problems, chunks } }: { view: ReplicaView }) {
   const t = useT();
   if (failure)

@@ -16,7 +16,7 @@ const pages: Record<string, { path: string; text: Text }> = {
   backup: { path: 'backups', text: { en: 'Backups', zh: '备份' } },
 };
 
-/** What to do about a cluster whose run has ended early. */
+/** Shows the next steps for a cluster whose run was interrupted. */
 export function CutOff({
   run: { clusterId, kind, canResume },
   mayOperate,

@@ -16,7 +16,7 @@ interface Props {
 const shown = 1500;
 const checks = { out: '', err: 'text-attention', info: 'text-muted' };
 
-/** The run's log, or that of the chosen step; follows the end until the reader scrolls up. */
+/** The log of the run or of the selected step. Follows the end until the user scrolls up. */
 export function RunLog({ lines, run, stepKey, onClear }: Props) {
   const t = useT();
   const timeZone = useZone();

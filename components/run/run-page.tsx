@@ -39,7 +39,7 @@ export function RunPage({ initial, mayOperate, deeds, next, otherwise }: Props) 
   const now = useNow(active, Date.parse(initial.serverTime)) - clockSkewMs;
   const [stepKey, setStepKey] = useState<string>();
   const words = runWords[run.status];
-  // The step that failed says it already, with its host.
+  // The failed step already shows this error, with its host.
   const told = run.stages.some(({ steps }) => steps.some(({ error }) => error?.code === run.error?.code));
   const elapsed = run.startedAt
     ? (run.endedAt ? Date.parse(run.endedAt) : now) - Date.parse(run.startedAt)

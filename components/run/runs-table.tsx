@@ -7,7 +7,7 @@ import { getT } from '@/lib/i18n/locale';
 import type { RunSummary } from '@/lib/runs/view';
 import { runWords } from './words';
 
-/** Runs in the order given; without the cluster's name where they are all of one. */
+/** Runs in the given order. Omits the cluster name if all belong to one cluster. */
 export async function RunsTable({ runs, oneCluster }: { runs: RunSummary[]; oneCluster?: boolean }) {
   const t = await getT();
   const heads = [

@@ -2,10 +2,10 @@ import type { Action } from '@/components/form/use-action';
 import type { StartAction } from '@/components/operation/use-start';
 import type { PauseRequest } from '@/lib/runs/view';
 
-/** What can be done with a run. */
+/** The actions available for a run. */
 export interface RunDeeds {
   cancel: Action<{ runId: string }, void>;
   resume: StartAction<{ runId: string }>;
-  /** Asks for a pause or an end where the plan next allows it; null takes that back. */
+  /** Requests a pause or cancellation at the next point that the plan allows. Null withdraws the request. */
   wish: Action<{ runId: string; wish: PauseRequest | null }, void>;
 }

@@ -2,7 +2,10 @@
 
 import { useEffect, useState } from 'react';
 
-/** Returns the time, renewed every second while `ticking`; at first `first`, which has to be the same for the server that makes the page and the browser that takes it over. */
+/**
+ * Returns the current time, updated every second while `ticking`. The initial value `first` must be the same during
+ * server rendering and hydration.
+ */
 export function useNow(ticking: boolean, first: number): number {
   const [now, setNow] = useState(first);
   useEffect(() => {

@@ -59,7 +59,7 @@ interface FormProps {
   done: () => void;
 }
 
-/** Edits a user's roles on single clusters. */
+/** Edits a user's per-cluster roles. */
 export function ClusterRolesForm({ user, clusters, update, done }: FormProps) {
   const t = useT();
   const [value, setValue] = useState(user.clusters);
@@ -80,7 +80,7 @@ export function ClusterRolesForm({ user, clusters, update, done }: FormProps) {
   );
 }
 
-/** Lists the roles on single clusters that go beyond a user's role on all. */
+/** Lists the per-cluster roles that are higher than a user's role on all clusters. */
 export function ClusterRoleList({ user, clusters }: Pick<FormProps, 'user' | 'clusters'>) {
   const t = useT();
   const lines = clusters.flatMap(({ id, name }) => {

@@ -13,7 +13,7 @@ interface Props {
   done: () => void;
 }
 
-/** Where a credential may be sent. */
+/** Edits the addresses that a credential may be sent to. */
 export function CredentialAddresses({ row, save, done }: Props) {
   const t = useT();
   const [addresses, setAddresses] = useState(row.addresses);

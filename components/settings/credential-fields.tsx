@@ -32,7 +32,7 @@ interface PartProps {
   set: (change: Partial<CredentialDraft>) => void;
 }
 
-/** How Deck logs in to hosts, and the name under which that is offered for others. */
+/** Fields for how Deck logs in to hosts, and for the name under which the credential is offered for other hosts. */
 export function CredentialFields({ draft, set }: PartProps) {
   const t = useT();
   const field = fieldsOf(draft, set);

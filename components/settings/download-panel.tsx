@@ -7,7 +7,7 @@ import { useT } from '@/lib/i18n/client';
 import { SettingsForm } from './settings-form';
 
 interface Downloads {
-  /** Address of packages. */
+  /** Base URL for package downloads. */
   base: string;
   /** Repository of images. */
   images: string;

@@ -11,15 +11,15 @@ import type { Text } from '@/lib/text';
 
 interface Props {
   title: Text;
-  /** As a function, it gets what the server has said against single fields. */
+  /** If a function, it receives the server's errors for individual fields. */
   children: ReactNode | ((faults?: Record<string, Text>) => ReactNode);
   mayEdit: boolean;
-  /** Of the button that saves: plain where the page is about something else. */
+  /** Style of the save button. Use plain when the form is not the page's main purpose. */
   kind?: ButtonKind;
   onSave: Action<void, void>;
 }
 
-/** A panel of settings that are saved together; without the button for those who may only look. */
+/** A panel of settings that are saved together. Read-only users get no save button. */
 export function SettingsForm({ title, children, mayEdit, kind = 'primary', onSave }: Props) {
   const t = useT();
   const { run, busy, error } = useAction(onSave, { success: { en: 'Saved.', zh: '已保存。' } });

@@ -24,7 +24,7 @@ interface Choice {
 
 const whole = (text: string) => Math.min(20, Math.max(0, Math.trunc(Number(text)) || 0));
 
-/** Puts a host of the inventory with its agent and nodes into the change. */
+/** Adds an inventory host, with its agent and nodes, to the pending change. */
 export default function AddHostDialog({ view, nodeChange, onClose, onChange }: NodeChangeProps) {
   const t = useT();
   const free = view.candidates.filter(
@@ -110,7 +110,7 @@ interface HostFieldsProps {
   choose: (change: Partial<Choice>) => void;
 }
 
-/** Which host, and what it is to carry. */
+/** Fields for the host and the nodes to put on it. */
 function HostFields({ view, free, zones, choice, choose }: HostFieldsProps) {
   const t = useT();
   return (

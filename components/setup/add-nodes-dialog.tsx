@@ -27,14 +27,14 @@ interface Choice {
 }
 
 function suggested(view: SetupView, nodeChange: NodeChange, choice: Choice): NewNode[] {
-  // The number of a node that leaves in the same change is not given again.
+  // Do not reuse the number of a node that the same change removes.
   const spec = { ...changedSpec(view.spec, nodeChange), nodes: [...view.spec.nodes, ...nodeChange.add] };
   const { role, hosts, each, computeGroup, zone } = choice;
   const more = { ...(role === 'computenode' && computeGroup && { computeGroup }), ...(zone && { zone }) };
   return suggestNodes(spec, { role, hosts, each, ...more }, view.claims);
 }
 
-/** Puts nodes on hosts of the cluster into the change. */
+/** Adds nodes on the cluster's existing hosts to the pending change. */
 export default function AddNodesDialog({ view, nodeChange, onClose, onChange }: NodeChangeProps) {
   const t = useT();
   const hosts = [...view.spec.hosts, ...nodeChange.hosts];

@@ -11,7 +11,7 @@ interface Props {
   left: NodesBack['left'];
 }
 
-/** What comes back of the revision, and what does not. */
+/** Shows which parts of the revision are restored and which are not. */
 export function BroughtBack({ revision, nodeChange, left }: Props) {
   const t = useT();
   const added = nodeChange.add.map(({ alias }) => alias);

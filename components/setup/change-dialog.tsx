@@ -22,7 +22,7 @@ export type Back = Pick<InputOf<'setup'>, 'revertOf' | 'undoes'>;
 
 interface Props extends Back {
   view: SetupView;
-  /** Of the person who asks. */
+  /** The current user's role. */
   role: RoleName;
   nodeChange: NodeChange;
   title?: Text;
@@ -42,13 +42,13 @@ const ways: Record<ChangeWay, { tone: Tone; text: Text }> = {
   },
 };
 
-/** The change from all sides, with what else can be chosen; then it begins as a run. Mount it to open it. */
+/** Reviews the change and its options, then starts it as a run. Mount it to open it. */
 export default function ChangeDialog(props: Props) {
   const { view, role, nodeChange, revertOf, undoes, onBegun, onClose } = props;
   const t = useT();
   const { clusterId } = view;
   const { hosts, add, remove, ha } = nodeChange;
-  // A node that runs hands its replicas over before it leaves.
+  // A running node hands over its replicas before it is removed.
   const leaving = nodesOf(view.spec, 'datanode')
     .map(({ alias }) => alias)
     .filter(

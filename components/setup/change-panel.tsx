@@ -14,14 +14,14 @@ interface Props {
   onReview: () => void;
 }
 
-/** The change so far, and what speaks against it. */
+/** The pending change and the findings against it. */
 export function ChangePanel({ nodeChange, findings, onDiscard, onReview }: Props) {
   const t = useT();
   const moves = nodeChange.add.filter(({ alias }) => nodeChange.remove.includes(alias)).length;
   const [added, removed] = [nodeChange.add.length - moves, nodeChange.remove.length - moves];
   return (
     <Panel
-      // In sight also from the end of a long table.
+      // Stays visible even at the end of a long table.
       className={findings.length === 0 ? 'sticky top-0 z-20' : undefined}
       title={t({
         en: `Nodes in this change: ${[moves > 0 && `${moves} to move`, added > 0 && `${added} to add`, removed > 0 && `${removed} to remove`].filter(Boolean).join(', ')}`,

@@ -15,7 +15,7 @@ const hows = {
 } satisfies Record<string, { tone: Tone; text: Text }>;
 export type How = keyof typeof hows;
 
-/** Returns what a change does with a node of the cluster, or with one of its own. */
+/** Returns how a change affects an existing node or one that it adds. */
 export function howOf({ add, remove }: NodeChange, node: NodeSpec): How | undefined {
   const leaves = remove.includes(node.alias);
   if (add.includes(node)) return leaves ? 'to' : 'new';

@@ -20,7 +20,7 @@ function choosing(counts?: number[]): Text {
   return { en: `Choose ${counts.join(' or ')} hosts`, zh: `请选择 ${counts.join(' 或 ')} 台主机` };
 }
 
-/** Asks for the hosts of a migration, shows what it makes of the cluster, and puts that into the change. */
+/** Asks for a migration's hosts, previews the resulting cluster, and adds the migration to the pending change. */
 export default function MigrationDialog({ view, nodeChange, migration, onClose, onChange }: Props) {
   const t = useT();
   const { counts, replaces } = migration;

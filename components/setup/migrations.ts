@@ -11,11 +11,11 @@ import type { HostSpec } from '@/lib/topology/spec';
 export interface Migration {
   title: Text;
   about: Text;
-  /** How many hosts are to be chosen, the fewest first; absent: any number. */
+  /** The allowed numbers of hosts, in ascending order. Absent means any number. */
   counts?: number[];
   /** Addresses that cannot be chosen. */
   except: string[];
-  /** One of the cluster's hosts is chosen too. */
+  /** The user also selects one of the cluster's hosts to replace. */
   replaces?: true;
   nodeChange(hosts: [HostSpec, ...HostSpec[]], replaced: string): NodeChange;
 }
@@ -57,7 +57,7 @@ function ofControllers({ spec, claims }: SetupView): Migration {
   };
 }
 
-/** Returns the migrations that fit a cluster as it is. */
+/** Returns the migrations that apply to the cluster in its current state. */
 export function migrationsOf(view: SetupView): Migration[] {
   const { spec } = view;
   const oneForOne = {

@@ -5,7 +5,7 @@ import type { HostSpec } from '@/lib/topology/spec';
 
 type NodeLocation = HostSpec & Pick<SetupView['candidates'][number], 'problem'>;
 
-/** Returns the hosts of the cluster and those of the inventory that could join, by the names that they would have. */
+/** Returns the cluster's hosts and the inventory hosts that could join, with the names that they would get. */
 export function locationsOf({ spec, candidates }: SetupView, nodeChange: NodeChange): NodeLocation[] {
   const known: HostSpec[] = [...spec.hosts, ...nodeChange.hosts];
   const free = candidates.filter(({ address }) => !known.some((host) => host.address === address));
@@ -17,7 +17,7 @@ export function locationsOf({ spec, candidates }: SetupView, nodeChange: NodeCha
   }));
 }
 
-/** Returns chosen hosts as a change takes them: the names of those that join follow the order in which they do. */
+/** Returns the selected hosts as specs for a change. New hosts are named in the order in which they join. */
 export function targetsOf(view: SetupView, nodeChange: NodeChange, chosen: readonly string[]): HostSpec[] {
   const known = [...view.spec.hosts, ...nodeChange.hosts];
   const targets: HostSpec[] = [];

@@ -12,7 +12,7 @@ import type { SetupView } from '@/lib/operations/nodes/schemas';
 import type { Text } from '@/lib/text';
 import type { NodeChange } from '@/lib/topology/change-nodes';
 
-/** What the dialogs get that add to the pending change. */
+/** Props of the dialogs that add to the pending change. */
 export interface NodeChangeProps {
   view: SetupView;
   nodeChange: NodeChange;

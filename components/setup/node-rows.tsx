@@ -7,7 +7,7 @@ import type { NewNode } from '@/lib/topology/change-nodes';
 
 const cell = 'h-7 rounded border border-line-strong bg-panel px-1.5 font-mono text-[13px]';
 
-/** The nodes that a dialog would add, with alias and port as suggested, to be changed. */
+/** The nodes that a dialog would add, with editable suggestions for alias and port. */
 export function NodeRows({ nodes, onChange }: { nodes: NewNode[]; onChange: (nodes: NewNode[]) => void }) {
   const t = useT();
   const set = (index: number, change: Partial<NewNode>) =>

@@ -12,7 +12,7 @@ import type { NodeChangeProps } from './node-change-dialog';
 
 type Props = NodeChangeProps & { selected: string[] };
 
-/** Says what removing the chosen nodes means before they go into the change. */
+/** Explains the effect of removing the selected nodes before the removal is added to the pending change. */
 export default function RemoveDialog({ view, nodeChange, selected, onClose, onChange }: Props) {
   const t = useT();
   const agents = view.spec.nodes.filter(({ alias, role }) => role === 'agent' && selected.includes(alias));

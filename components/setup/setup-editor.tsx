@@ -166,7 +166,7 @@ function NodeButtons({ view, change, onOpen, selected }: Editing & { selected: s
   );
 }
 
-/** What earlier changes have left open. */
+/** Notices about earlier changes that are not finished. */
 function Notices({ view, change, onOpen, mayEdit }: Editing & { mayEdit: boolean }) {
   const t = useT();
   const { clusterId, activeRun, half, wayBack, oldCopies } = view;

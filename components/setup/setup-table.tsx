@@ -94,7 +94,7 @@ export function SetupTable({ view, nodeChange, mayEdit, selected, onSelect, onKe
   );
 }
 
-/** The live state; before it is known, what the leader said when the page was made. */
+/** The live state or, until that is known, the state that the leader reported when the page was rendered. */
 function State({ view, alias }: { view: SetupView; alias: string }) {
   const t = useT();
   const live = useLiveCluster(view.clusterId)?.nodes.find((node) => node.alias === alias);

@@ -11,7 +11,7 @@ interface Props {
   clusterId: string;
   half: UnfinishedChange;
   mayEdit: boolean;
-  /** Puts the same change together again. */
+  /** Loads the same change into the editor again. */
   onAgain: () => void;
 }
 
@@ -66,7 +66,10 @@ export function UnfinishedNotice({ clusterId, half, mayEdit, onAgain }: Props) {
   );
 }
 
-/** The same of a change of all controllers, whose hosts must not be started half. */
+/**
+ * The same notice for an interrupted change of all controllers, whose hosts must not be started while it is
+ * unfinished.
+ */
 function HalfControllers({ clusterId, half, mayEdit }: Omit<Props, 'onAgain'>) {
   const t = useT();
   return (
@@ -98,7 +101,7 @@ function BackLink({ clusterId, origin }: { clusterId: string; origin: string }) 
   );
 }
 
-/** Says that the single controller of before can still lead again. */
+/** Shows that the cluster can still return to its original single controller. */
 export function WayBackNotice({ clusterId, origin }: { clusterId: string; origin: string }) {
   const t = useT();
   return (

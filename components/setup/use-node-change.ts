@@ -24,7 +24,7 @@ function stillOpen(nodeChange: NodeChange, spec: ClusterSpec): NodeChange {
   };
 }
 
-/** The change that is being put together; kept in the tab, so that going elsewhere loses nothing. */
+/** The pending node change, stored in the browser tab so that it survives navigation. */
 export function useNodeChange(clusterId: string, spec: ClusterSpec) {
   const key = `deck-setup:${clusterId}`;
   const [nodeChange, setNodeChange] = useState(nothing);
@@ -44,7 +44,10 @@ export function useNodeChange(clusterId: string, spec: ClusterSpec) {
     isEmpty: nodeChange.add.length + nodeChange.remove.length === 0,
     clear: () => change(nothing),
     replace: change,
-    /** Leaves a node as it is: it neither goes nor comes. High availability comes whole or not at all. */
+    /**
+     * Drops a node from the change, so that it is neither removed nor added. A high availability change is
+     * discarded as a whole.
+     */
     keep: (alias: string) => {
       if (nodeChange.ha) return change(nothing);
       const add = nodeChange.add.filter((node) => node.alias !== alias);

@@ -21,14 +21,14 @@ interface Props {
   newPassword?: boolean;
   /** Asks for the token from Deck's start-up output. */
   askToken?: boolean;
-  /** The page that comes next. */
+  /** The page to open afterwards. */
   back?: string;
 }
 
 export function AuthForm({ action, title, lead, button, passwordHelp, newPassword, askToken, back }: Props) {
   const t = useT();
   const [state, submit, busy] = useActionState(action, {});
-  // Controlled, so that it outlasts a rejected password without the server sending it back.
+  // Controlled, so that it survives a rejected password without the server sending it back.
   const [token, setToken] = useState('');
   return (
     <form action={submit} className="flex flex-col gap-4">

@@ -13,7 +13,7 @@ import type { Offer } from '@/lib/sign-in/two-factor/enrol';
 
 interface Props {
   offer: Offer;
-  /** Also asks for a code of the authenticator that the user has now. */
+  /** Also asks for a code from the user's current authenticator. */
   replaces?: boolean;
   enrol: Action<EnrolInput, string[]>;
   done: (recoveryCodes: string[]) => void;

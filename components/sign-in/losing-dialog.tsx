@@ -11,7 +11,7 @@ interface Props {
   onConfirm: () => void;
 }
 
-/** Asks before saving settings that end users' access. */
+/** Asks for confirmation before saving settings that revoke users' access. */
 export function LosingDialog({ losing, ...rest }: Props) {
   const t = useT();
   return (

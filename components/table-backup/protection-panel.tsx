@@ -8,7 +8,7 @@ import { useT } from '@/lib/i18n/client';
 import type { DatabaseRow, ProtectionView } from '@/lib/protection/view';
 import type { Text } from '@/lib/text';
 
-/** Returns the most serious thing to say about a database. */
+/** Returns a database's most serious state. */
 function stateOf(row: DatabaseRow): [Tone, Text] {
   if (!row.exists) return ['stopped', { en: 'dropped, still restorable', zh: '已删除，仍可恢复' }];
   if (row.policies.length === 0) return ['failed', { en: 'no policy', zh: '没有策略' }];

@@ -36,5 +36,5 @@ export function useSettled<T>(input: T): T | undefined {
   return settled === current ? input : undefined;
 }
 
-/** Leaves out empty fields, so that the operation uses its defaults. */
+/** Returns undefined for an empty field, so that the operation uses its default. */
 export const given = (text: string): string | undefined => text.trim() || undefined;

@@ -3,7 +3,7 @@ import type { Repair } from '@/lib/operations/take-over/repairs';
 import type { TakeOverInput, TakeOverReview } from '@/lib/operations/take-over/take-over';
 import type { DiscoveryView } from '@/lib/operations/take-over/view';
 
-/** The server actions behind the page; the page hands them in. */
+/** The page's server actions, which it passes in. */
 export interface TakeOverActions {
   look: Action<{ hostIds: string[] }, DiscoveryView>;
   repair: Action<Repair, void>;

@@ -38,7 +38,7 @@ interface Props {
   actions: TakeOverActions;
 }
 
-/** A cluster that was found: its nodes, what does not fit, and the way into Deck. */
+/** A discovered cluster: its nodes, its findings, and the controls to take it over. */
 export function FoundCluster({ cluster, hostIds, actions }: Props) {
   const t = useT();
   const { here, nodes, ha } = cluster;

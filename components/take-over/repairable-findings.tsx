@@ -11,7 +11,7 @@ import type { LoginChoices } from './change-login';
 
 const ChangeLogin = lazily(async () => ({ default: (await import('./change-login')).ChangeLogin }));
 
-/** What the page does about a finding. Each ends with a new scan. */
+/** The page's fixes for findings. Each is followed by a new scan. */
 interface Repairing extends LoginChoices {
   busy: boolean;
   repair: (repair: Repair) => void;

@@ -107,7 +107,7 @@ function Found({ found: { hostIds, view }, actions }: FoundProps) {
       ) : null}
       {view.clusters.map((cluster) => (
         <FoundCluster
-          // Other findings reset the form.
+          // A change in the findings resets the form.
           key={`${cluster.id} ${JSON.stringify(cluster.findings)}`}
           cluster={cluster}
           hostIds={hostIds}

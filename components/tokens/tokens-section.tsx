@@ -2,7 +2,7 @@ import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { getT } from '@/lib/i18n/locale';
 
-/** The entry to the tokens page on the Settings page. */
+/** The link to the tokens page on the Settings page. */
 export async function TokensSection() {
   const t = await getT();
   return (

@@ -11,7 +11,7 @@ const checks: Record<ButtonKind, string> = {
   danger: 'bg-panel text-failed border-failed hover:bg-failed-ground',
 };
 
-/** Looks of a button, also for links that act as one. */
+/** Returns the classes of a button, also used for links that act as buttons. */
 export function buttonClass(kind: ButtonKind = 'plain', small = false): string {
   return cx(
     'inline-flex items-center justify-center gap-1.5 rounded border font-medium whitespace-nowrap transition-colors',
@@ -25,7 +25,7 @@ interface Props extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'disabled'
   kind?: ButtonKind;
   small?: boolean;
   busy?: boolean;
-  /** Why it cannot be pressed now: there is no way to disable it without a reason. Shown on hover, and written out in the footer of a dialog. */
+  /** Why the button is disabled; it cannot be disabled without a reason. Shown on hover, and as text in a dialog's footer. */
   blocked?: string | false | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** Puts text on the clipboard and says whether it got there. Pages served by plain HTTP have no `navigator.clipboard`, only the older command. */
+/**
+ * Copies text to the clipboard and returns whether that succeeded. Pages served over plain HTTP have no
+ * `navigator.clipboard`, only the older command.
+ */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);

@@ -9,7 +9,7 @@ interface Props {
   label?: Text;
 }
 
-/** The cross that takes something off the screen. */
+/** The X button that dismisses something. */
 export function CloseButton({ onClose, label = { en: 'Close', zh: '关闭' } }: Props) {
   const t = useT();
   return (

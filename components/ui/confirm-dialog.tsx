@@ -17,7 +17,7 @@ interface Props {
   children: ReactNode;
   action: ReactNode;
   busy?: boolean;
-  /** When set, this word must be typed first: for what cannot be undone. */
+  /** When set, the user must type this word first. Use it for irreversible actions. */
   typed?: string;
 }
 

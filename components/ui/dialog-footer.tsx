@@ -7,7 +7,7 @@ import { ErrorNotice, type ShownError } from './error-notice';
 
 interface Props {
   onClose: () => void;
-  /** What stood against it at the last try. */
+  /** The error from the last attempt. */
   error?: ShownError;
   /** The primary button. */
   children: ReactNode;

@@ -12,7 +12,7 @@ interface Props {
   wide?: boolean;
 }
 
-/** A modal dialog on the browser's own element: focus stays inside, Escape closes, focus returns. */
+/** A modal built on the native dialog element: focus is trapped, Escape closes it, and focus is then restored. */
 export function Dialog({ open, onClose, title, children, wide }: Props) {
   const ref = useRef<HTMLDialogElement>(null);
   const opener = useRef<Element>(null);
@@ -40,7 +40,7 @@ export function Dialog({ open, onClose, title, children, wide }: Props) {
       aria-labelledby={titleId}
       onClose={onClose}
       className={cx(
-        // What surrounds the button that opens it, such as a cell of a table, is not for its text.
+        // Do not inherit text styles from the container of the button that opens it, such as a table cell.
         'whitespace-normal text-left font-normal font-sans text-base',
         'm-auto max-h-[90vh] w-full overflow-auto rounded border border-line bg-panel p-0 text-ink',
         wide ? 'max-w-4xl' : 'max-w-lg',

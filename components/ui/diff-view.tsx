@@ -12,7 +12,7 @@ const inks = {
   skip: 'text-muted',
 };
 
-/** Lines of a comparison: what goes, what comes. */
+/** The lines of a diff, with removals and additions marked. */
 export function DiffView({ lines, label }: { lines: DiffLine[]; label: string }) {
   const t = useT();
   if (!lines.some((line) => line.op === 'add' || line.op === 'remove'))

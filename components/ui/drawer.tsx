@@ -9,7 +9,10 @@ interface Props {
   children: ReactNode;
 }
 
-/** A panel from the right on the browser's own dialog: focus stays inside, Escape and a click beside it close, focus returns. */
+/**
+ * A right-hand panel built on the native dialog element: focus is trapped, Escape or a click outside closes it, and
+ * focus is then restored.
+ */
 export function Drawer({ onClose, title, children }: Props) {
   const ref = useRef<HTMLDialogElement>(null);
   const titleId = useId();

@@ -19,7 +19,10 @@ interface FieldProps {
 
 type Ties = { id: string; 'aria-describedby'?: string; 'aria-invalid'?: true };
 
-/** Puts label, help and error around a control, which gets the other props and what ties it to them. */
+/**
+ * Wraps a control with its label, help and error. The control gets the remaining props and the attributes that link
+ * it to them.
+ */
 function useField<P extends FieldProps>(
   { label, help, error, className, ...rest }: P,
   control: (props: Ties & Omit<P, keyof FieldProps>) => ReactNode,
@@ -63,7 +66,7 @@ export function SelectField(props: FieldProps & SelectHTMLAttributes<HTMLSelectE
   return useField(props, (control) => <select className={controlClass} {...control} />);
 }
 
-/** The options of a choice between things that have names. */
+/** Select options for items with an id and a name. */
 export function NamedOptions({ of }: { of: { id: string; name: string }[] }) {
   return of.map(({ id, name }) => (
     <option key={id} value={id}>
@@ -72,7 +75,7 @@ export function NamedOptions({ of }: { of: { id: string; name: string }[] }) {
   ));
 }
 
-/** The options of a choice between values that stand for themselves. */
+/** Select options whose values are also their labels. */
 export function Options({ of }: { of: string[] }) {
   return of.map((value) => <option key={value}>{value}</option>);
 }
@@ -80,13 +83,13 @@ export function Options({ of }: { of: string[] }) {
 interface CheckboxProps {
   checked: boolean;
   disabled?: boolean;
-  /** In the browser's own size. */
+  /** Uses the browser's default size. */
   small?: boolean;
   onChange: (checked: boolean) => void;
   children: ReactNode;
 }
 
-/** A box to tick, with its sentence beside it. */
+/** A checkbox with its label. */
 export function CheckboxField({ small, onChange, children, ...rest }: CheckboxProps) {
   return (
     <label className="flex items-center gap-2">

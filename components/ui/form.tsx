@@ -6,7 +6,7 @@ interface Props {
   children: ReactNode;
 }
 
-/** Fields below each other, sent without leaving the page. */
+/** A form with stacked fields that submits without leaving the page. */
 export function Form({ className = 'flex flex-col gap-3', onSubmit, children }: Props) {
   return (
     <form

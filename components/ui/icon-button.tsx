@@ -4,7 +4,7 @@ import { Button } from './button';
 
 type Props = ComponentProps<typeof Button> & { icon: LucideIcon; label: string };
 
-/** A small button in a row, which shows nothing but its icon. */
+/** A small icon-only button for a row. */
 export function IconButton({ icon: Icon, label, ...rest }: Props) {
   return (
     <Button kind="quiet" small aria-label={label} {...rest}>

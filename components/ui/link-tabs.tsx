@@ -6,12 +6,12 @@ import { cx } from './cx';
 
 export interface LinkTab {
   href: string;
-  /** Paths that begin with this belong to the tab; the address itself when absent. */
+  /** Paths with this prefix belong to the tab. Defaults to the tab's own URL. */
   under?: string;
   label: string;
 }
 
-/** Tabs that are pages of their own. */
+/** Tabs that link to separate pages. */
 export function LinkTabs({ label, tabs }: { label: string; tabs: LinkTab[] }) {
   const path = usePathname();
   return (

@@ -12,7 +12,7 @@ export interface Paging {
   onGo: (offset: number) => void;
 }
 
-/** The way to the rows before and after those that are shown. */
+/** Buttons for the previous and next page of rows. */
 export function PageButtons({ offset, shown, total, size, busy, onGo }: Paging) {
   const t = useT();
   const first = offset === 0 && t({ en: 'This is the first page.', zh: '已是第一页。' });

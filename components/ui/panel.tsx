@@ -46,7 +46,7 @@ interface EmptyStateProps {
   action?: ReactNode;
 }
 
-/** What a page shows before there is anything: what it is for and the first step. */
+/** Shown while a page has no content: its purpose and the first step. */
 export function EmptyState({ title, children, action }: EmptyStateProps) {
   return (
     <div className="flex flex-col items-center gap-3 px-6 py-12 text-center">

@@ -10,7 +10,7 @@ interface Props {
   /** In px, without the legend. */
   height: number;
   data: uPlot.AlignedData;
-  /** Returns how to draw it; `colour` gives a colour of the theme in use by its name. */
+  /** Returns the plot options. `colour` looks up a colour of the current theme by name. */
   options: (colour: (name: string) => string) => Omit<uPlot.Options, 'width' | 'height'>;
 }
 
@@ -46,7 +46,10 @@ export function Plot({ label, height, data, options }: Props) {
 
 const dayMs = 86_400_000;
 
-/** Returns words for moments (ms) along an axis, `step` apart: the day where it changes, else the time of day. */
+/**
+ * Returns labels for axis timestamps (ms) that are `step` apart: the date where the day changes, otherwise the time
+ * of day.
+ */
 export function timeTicks(ticks: number[], step: number, zone?: 'UTC'): string[] {
   const days = step >= dayMs || (ticks.at(-1) ?? 0) - (ticks[0] ?? 0) >= dayMs;
   const shift = (at: number) => (zone ? at : at - new Date(at).getTimezoneOffset() * 60_000);

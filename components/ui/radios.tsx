@@ -10,7 +10,7 @@ interface Props<Value extends string> {
   onChange: (value: Value) => void;
 }
 
-/** A choice between values that have words, all of them in sight. */
+/** Radio buttons for labelled values. */
 export function Radios<Value extends string>({ name, words, value, onChange }: Props<Value>) {
   const t = useT();
   return (Object.keys(words) as Value[]).map((each) => (

@@ -3,7 +3,7 @@ import { cx } from './cx';
 
 interface Props {
   label: string;
-  /** With them the children are the rows; without, the children bring head and body themselves. */
+  /** If set, the children are the rows. Otherwise the children supply the table's head and body. */
   heads?: string[];
   bodyClass?: string;
   children: ReactNode;
@@ -38,7 +38,7 @@ export function Td({ className, ...rest }: TdHTMLAttributes<HTMLTableCellElement
   return <td className={cx('border-line border-b px-3 py-1.5 align-top', className)} {...rest} />;
 }
 
-/** A row of column heads. */
+/** A row of column headers. */
 function TableHead({ heads }: { heads: string[] }) {
   return (
     <thead>

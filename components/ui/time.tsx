@@ -22,7 +22,7 @@ function withZone(date: Date, locale: Locale, timeZone: string): string {
   return `${formatTime(date, locale, timeZone)} ${name?.value ?? timeZone}`;
 }
 
-/** A moment by the reader's clock: how long ago, with time and zone on hover, or these themselves where it is `exact`. */
+/** Shows a relative time, with the user's local time and zone on hover. With `exact`, shows the time and zone instead. */
 export function Time({ at, exact = false }: { at: string | number; exact?: boolean }) {
   const t = useT();
   const locale = useLocale();
@@ -42,7 +42,7 @@ export function Time({ at, exact = false }: { at: string | number; exact?: boole
   );
 }
 
-/** Returns the functions that write times as the reader's clock shows them: `time` in full, `moment` without the date where it is not needed. */
+/** Returns formatters for the user's time zone: `time` is the full form, and `moment` omits the date when it is not needed. */
 export function useWhen() {
   const [locale, zone] = [useLocale(), useZone()];
   return {

@@ -1,3 +1,3 @@
-/** Returns a list without the item where it has it, else with the item at its end. */
+/** Returns the list with the item removed if it is present, or appended if it is not. */
 export const toggled = <T>(list: readonly T[], item: T): T[] =>
   list.includes(item) ? list.filter((each) => each !== item) : [...list, item];

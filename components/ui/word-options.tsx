@@ -5,11 +5,11 @@ import type { Text } from '@/lib/text';
 
 interface Props<Value extends string> {
   words: Record<Value, Text>;
-  /** Which of them, in which order; all as they stand when absent. */
+  /** The values to offer, in order. Defaults to all, in their declared order. */
   of?: readonly Value[];
 }
 
-/** The options of a choice between values that have words. */
+/** Select options for labelled values. */
 export function WordOptions<Value extends string>({ words, of }: Props<Value>) {
   const t = useT();
   return (of ?? (Object.keys(words) as Value[])).map((value) => (

@@ -6,7 +6,7 @@ import { useT } from '@/lib/i18n/client';
 import type { UpgradeView } from '@/lib/operations/upgrade/view';
 import { methodNames } from './words';
 
-/** How, when and by whom an upgrade was begun. */
+/** How, when and by whom an upgrade was started. */
 export function Begun({ upgrade }: { upgrade: UpgradeView }) {
   const t = useT();
   const { createdBy } = upgrade;
@@ -20,7 +20,7 @@ export function Begun({ upgrade }: { upgrade: UpgradeView }) {
   );
 }
 
-/** What the checks said when it was begun. */
+/** The check findings from the start of the upgrade. */
 export function Checked({ upgrade: { findings } }: { upgrade: UpgradeView }) {
   const t = useT();
   if (findings.length === 0) return null;

@@ -13,7 +13,7 @@ const checks: Record<EndHost['programs'], { tone: Tone; text: Text }> = {
   unknown: { tone: 'failed', text: { en: 'unknown', zh: '未知' } },
 };
 
-/** What every installation has now, seen on the hosts. */
+/** The current state of each installation, as found on the hosts. */
 export function EndHosts({ hosts }: { hosts: EndHost[] }) {
   const t = useT();
   const several = new Set(hosts.map(({ host }) => host)).size < hosts.length;

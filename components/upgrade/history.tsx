@@ -9,7 +9,7 @@ import { useT } from '@/lib/i18n/client';
 import type { UpgradeView } from '@/lib/operations/upgrade/view';
 import { methodNames, stateWords } from './words';
 
-/** Upgrades that are over; nothing while there are none. */
+/** Past upgrades. Renders nothing if there are none. */
 export function UpgradeHistory({ past }: { past: UpgradeView[] }) {
   const t = useT();
   if (past.length === 0) return null;

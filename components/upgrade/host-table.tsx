@@ -15,7 +15,7 @@ interface Props {
   to: string;
 }
 
-/** What the last run has left on every host, and which nodes run there now. */
+/** The state in which the last run left each host, and which nodes are running there now. */
 export function HostTable({ clusterId, hosts, from, to }: Props) {
   const t = useT();
   const status = useLiveCluster(clusterId);

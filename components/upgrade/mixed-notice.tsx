@@ -4,7 +4,7 @@ import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/i18n/client';
 import type { UpgradeView } from '@/lib/operations/upgrade/view';
 
-/** Says that a rolling upgrade stands still with two versions in one cluster, and what the ways on are. */
+/** Warns that a rolling upgrade has stopped with two versions in the cluster, and explains the options. */
 export function MixedNotice({ upgrade }: { upgrade: UpgradeView }) {
   const t = useT();
   const { rolling, state, hosts, from, to } = upgrade;

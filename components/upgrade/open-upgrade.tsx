@@ -25,7 +25,7 @@ interface Props {
   resume: StartAction<{ runId: string }>;
 }
 
-/** The upgrade that holds the cluster: how it stands, what every host is left with, and the ways on. */
+/** The cluster's open upgrade: its state, the state of each host, and the possible next steps. */
 export function OpenUpgrade({ view, upgrade, mayOperate, mayAdminister, resume }: Props) {
   const t = useT();
   const [dialog, setDialog] = useState<'continue' | 'rollback' | 'finalize' | 'end'>();

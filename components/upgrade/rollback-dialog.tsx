@@ -20,7 +20,10 @@ interface Props {
   onClose: () => void;
 }
 
-/** What a rollback would do and lose; one of an upgrade host by host may leave the metadata as it is. Mount it to open it. */
+/**
+ * Shows what a rollback would do and what would be lost. The rollback of a rolling upgrade can keep the current
+ * metadata. Mount it to open it.
+ */
 export function RollbackDialog({ which, upgrade, onClose }: Props) {
   const t = useT();
   const [keepMetadata, setKeepMetadata] = useState(true);

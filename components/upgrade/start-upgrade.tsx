@@ -18,20 +18,20 @@ interface Props {
   mayOperate: boolean;
 }
 
-/** There is more to read than a dialog should hold. */
+/** Rendered inline, because there is too much content for a dialog. */
 const onPage = ({ title, children }: ComponentProps<typeof Dialog>) => (
   <Panel title={title}>
     <div className="p-4">{children}</div>
   </Panel>
 );
 
-/** Chooses package and way, and has hosts and cluster checked. */
+/** Selects the package and method, and checks the hosts and the cluster. */
 export function StartUpgrade({ view, mayOperate }: Props) {
   const t = useT();
   const fitting = view.packages.filter(({ fits }) => fits);
   const [packageId, setPackageId] = useState(fitting[0]?.id ?? '');
   const [method, setMethod] = useState<UpgradeMethod>('own');
-  /** How often this choice was checked. */
+  /** How many times this selection has been checked. */
   const [checks, setChecks] = useState(0);
   const chosen = fitting.find(({ id }) => id === packageId);
   const source = {

@@ -17,7 +17,7 @@ import type { Save } from './save';
 interface Props {
   cluster: ClusterView;
   save: Save;
-  /** Absent for those who may not answer for a password that they do not know. */
+  /** Absent for users who may not confirm addresses for a password that they do not know. */
   confirm?: Action<ConfirmAccountInput, void> | undefined;
 }
 

@@ -12,7 +12,7 @@ interface Props {
   onChange: (spec: ClusterSpec) => void;
 }
 
-/** Values that host facts and licence suggest, each taken over with one click. */
+/** Values suggested by the host facts and the licence, each applied with one click. */
 export function AdviceList({ advice, spec, onChange }: Props) {
   const t = useT();
   const open = advice.filter((a) => valueNow(spec, a) !== a.value);

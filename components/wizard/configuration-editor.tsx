@@ -37,7 +37,7 @@ interface Props {
 }
 
 async function check(clusterId: string, spec: ClusterSpec, signal: AbortSignal): Promise<DraftCheck> {
-  // A short wait, so that typing does not ask at every key.
+  // Debounce, so that typing does not send a request per keystroke.
   await new Promise((resolve) => setTimeout(resolve, 250));
   const response = await fetch(`/api/clusters/${clusterId}/lint`, {
     method: 'POST',

@@ -34,7 +34,7 @@ const dirPattern = /^(\/[A-Za-z0-9._-]+)+$/;
 
 /** The draft's first step as stored and as edited in this tab. */
 function useChoice({ cluster, packages }: Pick<Props, 'cluster' | 'packages'>) {
-  /** What nodes are to run from while nothing is chosen for it. */
+  /** Whether nodes are to run in containers, while no package or image is selected. */
   const [request, setNodeChange] = useState(false);
   const newest = (image: boolean) => packages.find((each) => each.image === image)?.id;
   const stored = useMemo(
@@ -63,7 +63,7 @@ function useChoice({ cluster, packages }: Pick<Props, 'cluster' | 'packages'>) {
       change({ packageId: newest(containers) ?? '' });
     },
     isEdited: draft.isUnsaved,
-    // A package that is only proposed is to be saved too.
+    // A package that is only a suggested default must be saved too.
     isUnsaved: draft.isUnsaved || !dequal(value, draft.value),
   };
 }

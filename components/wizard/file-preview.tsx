@@ -9,7 +9,7 @@ import type { Expansion, RenderedFile } from '@/lib/operations/deploy/check-draf
 
 const idOf = (file: RenderedFile) => `${file.address}/${file.installation}/${file.name}`;
 
-/** The files as they will be written, per host, and what wildcards become. */
+/** The files as they will be written on each host, and how wildcards expand. */
 export function FilePreview({ files, expansions }: { files: RenderedFile[]; expansions: Expansion[] }) {
   const t = useT();
   const [chosen, setChosen] = useState<string>();

@@ -9,14 +9,14 @@ import type { ClusterSpec } from '@/lib/topology/spec';
 
 interface Props {
   spec: ClusterSpec;
-  /** What others have on the hosts. */
+  /** Ports and directories on the hosts that others already use. */
   claims: Claims;
   /** Settings that fit each layout. */
   advice: Suggestion[][];
   onChange: (spec: ClusterSpec) => void;
 }
 
-/** The usual layouts for these hosts; whatever is changed afterwards is a layout of one's own. */
+/** The common layouts for these hosts. Any later edit makes it a custom layout. */
 export function LayoutChoice({ spec, claims, advice, onChange }: Props) {
   const t = useT();
   return (

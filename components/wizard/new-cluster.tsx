@@ -16,7 +16,7 @@ interface Props extends ForHosts {
   create: Action<{ name: string; hostIds: string[] }, string>;
 }
 
-/** Names a cluster and chooses its hosts; the first ones are added here. */
+/** Names a cluster and selects its hosts. The first hosts can be added here. */
 export function NewCluster({ create, ...forHosts }: Props) {
   const t = useT();
   const router = useRouter();

@@ -20,7 +20,7 @@ interface Props {
   renew: Action<RenewAccountInput, void>;
 }
 
-/** Says that the cluster's administrator has the password that the vendor documents, and gives the account one of its own. */
+/** Warns that the cluster's administrator still has DolphinDB's documented default password, and sets a new one. */
 export function NewPassword({ clusterId, user, rules, renew }: Props) {
   const t = useT();
   const router = useRouter();

@@ -93,7 +93,7 @@ function useLabel() {
   };
 }
 
-/** What nodes run from: a package or an image; another one can be added on the spot. */
+/** Selects the package or image that nodes run from. A new one can be added here. */
 export function PackagePanel({ isFixed, packages, inContainers, onRunIn, chosen, onChoose, ...rest }: Props) {
   const { onAdded, base, register, repository, registerImage } = rest;
   const t = useT();

@@ -20,7 +20,7 @@ interface Props {
   fix: Action<{ clusterId: string; address: string; fix: string }, void>;
 }
 
-/** Pre-checks of all hosts for this very plan, and between the hosts: clocks and every planned port. */
+/** Pre-checks for this specific plan on all hosts, and between the hosts: clocks and every planned port. */
 export function PreCheckPanel({ clusterId, check, fix }: Props) {
   const t = useT();
   const when = useWhen();

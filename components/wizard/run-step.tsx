@@ -67,10 +67,10 @@ const underWay = { en: 'A run is in progress on this cluster.', zh: '该集群�
 interface Props {
   clusterId: string;
   until: Until;
-  /** The first step brings an image, no package. */
+  /** The first step installs an image instead of a package. */
   image?: boolean;
   done: boolean;
-  /** Steps whose choices let the deployment begin. */
+  /** Steps whose choices allow the deployment to start. */
   settled: WizardSlug[];
   /** Whether there is anything to do on the hosts before the deployment. */
   hasWork?: boolean;

@@ -21,7 +21,7 @@ interface Props {
   step: 'database' | 'query';
   nodes: string[];
   scripts: TutorialScript[];
-  /** The cluster runs, so that its databases can be asked for. */
+  /** The cluster is running, so its databases can be queried. */
   started: boolean;
 }
 

@@ -1,7 +1,7 @@
 import { nodesOf } from '@/lib/topology/nodes';
 import type { ClusterSpec } from '@/lib/topology/spec';
 
-/** Connection examples for the data nodes' real addresses; the password is for the reader to fill in. */
+/** Returns connection examples with the data nodes' real addresses. The user fills in the password. */
 export function connectionSnippets(spec: ClusterSpec): { name: string; code: string }[] {
   const nodes = nodesOf(spec, 'datanode');
   const [first] = nodes;

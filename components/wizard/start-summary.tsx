@@ -14,7 +14,7 @@ interface Props {
   states: NodeStates | undefined;
 }
 
-/** What will be started, in order; after the start, what the leader says of each node. */
+/** What will be started, in order. After the start, each node's state as the leader reports it. */
 export async function StartSummary({ cluster, errors, states }: Props) {
   const t = await getT();
   const online = new Map(states?.nodes.map((n) => [n.alias, n.online]));

@@ -16,7 +16,7 @@ import { LayoutChoice } from './layout-choice';
 
 interface Props {
   spec: ClusterSpec;
-  /** What others have on the hosts. */
+  /** Ports and directories on the hosts that others already use. */
   claims: Claims;
   layoutAdvice: Suggestion[][];
   onChange: (spec: ClusterSpec) => void;

@@ -7,7 +7,7 @@ import { useT } from '@/lib/i18n/client';
 import { type WizardSlug, wizardSteps } from '@/lib/operations/deploy/wizard-steps';
 import { useWizardEdits } from './wizard-edits';
 
-/** Leads to some of the steps, in a sentence. */
+/** A comma-separated list of links to wizard steps, for use in a sentence. */
 export function StepLinks({ clusterId, slugs }: { clusterId: string; slugs: WizardSlug[] }) {
   const t = useT();
   return wizardSteps
@@ -22,7 +22,7 @@ export function StepLinks({ clusterId, slugs }: { clusterId: string; slugs: Wiza
     ));
 }
 
-/** Why nothing can be done on the hosts now: edits that a run would not know of. */
+/** Explains that nothing can run on the hosts because a run would miss the unsaved edits. */
 export function UnsavedNotice({ clusterId }: { clusterId: string }) {
   const t = useT();
   const { unsaved } = useWizardEdits();
@@ -38,7 +38,7 @@ export function UnsavedNotice({ clusterId }: { clusterId: string }) {
   );
 }
 
-/** What the list of steps says of a step with unsaved edits. */
+/** Marks a step with unsaved edits in the step list. */
 export function UnsavedMark({ slug }: { slug: WizardSlug }) {
   const t = useT();
   const { unsaved } = useWizardEdits();

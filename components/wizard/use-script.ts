@@ -19,7 +19,7 @@ export function useScript(clusterId: string, alias: string) {
     completes: 'database' | 'query' | undefined,
   ): Promise<boolean> => {
     setRunning(id);
-    // What the last run said is not what this one will say.
+    // Clear the script's previous result, which does not apply to this run.
     const { [id]: _last, ...others } = ran;
     setRan(others);
     const wanted = { alias, script, completes, shellId: shells[alias] };

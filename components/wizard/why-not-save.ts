@@ -2,7 +2,7 @@ import type { Text } from '@/lib/text';
 
 export const alreadyDeployed: Text = { en: 'The cluster is already deployed.', zh: '集群已部署。' };
 
-/** Says why a step of the wizard cannot be saved; nothing when it can. */
+/** Returns why a wizard step cannot be saved, or nothing if it can. */
 export function whyNotSave(
   { deployed }: { deployed: boolean },
   { isUnsaved, isOvertaken }: { isUnsaved: boolean; isOvertaken: boolean },

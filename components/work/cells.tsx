@@ -18,7 +18,7 @@ interface Props<R> {
   children: (row: R) => ReactNode;
 }
 
-/** A titled table that begins with twenty rows. */
+/** A titled table that initially shows twenty rows. */
 export function WorkTable<R>({ title, heads, rows, none, children }: Props<R>) {
   const t = useT();
   const [all, setAll] = useState(false);
@@ -50,7 +50,7 @@ export function WorkTable<R>({ title, heads, rows, none, children }: Props<R>) {
 
 const short = 160;
 
-/** A query or a message: its beginning, and all of it on demand. */
+/** A truncated query or message that expands on demand. */
 export function LongText({ text }: { text: string }) {
   const shown = 'whitespace-pre-wrap wrap-anywhere font-mono text-[12px]';
   if (text.length <= short && !text.includes('\n')) return <span className={shown}>{text}</span>;

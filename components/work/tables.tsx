@@ -19,7 +19,7 @@ const node = { en: 'Node', zh: '节点' };
 const what = { en: 'Query or job', zh: '查询或作业' };
 const from = { en: 'From', zh: '来源' };
 const outcome = { en: 'Outcome', zh: '结果' };
-/** Above the buttons. */
+/** The empty header of the button column. */
 const none = { en: '', zh: '' };
 const figure = 'whitespace-nowrap tabular-nums';
 
@@ -35,7 +35,7 @@ const asRow = ({ node, id, user, text, state, startedAt, receivedAt }: BatchJob)
   queued: state === 'queued',
 });
 
-/** Whose it is: for what comes through Deck, its user and the account that it signs in as. */
+/** Shows the owner. For work submitted through Deck, shows the Deck user and the DolphinDB account. */
 function User({ user, by }: { user: string; by?: string | undefined }) {
   const t = useT();
   if (!by) return user;
@@ -49,7 +49,7 @@ function User({ user, by }: { user: string; by?: string | undefined }) {
   );
 }
 
-/** Queries and jobs that run now, the longest first. */
+/** Running queries and jobs, longest first. */
 export function RunningTable(props: {
   running: RunningQuery[];
   jobs: BatchJob[];
@@ -96,7 +96,7 @@ export function RunningTable(props: {
   );
 }
 
-/** Queries that have ended, the slowest first. */
+/** Finished queries, slowest first. */
 export function SlowTable({ queries }: { queries: SlowQuery[] }) {
   return (
     <WorkTable
@@ -156,7 +156,7 @@ function Outcome({ job, now }: { job: BatchJob; now: number }) {
   );
 }
 
-/** Jobs that run by the clock, each with what its last run came to. */
+/** Scheduled jobs, each with the result of its last run. */
 export function ScheduledTable({ jobs, now }: { jobs: ScheduledJob[]; now: number }) {
   const t = useT();
   return (
@@ -197,7 +197,7 @@ export function ScheduledTable({ jobs, now }: { jobs: ScheduledJob[]; now: numbe
   );
 }
 
-/** Background jobs that have come to an end, the newest first. */
+/** Finished background jobs, newest first. */
 export function JobsTable({ jobs, now }: { jobs: BatchJob[]; now: number }) {
   const t = useT();
   return (
@@ -228,7 +228,7 @@ export function JobsTable({ jobs, now }: { jobs: BatchJob[]; now: number }) {
   );
 }
 
-/** Who is connected, those with the most memory first. */
+/** Connected sessions, highest memory usage first. */
 export function SessionsTable(props: { sessions: ServerSession[]; now: number; button: EndButton }) {
   const { sessions, now, button } = props;
   const t = useT();

@@ -28,7 +28,7 @@ export function scheduleWords({ frequency, time, days }: ScheduledJob): Text {
   return { en: `daily at ${time}`, zh: `每天 ${time}` };
 }
 
-/** What ending a query, a job or a session is called, and what it means. */
+/** Labels and explanations for stopping a query, job or session. */
 export const endWords: Record<EndWorkInput['kind'], { verb: Text; title: Text; means: Text }> = {
   query: {
     verb: { en: 'Stop query', zh: '终止查询' },

@@ -35,7 +35,7 @@ function having<R extends object>(rows: R[], text: string): R[] {
   });
 }
 
-/** Who runs what on a cluster now, what its background jobs came to, and who is connected. */
+/** A cluster's running work by user, the results of its background jobs, and its connected sessions. */
 export function WorkView({ clusterId, end, mayEnd }: Props) {
   const t = useT();
   const [text, setText] = useState('');

@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'libsql';
 
-/** Commits whose data directories are kept here; README.md says what is in them. */
+/** Commits whose data directories are kept here. README.md describes their contents. */
 export const RELEASES = ['dfec42a', '0582a1a'];
 
 /** Unpacks the data directory that a released version wrote, and returns `directory`. */

@@ -120,7 +120,7 @@ async function metrics(): Promise<string[]> {
   const labelled = [...text.matchAll(/^(dolphindb_\w+)\{(.*)\}/gm)].flatMap(([, name, labels = '']) =>
     [...labels.matchAll(/(\w+)="/g)].map(([, label]) => `metric ${name} {${label}}`),
   );
-  // Those of the runtime depend on the version of Node.js.
+  // Runtime metrics depend on the Node.js version.
   const plain = [...text.matchAll(/^# TYPE (deck_(?!nodejs_)\w+)/gm), ...own].map(
     ([, name]) => `metric ${name}`,
   );

@@ -17,7 +17,7 @@ export class Cut {
     for (const action of allActions) registerAction(this.wrap(action));
   }
 
-  /** The next run that comes to this stage, or to its first one, is cancelled there: a step is done and not yet noted as done. */
+  /** Cancels the next run that reaches this stage (`first` means its first stage), after a step finishes but before that is recorded. */
   arm(stage: string | undefined): void {
     this.stage = stage;
   }

@@ -1,15 +1,15 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { placed } from '../upgrade-faults/table.ts';
 
-/** How a run that was cancelled in one stage went on after Start. */
+/** How a run that was cancelled in one stage continued after Start. */
 export interface Outcome {
   stage: string;
   on: 'resumed' | 'started again' | 'replanned' | 'finished';
-  /** Start was refused: the hosts may have programs of two versions. */
+  /** Start was rejected because the hosts may have binaries of two versions. */
   held?: true;
 }
 
-/** How an operation came to its end, cancelled in every stage. */
+/** The outcomes of cancelling an operation in each of its stages. */
 export interface Walked {
   title: string;
   outcomes: Outcome[];
@@ -30,7 +30,7 @@ const section = ({ title, outcomes }: Walked) =>
 
 const file = 'e2e/cut-off/RESULTS.md';
 
-/** Writes the table of one operation into the document; the others stay. */
+/** Writes one operation's table into the document, leaving the other tables unchanged. */
 export function write(walked: Walked): void {
   const document = readFileSync(file, 'utf8');
   const [, ...old] = document.split(new RegExp(`^${HEAD}`, 'm'));

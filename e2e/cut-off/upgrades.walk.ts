@@ -33,7 +33,7 @@ async function upload(version: string): Promise<string> {
   return acceptUpload(await receiveFile(body, undefined), path.basename(file), anna);
 }
 
-/** Begins as soon as the checks allow it: right after a start the data are not complete yet. */
+/** Starts the upgrade as soon as the checks allow it. Right after a cluster start, the data is not yet complete. */
 async function begin(packageId: string, method: UpgradeMethod): Promise<string> {
   const request = { clusterId: id, packageId, method };
   await until(async () => !(await review(upgrade, request)).findings.some(forbids), 'an upgrade may begin');
@@ -48,7 +48,7 @@ const newest = async () => {
   return { clusterId: id, upgradeId: found.id };
 };
 
-/** What the page of the upgrade offers first. */
+/** Continues with the first action that the Upgrade page offers. */
 const asOffered: GoOn = async (run) => {
   const which = await newest();
   const { view } = await getUpgrade(which);

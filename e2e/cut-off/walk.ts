@@ -18,7 +18,7 @@ const admin = { userId: 'u1', userName: 'anna', role: 'administrator' } as const
 /** Resumes a cancelled run as the pages do. Returns the new run, if any work remained. */
 export type GoOn = (cancelled: RunView) => Promise<{ runId: string; on: Outcome['on'] } | undefined>;
 
-/** Cancels an operation in each of its stages, one after the other; each time presses Start, and goes on. */
+/** Cancels an operation in each of its stages in turn. Each time, presses Start and then continues the operation. */
 export type Walk = (title: string, begin: () => Promise<string>, goOn?: GoOn) => Promise<void>;
 
 export async function specOf(id: string): Promise<ClusterSpec> {
@@ -26,7 +26,7 @@ export async function specOf(id: string): Promise<ClusterSpec> {
   return ClusterSpec.parse(spec);
 }
 
-/** Every node that Deck knows is online. */
+/** Requires every node that Deck knows to be online. */
 async function requireWhole(clusterId: string): Promise<void> {
   const spec = await specOf(clusterId);
   const sites = nodesOf(spec, 'controller').map(({ host, port, alias }) => ({ host, port, alias }));
@@ -35,7 +35,7 @@ async function requireWhole(clusterId: string): Promise<void> {
   expect(spec.nodes.map(({ alias }) => alias).filter((alias) => !online.includes(alias))).toEqual([]);
 }
 
-/** Presses Start; false where that is refused because hosts may have programs of two versions. */
+/** Presses Start. Returns false if that is rejected because hosts may have binaries of two versions. */
 async function started(clusterId: string, stage: string): Promise<boolean> {
   try {
     const { error } = await ended(await beginAccepting(operate('start'), { clusterId }, admin));
@@ -48,7 +48,7 @@ async function started(clusterId: string, stage: string): Promise<boolean> {
   return true;
 }
 
-/** Returns what walks through the operations of a cluster. */
+/** Returns the `Walk` function for a cluster's operations. */
 export function walkOf(clusterId: string): Walk {
   const cut = new Cut();
   return async (title, begin, goOn) => {

@@ -42,7 +42,7 @@ export async function wholeCluster(online = 12): Promise<ClusterFacts> {
   });
 }
 
-/** Returns the address of the controller that leads, as `host:port`. */
+/** Returns the leader's address as `host:port`. */
 export function leaderSite(): Promise<string> {
   return until('one of the controllers leads', async () => {
     const { leaders } = await ask(hosts[0] as string);

@@ -5,13 +5,13 @@ import { type View, viewOf } from './runs.ts';
 
 interface Expected {
   code: string;
-  /** What the message or what was seen must name: host, port, owner, free bytes. */
+  /** What the message or its evidence must mention: host, port, owner, free bytes. */
   names: (string | RegExp)[];
 }
 
 type Told = NonNullable<View['error']>;
 
-/** Has the pages speak the other language from now on. */
+/** Switches the UI language. */
 export async function speak(page: Page, locale: 'en' | 'zh'): Promise<void> {
   const url = new URL('/', page.url()).href;
   await page.context().addCookies([{ name: 'deck-locale', value: locale, url }]);
@@ -31,7 +31,7 @@ async function expectShown(
   for (const name of names) await expect(notice).toContainText(name);
 }
 
-/** Waits until the run whose page is open fails, and reads its message on the page in both languages: the code, what it names, a remedy. */
+/** Waits until the open run fails, and checks its message in both languages: the code, the expected details and a remedy. */
 export async function expectFailure(page: Page, runId: string, { code, names }: Expected): Promise<void> {
   await until('the run has failed', async () => (await viewOf(page, runId)).status === 'failed');
   await runEnds(page, 'failed');

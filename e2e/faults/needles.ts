@@ -1,4 +1,4 @@
-/** One form of a secret that must be found nowhere. */
+/** One encoding of a secret that must not appear anywhere. */
 export interface Needle {
   secret: string;
   form: string;
@@ -7,7 +7,7 @@ export interface Needle {
 
 const inner = (text: string) => text.replace(/=+$/, '');
 
-/** Base64 of a text wherever it begins within three bytes, without the characters that its neighbours have a part in. */
+/** Returns a text's Base64 at each of the three byte alignments, without the characters that depend on adjacent bytes. */
 function base64Forms(text: string): string[] {
   return [0, 1, 2].map((shift) => {
     const whole = inner(Buffer.from(`${' '.repeat(shift)}${text}`).toString('base64'));
@@ -29,7 +29,7 @@ function formsOf(text: string): [string, string][] {
   ];
 }
 
-/** Returns all forms in which the secrets could have been written down; a key is looked for line by line. */
+/** Returns every encoding in which the secrets could have been written. Keys are searched for line by line. */
 export function needlesOf(secrets: Record<string, string>): Needle[] {
   return Object.entries(secrets).flatMap(([secret, value]) =>
     value
@@ -39,7 +39,7 @@ export function needlesOf(secrets: Record<string, string>): Needle[] {
   );
 }
 
-/** Returns what was found in some bytes, as `secret (form) in place`. */
+/** Returns the secrets found in some bytes, as `secret (form) in place`. */
 export function found(needles: Needle[], location: string, bytes: Buffer): string[] {
   return needles
     .filter((needle) => bytes.includes(needle.bytes))

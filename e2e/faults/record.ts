@@ -5,7 +5,7 @@ export interface Recorded {
   body: Buffer;
 }
 
-/** Keeps the head and body of every answer that a page gets: pages, their data, answers of actions and APIs. */
+/** Records the headers and body of every response that a page receives: pages, their data, actions and APIs. */
 export function record(page: Page): () => Promise<Recorded[]> {
   const pending: Promise<Recorded>[] = [];
   const keep = async (response: Response): Promise<Recorded> => {

@@ -26,12 +26,12 @@ export interface View {
 
 export const viewOf = (page: Page, runId: string): Promise<View> => runView(page, runId) as Promise<View>;
 
-/** Asking costs the server what it needs for its work; every moment that is waited for is held until it was seen. */
+/** Polling takes resources from the server's work. It can be slow, because each awaited state is held until it is observed. */
 const askAgainMs = 200;
-/** Only ends what hangs. */
+/** Only a guard against hangs. */
 const withinMs = 10 * 60_000;
 
-/** Asks again and again until a stage is under way and `moment` has come; throws when the stage is over before. */
+/** Polls until a stage is running and `moment` returns true. Throws if the stage finishes first. */
 export async function stageRuns(
   page: Page,
   runId: string,
@@ -53,13 +53,13 @@ export async function stageRuns(
   }
 }
 
-/** Stages in which a run was cut off. */
+/** Returns the stages in which a run was interrupted. */
 export const cutOff = (view: View): string[] =>
   view.stages
     .filter((stage) => stage.steps.some((step) => step.status === 'interrupted'))
     .map((stage) => stage.key);
 
-/** Presses Resume on the run's page and waits until the run is under way once more. */
+/** Presses Resume on the run's page and waits until the run is running again. */
 export async function resume(page: Page, runId: string): Promise<void> {
   const { attempt } = await viewOf(page, runId);
   await page.getByRole('button', { name: 'Resume' }).click();

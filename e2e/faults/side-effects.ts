@@ -5,7 +5,10 @@ const demo = `${installDir}/server/clusterDemo`;
 
 const lines = (text: string) => text.split('\n').filter(Boolean);
 
-/** What was started on all hosts, by `host file`: every start of a process begins its log again with the server's version, and every order to an agent is in the agent's log. */
+/**
+ * Returns start counts on all hosts, by `host file`. Each process start logs the server version, and each start
+ * command to an agent appears in the agent's log.
+ */
 export async function starts(): Promise<Record<string, number>> {
   const count = `cd ${demo}/log 2>/dev/null || exit 0
 for f in *.log; do echo "$f $(grep -c ' <INFO> :DolphinDB server ' "$f")"; done
@@ -21,7 +24,7 @@ sed -n 's/.*receive startDataNodeAgent .*:/order /p' agent.log 2>/dev/null | sor
   return Object.fromEntries(found.flat());
 }
 
-/** What `starts` gives when every node of the cluster was started exactly once. */
+/** Returns the expected result of `starts` when every node was started exactly once. */
 export function eachStartedOnce(): Record<string, number> {
   const names = (n: number) => [
     'agent.log',
@@ -36,7 +39,7 @@ export function eachStartedOnce(): Record<string, number> {
   );
 }
 
-/** Lines of all logs that tell of a port which another process already held. */
+/** Returns the log lines that report a port already in use by another process. */
 export async function clashes(): Promise<string[]> {
   const search = `grep -rh 'error code 98' ${demo}/log ${demo}/*.nohup 2>/dev/null; true`;
   return (await Promise.all(hosts.map((host) => onHost(host, search)))).flatMap(lines);
@@ -51,7 +54,10 @@ const written = [
   `${installDir}/.deck/DolphinDB_Linux64_V*.zip`,
 ];
 
-/** The files that Deck has written, not those of the package which it replaces by plan: `host path` → inode and time of writing, which change with every new writing. */
+/**
+ * Returns the files that Deck wrote, except package files that the plan replaces. Maps `host path` to inode and
+ * modification time, which change with every write.
+ */
 export async function writings(): Promise<Map<string, string>> {
   const inspect = `for f in $(find ${written.join(' ')} -newermt '-1 hour' 2>/dev/null) ${installDir}/server/dolphindb; do [ -f "$f" ] && stat -c '%n %i %.Y' "$f"; done; true`;
   const found = await Promise.all(
@@ -65,7 +71,7 @@ export async function writings(): Promise<Map<string, string>> {
   return new Map(found.flat());
 }
 
-/** Files of a transfer or an unpacking that did not come to its end. */
+/** Returns the files left by an unfinished transfer or extraction. */
 export async function halfFiles(): Promise<string[]> {
   const locations = '/opt /tmp /var/tmp /root /home /etc';
   const names = String.raw`\( -name '*.deck-*' -o -name '*.part' -o -path '*/.deck/unpack' -o -name server.old \)`;

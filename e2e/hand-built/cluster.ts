@@ -9,7 +9,7 @@ export const BASE = '/srv/market';
 export const INIT_LINE = '// loaded for the desk';
 export const DATA_PORT = 7102;
 
-/** Who signs in, and who owns the files and processes. */
+/** The login user, and the owner of the files and processes. */
 export const LOGINS = {
   root: { username: 'root', sudo: 'none', owner: 'root' },
   'sudo-password': { username: 'dba', sudo: 'password', owner: 'dba' },
@@ -23,11 +23,11 @@ export interface BuiltCluster extends HandMade {
   spare: string;
   /** The directory that holds `server`, as the administrator types it. */
   dir: string;
-  /** Content by path of the files that no package has. */
+  /** The contents of the files that are not from a package, by path. */
   ownFiles: Record<string, string>;
 }
 
-/** Returns how the nodes call a host. Only the sandbox's hosts can resolve these names. */
+/** Returns the name that the nodes use for a host. Only the sandbox's hosts can resolve these names. */
 export const nameOf = ({ addressing }: Combination, address: string): string =>
   addressing === 'names' ? `h${address.split('.').at(-1)}` : address;
 

@@ -2,7 +2,7 @@ import type { Combination } from './choices';
 
 export type Role = 'controller' | 'agent';
 
-/** What one host starts, and as whom. */
+/** What one host starts, and as which user. */
 export interface Launch {
   combination: Combination;
   /** The directory that holds `server`. */
@@ -53,7 +53,7 @@ const wrapper = (launch: Launch): string =>
     ].join('\n'),
   );
 
-/** As in a terminal that is closed afterwards. */
+/** Runs a command as if typed in a terminal that is then closed. */
 const typed = ({ user }: Launch, command: string): string =>
   `setsid setpriv --reuid=${user} --regid=${user} --init-groups env HOME=/home/${user} USER=${user} sh -c '${command}' </dev/null >/dev/null 2>&1`;
 

@@ -1,6 +1,6 @@
 import { onHost } from '../support/hosts';
 
-/** A node's process as /proc shows it, read without any code of Deck's. */
+/** A node's process as /proc shows it, read without using Deck's code. */
 export interface ProcessFacts {
   /** Differs after every restart. */
   instance: string;

@@ -30,7 +30,7 @@ export const NEW_VERSION = '2.00.12.2';
 const TABLE = 'loadTable("dfs://trades", "t")';
 const CHANGED = 'maxConnections';
 
-/** `ok`, or the rules by which the review blocked it. */
+/** `ok`, or the rules that blocked the operation in its review. */
 type Outcome = string;
 
 /** Takes over a running cluster and puts it through the operations. After each it compares rows, processes and files with those at the start. */
@@ -72,7 +72,7 @@ export class Walk {
     return this.perform('take over', findings, start, () => {});
   }
 
-  /** One change in every file restarts every node. */
+  /** Changes one parameter in every file, which restarts every node. */
   private async reconfigure(): Promise<void> {
     const { clusterId } = this;
     const documents = (await configView(clusterId, { fresh: true })).documents
@@ -125,7 +125,7 @@ export class Walk {
     return this.perform(name, findings, start, succeeded);
   }
 
-  /** Either the review blocks the operation and says why, and nothing stops, or it succeeds and nothing is different. */
+  /** Either the review blocks the operation with a reason and nothing stops, or the operation succeeds and nothing differs. */
   private async perform(
     name: string,
     findings: Finding[],
@@ -159,7 +159,10 @@ export class Walk {
     return processesOn([...hosts, spare], (host) => (host === spare ? 2 : hosts.indexOf(host) + 1));
   }
 
-  /** Leaves out what the walk changes on purpose: one parameter, and the address of the moved nodes. An agent tells its nodes who leads at their start. */
+  /**
+   * Omits what the walk changes on purpose: one parameter, and the address of the moved nodes. Also omits the
+   * leader's address, which an agent passes to its nodes when they start.
+   */
   private comparable(all: Record<string, ProcessFacts>): object {
     const from = `${nameOf(this.combination, this.cluster.hosts[1] ?? '')}:`;
     return Object.fromEntries(

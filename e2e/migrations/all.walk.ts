@@ -14,7 +14,7 @@ import { removeByHand } from '../support/typing.ts';
 import { expectContents, fill } from './contents.ts';
 import { accept, choose, takenOver, upkeep } from './steps.ts';
 
-/** Each migration of docs/scaling.md on a deployed cluster and on one that was taken over, undisturbed and with faults in the middle of a copy. */
+/** Runs each migration in docs/scaling.md on a deployed and on a taken-over cluster, without faults and with faults during a copy. */
 
 const [h1 = '', h2 = '', h3 = '', h4 = '', h5 = ''] = hosts;
 
@@ -34,7 +34,7 @@ async function resume(page: Page): Promise<void> {
   await expect(heading(page)).not.toContainText(/failed|interrupted/);
 }
 
-/** Deck dies, the disk of `host` runs full, and the host dies, each while a copy to it is under way: of a node's data, or else of the package. */
+/** Kills Deck, fills the disk of `host`, and kills the host, each during a copy to it: of node data if `ofData`, otherwise of the package. */
 async function disturb({ page, deck, disk }: Walk, host: string, ofData: boolean): Promise<void> {
   const copying = page
     .getByRole('row', { name: ofData ? /^Copy the data of/ : /package/i })
@@ -74,12 +74,12 @@ async function disturb({ page, deck, disk }: Walk, host: string, ofData: boolean
   await resume(page);
 
   await amidCopy();
-  // Its disk is in memory: it comes back as empty as a new server.
+  // Its disk is in memory, so it comes back empty, like a new server.
   await fault(host, 'kill');
   await runEnds(page, 'failed');
 }
 
-/** Takes a migration to its end; with faults it is taken back once while its new host is dead, and made again. */
+/** Completes a migration. With faults, first reverts it once while its new host is down, then runs it again. */
 async function migrate(walk: Walk, button: string, to: string[], replaced?: string): Promise<void> {
   const { page, setup, disk, faults } = walk;
   const host = to.at(-1) ?? '';
@@ -120,9 +120,9 @@ interface Way {
   on: string[];
   layout: string;
   byHand(on: string[], options: { dir: string }): HandMade;
-  /** Port of the controller on the first host, as the wizard has it. */
+  /** Port of the controller on the first host, as the wizard assigns it. */
   port: number;
-  /** GB of each data node, where controllers are to find room beside them. */
+  /** GB of memory per data node, set when controllers must fit on the same hosts. */
   memory?: number;
   go(walk: Walk, controller: string): Promise<void>;
 }
@@ -191,7 +191,7 @@ for (const [name, way] of Object.entries(ways))
   for (const faults of [false, true])
     for (const origin of ['deployed', 'taken over'])
       test.describe(() => {
-        // A fault in a copy needs a host that joins.
+        // A fault during a copy needs a host that joins the cluster.
         const on = faults ? way.on.slice(0, 4) : way.on;
         const made = way.byHand(on, { dir: '/opt/by-hand' });
         const draft = origin === 'deployed' && {

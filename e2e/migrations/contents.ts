@@ -2,7 +2,10 @@ import { expect } from '@playwright/test';
 import { Client, once } from '../support/client.ts';
 import { until } from '../support/poll.ts';
 
-/** What a cluster holds, asked past Deck with the official client; `controller` is the `host:port` of one that runs. */
+/**
+ * A cluster's contents, queried with the official client, bypassing Deck. `controller` is the `host:port` of a
+ * running controller.
+ */
 
 interface Row {
   name: string;
@@ -13,7 +16,7 @@ interface Row {
   isLeader: boolean | null;
 }
 
-/** Of `admin`, as `fill` was told. */
+/** The `admin` password that was passed to `fill`. */
 let password = '';
 
 async function nodesBy(controller: string) {
@@ -32,7 +35,7 @@ async function onDataNode<T>(controller: string, script: string): Promise<T> {
   return client.script<T>(script).finally(() => client.close());
 }
 
-/** Writes a user, and twelve rows in as many partitions. */
+/** Creates a user, and writes twelve rows in twelve partitions. */
 export async function fill(controller: string, adminPassword = '123456'): Promise<void> {
   password = adminPassword;
   await once((await nodesBy(controller)).leader, 'createUser', ['quant', 'Pw-123456'], password);

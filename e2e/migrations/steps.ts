@@ -7,7 +7,7 @@ import { setUpByHand } from '../support/typing.ts';
 
 const NAME = 'market-data';
 
-/** Sets a cluster up by hand and takes it over; returns the address of its Nodes Setup. */
+/** Sets up a cluster by hand and takes it over. Returns the URL of its Nodes Setup page. */
 export async function takenOver(page: Page, made: HandMade): Promise<string> {
   await setUpByHand(made);
   await page.goto('/clusters/take-over');
@@ -24,7 +24,7 @@ export async function takenOver(page: Page, made: HandMade): Promise<string> {
   return `${await page.getByRole('link', { name: NAME, exact: true }).getAttribute('href')}/config/setup`;
 }
 
-/** Fills the editor by the button of a migration, and opens the review. */
+/** Fills the editor with a migration's button, and opens the review. */
 export async function choose(page: Page, button: string, hosts: string[], replaced?: string): Promise<void> {
   await page.getByRole('button', { name: button }).click();
   const dialog = page.getByRole('dialog');
@@ -34,7 +34,7 @@ export async function choose(page: Page, button: string, hosts: string[], replac
   await page.getByRole('button', { name: 'Review…' }).click();
 }
 
-/** Accepts all that the open review asks, and begins its run. */
+/** Accepts every confirmation in the open review, and starts its run. */
 export async function accept(page: Page, verb = 'Apply this change'): Promise<void> {
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('Dry run');

@@ -15,7 +15,7 @@ const Asked = z.object({
 });
 const onCluster = { on: ({ input }: z.infer<typeof Asked>) => input.clusterId };
 
-/** What an operation would do, or why not; changes nothing. */
+/** Returns what an operation would do, or what blocks it. Changes nothing. */
 export const reviewOperationAction = defineAction(
   'operator',
   Asked,

@@ -20,13 +20,13 @@ const Ids = z.object({ ids: z.array(z.string()).max(256) });
 
 export const addHostsAction = defineAction('operator', AddHostsInput, asChange(addHosts));
 
-/** What an operator types serves the hosts that this operator names. */
+/** A credential that an operator enters is used for the hosts that this operator specifies. */
 export const createOwnCredentialAction = defineAction(
   'operator',
   CredentialInput,
   async (input, { actor }) => {
     const id = await createCredential(input, actor);
-    // Dialogs that are opened after this offer it too.
+    // Dialogs opened later must offer the new credential too.
     revalidatePath('/hosts', 'layout');
     return id;
   },
@@ -36,7 +36,7 @@ export const deleteHostAction = defineAction('operator', Id, ({ id }, { actor })
 
 export const updateHostAction = defineAction('operator', UpdateHostInput, asChange(updateHost));
 
-/** Asks each host for its key; a host that does not answer is left out of `keys` and named in `silent`, with what kept Deck from it. */
+/** Fetches each host's key. A host that does not respond is omitted from `keys` and listed in `silent` with the reason. */
 export const offeredKeyAction = defineAction('operator', Ids, async ({ ids }) => {
   const results = await Promise.allSettled(ids.map((id) => offeredKey(id)));
   const keys = results.flatMap((r) => (r.status === 'fulfilled' ? [r.value] : []));

@@ -25,7 +25,7 @@ export const hostActions: HostActions = {
   createCredential: createOwnCredentialAction,
 };
 
-/** Returns what a page needs on which this user chooses hosts. */
+/** Returns the props for a page on which this user selects hosts. */
 export async function hostChoices({ id, role }: SessionUser): Promise<ForHosts> {
   const [initial, credentials] = await Promise.all([listHosts(), credentialChoices({ userId: id, role })]);
   return { initial, credentials, hostActions, mayRoute: hasRole(role, 'administrator') };

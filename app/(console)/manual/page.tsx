@@ -8,7 +8,7 @@ import { ManualPage } from './manual-page';
 
 export const metadata: Metadata = { title: 'Manual · 手册' };
 
-/** The table of contents. With `?for=PATH` it leads to the manual page for that console page. */
+/** The table of contents. With `?for=PATH`, redirects to the manual page for that console page. */
 export default async function ManualContents({ searchParams }: SearchProps): Promise<ReactNode> {
   await pageUser('viewer', 'any');
   const page = manualPageFor(String((await searchParams).for ?? ''));

@@ -20,7 +20,7 @@ export const resumeRunAction = defineAction(
   ({ runId, ...options }, { actor }) => startFromPage({ kind: 'resume', input: { runId } }, options, actor),
 );
 
-/** Pause or end between two hosts, or neither. */
+/** Requests a pause or cancellation between two hosts, or withdraws the request. */
 export const requestPauseAction = defineAction('operator', Options, ({ runId, wish }, { actor }) =>
   requestPause({ runId, wish, actor }),
 );

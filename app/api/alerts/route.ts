@@ -3,7 +3,7 @@ import { visibleClusters } from '@/lib/access';
 import { openAlerts } from '@/lib/alerts/queries';
 import { defineRoute } from '@/lib/auth/route';
 
-/** Open alerts of all clusters, the gravest first. */
+/** Open alerts of all clusters, most severe first. */
 export const GET = defineRoute(
   'viewer',
   z.object({}),

@@ -17,7 +17,7 @@ export const GET = defineRoute(
       gzip,
       signal,
     });
-    // Without `no-transform` Next compresses the answer, and flushes it after every event.
+    // Without `no-transform`, Next compresses the response and flushes it after every event.
     return new Response(stream, { headers: { ...eventStreamHeaders, 'Cache-Control': 'no-store' } });
   },
   { on: 'any' },

@@ -17,8 +17,8 @@ export default async function SecondStepPage({
 }) {
   const back = wayBack((await searchParams).back);
   const user = await waitingUser();
-  // The page must stay to show the recovery codes. Next renders it again in the action that starts the session,
-  // whose request has no session cookie yet.
+  // The page must stay open to show the recovery codes. Next re-renders it during the action that starts the
+  // session, and that request has no session cookie yet.
   const stays = user || (await headers()).has('next-action') || (await currentUser());
   if (!stays) redirect(`/sign-in?back=${encodeURIComponent(back)}`);
   return (

@@ -2,5 +2,5 @@ import { cache } from 'react';
 import { shownCluster } from '@/lib/operations/mask-secrets';
 import { or404 } from '../../or-404';
 
-/** The cluster of the address, read once a request; the "not found" page when there is none. */
+/** Returns the cluster in the URL, read once per request. Shows the "not found" page if it does not exist. */
 export const clusterOr404 = cache((id: string) => or404(shownCluster(id)));

@@ -38,7 +38,7 @@ export async function FeatureGate(props: { clusterId: string; feature: FeatureNa
   );
 }
 
-/** Warns of an old server, and of disabled features that its version should have. */
+/** Warns about an old server version, and about disabled features that this version should support. */
 export async function ServerWarnings({ clusterId }: { clusterId: string }) {
   const report = await reportOf(clusterId);
   const titles = featureNames

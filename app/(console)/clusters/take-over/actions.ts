@@ -9,14 +9,14 @@ import { reviewTakeOver, TakeOverInput, takeOver } from '@/lib/operations/take-o
 import { discoveryView } from '@/lib/operations/take-over/view';
 import { asChange } from '../../change';
 
-/** What runs on hosts of the inventory; changes nothing there. */
+/** Discovers what is running on inventory hosts. Changes nothing on them. */
 export const discoverClustersAction = defineAction(
   'operator',
   TakeOverInput.pick({ hostIds: true }),
   async ({ hostIds }) => discoveryView(await discoverClusters(hostIds)),
 );
 
-/** Changes the inventory as a finding proposes; changes nothing on a host. */
+/** Applies a finding's proposed fix to the inventory. Changes nothing on the hosts. */
 export const repairAction = defineAction('operator', Repair, asChange(applyRepair, '/clusters/take-over'));
 
 /** Signs in to a discovered cluster and returns the take-over findings. Changes nothing. */

@@ -16,7 +16,7 @@ import { cancelRunAction, requestPauseAction, resumeRunAction } from '../actions
 
 export const metadata: Metadata = { title: 'Run · 任务' };
 
-/** An upgrade is not over with its run. */
+/** An upgrade can remain open after its run finishes. */
 async function UpgradeLink({ clusterId }: { clusterId: string }) {
   const t = await getT();
   return (
@@ -34,7 +34,7 @@ async function UpgradeLink({ clusterId }: { clusterId: string }) {
   );
 }
 
-/** Neither is a move: it waits to be finalized. */
+/** A move also remains open after its run, until it is finalized. */
 async function AfterSetup({ clusterId, moved }: { clusterId: string; moved: boolean }) {
   const t = await getT();
   const kept = {

@@ -10,7 +10,7 @@ import { ignoreDrift } from '@/lib/revisions/drift';
 import { discardRevision, revertTo } from '@/lib/revisions/history';
 import { asChange } from '../../../change';
 
-/** What brings a revision back, for the review, refused where it cannot be done; nothing is written yet. */
+/** Returns the change that reverts to a revision, for review. Fails if the revert is impossible. Writes nothing. */
 export const revertAction = defineAction('operator', RevisionInput, async ({ clusterId, number }) => {
   const back = await revertTo(clusterId, number, await getLocale());
   if (back.way === 'nodes') await nodesOfRevision(clusterId, number);
@@ -21,7 +21,7 @@ export const discardAction = defineAction('operator', RevisionInput, ({ clusterI
   discardRevision(clusterId, number, actor),
 );
 
-/** What taking over would come to; nothing is stored yet. */
+/** Previews the result of adopting the drift. Stores nothing. */
 export const reviewAdoptionAction = defineAction('operator', DriftInput, (input) => reviewAdoption(input));
 
 export const adoptDriftAction = defineAction('operator', AdoptInput, asChange(adoptDrift));

@@ -7,7 +7,7 @@ import { asChange } from '../../../change';
 
 const Id = z.string().max(64);
 
-/** Stores a file that a replacement has kept on a host; returns the id of the licence. */
+/** Stores a licence file that an earlier replacement saved on a host. Returns the licence id. */
 export const storeKeptAction = defineAction(
   'operator',
   z.object({ clusterId: Id, hostId: Id, dir: z.string().max(1000), name: z.string().max(100) }),

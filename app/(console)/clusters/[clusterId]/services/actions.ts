@@ -6,7 +6,7 @@ import { PageOptions } from '@/lib/change-control/schemas';
 import { startFromPage } from '@/lib/change-control/start';
 import { autoRestartChange } from '@/lib/operations/services/auto-restart';
 
-/** Whether the controllers start data and compute nodes by themselves. */
+/** Sets whether the controllers start data and compute nodes automatically. */
 export const letComeBackAction = defineAction(
   'operator',
   PageOptions.extend({ clusterId: z.string().max(64), on: z.boolean() }),

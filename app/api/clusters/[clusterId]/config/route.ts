@@ -5,7 +5,7 @@ import { shownConfig } from '@/lib/operations/mask-secrets';
 
 const Query = OfCluster.extend({ fresh: z.string().optional() });
 
-/** Every configuration document as it is now (`?fresh=1` reads again). */
+/** The current content of every config file (`?fresh=1` rereads them). */
 export const GET = defineRoute('viewer', Query, ({ clusterId, fresh }, { user }) =>
   shownConfig(clusterId, user.role, { fresh: fresh === '1' }),
 );

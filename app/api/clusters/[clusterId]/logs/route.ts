@@ -3,7 +3,7 @@ import { OfCluster } from '@/lib/clusters/schemas';
 import { logPage } from '@/lib/logs/page';
 import { PageQuery } from '@/lib/logs/request';
 
-/** A part of the logs of some nodes. */
+/** A page of the logs of the given nodes. */
 export const GET = defineRoute(
   'viewer',
   PageQuery.extend(OfCluster.shape),

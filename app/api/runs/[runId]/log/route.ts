@@ -13,7 +13,7 @@ const Query = z.object({
   limit: z.coerce.number().int().min(1).max(2000).default(500),
 });
 
-/** The stored log: a text to download, or one page as JSON. */
+/** The stored log, as a text download or as one page of JSON. */
 export const GET = defineRoute('viewer', Query, async ({ runId, format, step, after, limit }) => {
   await getRunPlan(runId);
   const only = step === undefined ? {} : { stepKey: step };

@@ -4,7 +4,7 @@ import { getRunPlan } from '@/lib/runs/queries';
 import { planScript } from '@/lib/runs/script';
 import { download } from '../../../download';
 
-/** The run's plan as a shell script to download; it holds whole configuration files, with the values that viewers may not see. */
+/** The run's plan as a downloadable shell script. It contains complete config files, including values that viewers may not see. */
 export const GET = defineRoute('operator', z.object({ runId: z.string() }), async ({ runId }) => {
   const plan = await getRunPlan(runId);
   const name = `${plan.kind.replace(/[^a-z0-9-]/gi, '-')}.sh`;

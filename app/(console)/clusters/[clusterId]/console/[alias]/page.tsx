@@ -14,7 +14,7 @@ interface Props {
   params: Promise<{ clusterId: string; alias: string }>;
 }
 
-/** Precedes DolphinDB's web console. Warns if the node is a follower controller or browsers cannot reach it. */
+/** Shown before DolphinDB's web console. Warns if the node is a follower controller or browsers cannot reach it. */
 export default async function ConsolePage({ params }: Props) {
   await pageUser('viewer', params);
   const { clusterId, alias: encoded } = await params;

@@ -2,21 +2,21 @@ import type { ClusterView } from '@/lib/clusters/schemas';
 import type { Finding } from '@/lib/finding';
 import type { WizardSlug } from '@/lib/operations/deploy/wizard-steps';
 
-/** What every step of the wizard gets. */
+/** The data passed to every wizard step. */
 export interface StepData {
   cluster: ClusterView;
-  /** Steps that runs have carried out. */
+  /** Steps that runs have completed. */
   done: WizardSlug[];
-  /** Steps whose choices are stored and let the deployment begin. */
+  /** Steps whose choices are saved and allow the deployment to start. */
   settled: WizardSlug[];
-  /** What the rules say of the stored draft. */
+  /** Validation findings for the stored draft. */
   findings: Finding[];
 }
 
 /** Returns whether the finding is about the installation directory, which is chosen in the first step. */
 export const isOfDirectory = ({ rule, severity }: Finding) => rule === 'V-PTH-16' && severity === 'error';
 
-/** Returns the first three steps that need nothing more. */
+/** Returns which of the first three steps need no further input. */
 export function settledSteps(
   { packageId, licenceId, image }: ClusterView,
   findings: Finding[],

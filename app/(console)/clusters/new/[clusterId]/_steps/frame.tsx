@@ -21,12 +21,15 @@ const chosenBefore: WizardSlug[] = ['download', 'licence', 'configuration'];
 
 interface Props extends ClusterPageProps {
   slug: WizardSlug;
-  /** The short help text on the why of the step. */
+  /** Short help text that explains the purpose of the step. */
   why: Text;
   body: (data: StepData) => ReactNode | Promise<ReactNode>;
 }
 
-/** What all steps share: title, the steps with their state, and the notice for a deployed cluster; each step is a route of its own, so that a page loads its own code alone. */
+/**
+ * The frame shared by all steps: the title, the step list with states, and the notice for a deployed cluster. Each
+ * step is a separate route, so a page loads only its own code.
+ */
 export async function WizardFrame({ params, slug, why, body: Body }: Props) {
   const { role } = await pageUser('operator');
   const { clusterId } = await params;

@@ -2,12 +2,12 @@ import { defineRoute } from '@/lib/auth/route';
 import { OfCluster } from '@/lib/clusters/schemas';
 import { shownDrift } from '@/lib/operations/mask-secrets';
 
-/** What the last comparison of inventory, Raft group and files found. */
+/** The result of the last comparison of inventory, Raft group and files. */
 export const GET = defineRoute('viewer', OfCluster, ({ clusterId }, { user }) =>
   shownDrift(clusterId, user.role),
 );
 
-/** Compares now. */
+/** Runs the comparison now. */
 export const POST = defineRoute('operator', OfCluster, ({ clusterId }, { user }) =>
   shownDrift(clusterId, user.role, { now: true }),
 );

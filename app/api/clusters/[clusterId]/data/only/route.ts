@@ -10,5 +10,5 @@ const OfNodes = OfCluster.extend({
     .pipe(z.array(z.string().regex(/^[\w.-]{1,200}$/)).max(1000)),
 });
 
-/** Tables of which only these nodes (`nodes`, with commas between) have some partitions. */
+/** Tables with partitions that are available only on the given nodes (`nodes`, comma-separated). */
 export const GET = defineRoute('viewer', OfNodes, ({ clusterId, nodes }) => onlyOn(clusterId, nodes));

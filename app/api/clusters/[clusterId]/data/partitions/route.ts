@@ -6,7 +6,7 @@ import { TableRef } from '@/lib/data/types';
 
 const Page = TableRef.extend(OfCluster.shape).extend({ offset: z.coerce.number().int().min(0) });
 
-/** Some partitions of a table with their copies. */
+/** A page of a table's partitions with their replicas. */
 export const GET = defineRoute('viewer', Page, ({ clusterId, offset, ...table }) =>
   partitionsOf(clusterId, table, offset),
 );

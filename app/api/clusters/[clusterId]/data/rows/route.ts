@@ -3,7 +3,7 @@ import { OfCluster } from '@/lib/clusters/schemas';
 import { firstRows } from '@/lib/data/first-rows';
 import { TableRef } from '@/lib/data/types';
 
-/** The first rows of a table. They are what its owners keep private, so this needs who may also run queries, and leaves an audit row. */
+/** The first rows of a table. They are private data, so this requires permission to run queries and writes an audit entry. */
 export const POST = defineRoute(
   'operator',
   TableRef.extend(OfCluster.shape),

@@ -3,7 +3,7 @@ import { OfCluster } from '@/lib/clusters/schemas';
 import { tableDetail } from '@/lib/data/data';
 import { TableRef } from '@/lib/data/types';
 
-/** What one table is made of, and what each data node holds of it. */
+/** A table's structure, and how much of it each data node stores. */
 export const GET = defineRoute('viewer', TableRef.extend(OfCluster.shape), ({ clusterId, ...table }) =>
   tableDetail(clusterId, table),
 );

@@ -6,7 +6,7 @@ import { download } from '../../../../download';
 
 const OfShell = z.object({ shellId: z.string() });
 
-/** The last result of one's own shell as a file. */
+/** The last result of the user's own shell as a file. */
 export const GET = defineRoute('operator', OfShell, ({ shellId }, { user }) =>
   download('result.csv', 'text/csv', Readable.from(resultCsv(shellId, user.id))),
 );

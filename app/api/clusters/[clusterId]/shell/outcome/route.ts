@@ -4,5 +4,5 @@ import { lastAnswer } from '@/lib/query/shell';
 
 const OfShell = z.object({ shellId: z.string() });
 
-/** What came of the last script of one's own shell, as soon as it has ended. */
+/** The outcome of the last script in the user's own shell, returned as soon as it finishes. */
 export const GET = defineRoute('operator', OfShell, ({ shellId }, { user }) => lastAnswer(shellId, user.id));

@@ -4,7 +4,7 @@ import { resultPoints } from '@/lib/query/shell';
 
 const OfShell = z.object({ shellId: z.string() });
 
-/** The last result of one's own shell for a chart. */
+/** The last result of the user's own shell, as chart data. */
 export const GET = defineRoute(
   'operator',
   OfShell,

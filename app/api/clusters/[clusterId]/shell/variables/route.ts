@@ -4,5 +4,5 @@ import { variablesOf } from '@/lib/query/shell';
 
 const OfShell = z.object({ shellId: z.string() });
 
-/** The variables of one's own shell. */
+/** The variables in the user's own shell. */
 export const GET = defineRoute('operator', OfShell, ({ shellId }, { user }) => variablesOf(shellId, user.id));

@@ -6,7 +6,7 @@ import { columnWords, functionWords } from '@/lib/query/words';
 const OfNode = OfCluster.extend({ alias: z.string().min(1).max(200) });
 const OfTable = OfNode.extend({ database: z.string().min(1).max(500), name: z.string().min(1).max(200) });
 
-/** What an editor can complete: the functions that a node knows, or the columns of a table. */
+/** Editor completions: a node's functions, or a table's columns. */
 export const GET = defineRoute(
   'operator',
   z.union([OfTable, OfNode]),

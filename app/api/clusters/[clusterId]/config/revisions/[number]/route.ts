@@ -5,7 +5,7 @@ import { shownRevision } from '@/lib/operations/mask-secrets';
 
 const Query = RevisionInput.extend({ number: z.coerce.number().int().positive() });
 
-/** One revision with its differences and documents. */
+/** One revision with its diffs and config files. */
 export const GET = defineRoute('viewer', Query, ({ clusterId, number }, { user }) =>
   shownRevision(clusterId, number, user.role),
 );
