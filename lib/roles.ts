@@ -10,7 +10,7 @@ export const roleNames: Record<RoleName, Text> = {
   administrator: { en: 'Administrator', zh: '管理员' },
 };
 
-/** Returns whether `role` may do what `needed` may do. */
+/** Returns whether `role` has at least the permissions of `needed`. */
 export function hasRole(role: string, needed: RoleName): boolean {
   return roles.indexOf(role as RoleName) >= roles.indexOf(needed);
 }

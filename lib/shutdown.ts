@@ -11,7 +11,7 @@ export function onShutdown(close: () => void): () => void {
   };
 }
 
-/** Calls everything that `onShutdown` was given. */
+/** Calls every function registered with `onShutdown`. */
 export function closeAll(): void {
   for (const close of closers()) close();
 }

@@ -2,11 +2,11 @@
 interface StreamReader {
   /** Returns the stream's URL. Called for each connection, so that it can resume after the last event. */
   address: () => string;
-  /** What takes the data of each kind of event, and the event's id. */
+  /** Handlers by event type. Each receives the event's data and id. */
   on: Record<string, (data: never, id: string) => void>;
-  /** A stream without any event for so long has been cut without a word; absent where silence is normal. */
+  /** A stream with no event for this long counts as disconnected. Omit where silence is normal. */
   silenceMs?: number;
-  /** `lost` once Deck has not come back at the first try. */
+  /** Called with `lost` once the first reconnect has failed. */
   onLink: (link: 'live' | 'lost') => void;
 }
 
@@ -94,7 +94,7 @@ class Reader {
   /** A browser reconnects after a dropped connection, but not after an error response. */
   private lost(): void {
     this.source?.close();
-    // Streams end now and then by design; only one that does not come back at once is worth a word.
+    // Streams close now and then by design, so report only one that does not reconnect at once.
     if (this.failures > 0) {
       this.options.onLink('lost');
       void isSignedOut().then((out) => out && !this.closed && leaveForSignIn());

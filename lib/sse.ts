@@ -14,7 +14,7 @@ export const eventStreamHeaders = {
 
 /** The writing end of a stream of server-sent events; it writes nothing more once the stream has ended. */
 export class EventWriter {
-  /** Hears every text that is written. */
+  /** Called with every text that is written. */
   onWrite?: (text: string) => void;
   private readonly encoder = new TextEncoder();
   private readonly waiting: (() => void)[] = [];
@@ -29,7 +29,7 @@ export class EventWriter {
       try {
         controller.close();
       } catch {
-        // A reader that left has closed it already.
+        // A reader that disconnected has already closed it.
       }
     });
   }
@@ -76,7 +76,7 @@ export function eventStream(
   let out: EventWriter;
   const start = (controller: ReadableStreamDefaultController<Uint8Array>) => {
     out = new EventWriter(controller, stop.signal);
-    // Also when `begin` throws, what it has set up so far is ended.
+    // Even if `begin` throws, whatever it has set up is cleaned up.
     try {
       begin(out, end);
     } finally {
@@ -87,7 +87,7 @@ export function eventStream(
   return new ReadableStream({ start, pull: () => out.wake(), cancel: end }, buffer);
 }
 
-/** Aborts `stop` when the reader leaves, at shutdown and after ten minutes. */
+/** Aborts `stop` when the reader disconnects, at shutdown and after ten minutes. */
 function endsWith(stop: AbortController, reader: AbortSignal): void {
   const leave = () => stop.abort();
   const longest = setTimeout(leave, STREAM_MS);

@@ -3,7 +3,7 @@ import { db } from '@/lib/db/client';
 import { type KeepReason, keepReasons } from '@/lib/restore-points/retention';
 import { pointsOf, policiesOf } from '@/lib/restore-points/store';
 
-/** Tables that a row lists by name. */
+/** Maximum number of tables that a row lists by name. */
 const LISTED = 30;
 
 export interface PointRow {

@@ -98,7 +98,7 @@ export async function deletePolicy(clusterId: string, policyId: string, actor: A
   });
 }
 
-/** Protects a restore point from retention and deletion, or ends that. Throws NOT-FOUND. */
+/** Pins a restore point against retention and deletion, or unpins it. Throws NOT-FOUND. */
 export async function pinPoint(
   clusterId: string,
   pointId: string,

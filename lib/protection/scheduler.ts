@@ -46,7 +46,7 @@ function repeat(work: () => Promise<void>, firstMs: number, everyMs: number): vo
   });
 }
 
-/** Starts the schedules of table backups and what follows them; once a process. */
+/** Starts the scheduler for table backups and their follow-up tasks, once per process. */
 export function startProtection(): void {
   singleton('protection-scheduler', () => {
     repeat(runDuties, 3000, TICK_MS);

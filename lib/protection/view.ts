@@ -9,7 +9,7 @@ import { knownDatabases, refreshDatabases } from './known-databases';
 import type { PolicyInput } from './policy-input';
 import { type Attempt, graceHours, type PolicyState, protectionOf } from './state';
 
-/** How long the page waits for the cluster's list of databases: with a stored list to show instead, and without. */
+/** How long the page waits for the cluster's list of databases, with and without a stored list to fall back on. */
 const WAIT_MS = 1000;
 const FIRST_WAIT_MS = 8000;
 
@@ -40,7 +40,7 @@ export async function destinationsOf(clusterId: string): Promise<Destinations> {
   };
 }
 
-/** What the policy form offers. */
+/** The choices in the policy form. */
 export interface PolicyChoices extends Destinations {
   databases: DatabaseEntry[];
   offsiteTargets: { id: string; name: string }[];

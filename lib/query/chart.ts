@@ -4,23 +4,23 @@ import { cellText, type DdbTable } from './as-table';
 /** The columns to draw, by name. `chartOf` fills in missing or unknown ones. */
 export interface ChartOptions {
   kind?: 'lines' | 'bars';
-  /** Along the chart; empty for the number of the row. */
+  /** The x-axis column; empty for the row number. */
   x?: string;
   values?: string[];
-  /** Each text in this column has a line of its own; empty for none. */
+  /** Draws one line per distinct value of this column; empty for no grouping. */
   by?: string;
-  /** Whether small values have a scale of their own beside large ones. */
+  /** Whether to use a second y-axis when series differ greatly in magnitude. */
   twoScales?: boolean;
 }
 
 export interface Chart extends Required<ChartOptions> {
-  /** What `at` counts: ms since 1970 by the server's clock, numbers, or places in `labels`. */
+  /** The unit of `at`: ms since 1970 by the server's clock, plain numbers, or indexes into `labels`. */
   scale: 'time' | 'number' | 'labels';
   at: number[];
   labels: string[];
   /** null for NULL, undefined where only other lines have a point. */
   lines: { name: string; values: (number | null | undefined)[]; right?: boolean }[];
-  /** Its lines differ so much that a second scale helps; those that go by it are `right`. */
+  /** The lines differ so much that a second y-axis helps. Lines that use it are marked `right`. */
   uneven: boolean;
   /** Series omitted to keep the chart readable. */
   omitted: number;
@@ -36,7 +36,7 @@ const mostCells = 200_000;
 const mostPoints = 5000;
 const mostLines = 8;
 
-/** Returns rows from all over a result, as many as a chart can show; `page` gives the part that begins at a row. */
+/** Returns evenly spaced rows of a result, as many as a chart can show. `page` returns the rows from an offset. */
 export function pointsOf(page: (offset: number, limit: number) => DdbTable | undefined): Points | undefined {
   const first = page(0, 1);
   if (!first) return undefined;
@@ -51,14 +51,14 @@ export function pointsOf(page: (offset: number, limit: number) => DdbTable | und
 }
 
 type IsType = (type: string) => boolean;
-/** Returns whether cells of a type, by DolphinDB's name, are numbers. */
+/** Returns whether a DolphinDB type name is numeric. */
 export const isNumeric: IsType = (type) => /^(SHORT|INT|LONG|FLOAT|DOUBLE|DECIMAL\d*)$/.test(type);
 const isTemporal: IsType = (type) => /^(NANO)?(DATE|MONTH|TIME|MINUTE|SECOND)(TIME|STAMP|HOUR)?$/.test(type);
 const isText: IsType = (type) => /^(STRING|SYMBOL|CHAR|BOOL)$/.test(type);
 
 const notation = /^(?:(\d{4,})\.(\d\d)(?:\.(\d\d))?M?)?[ T]?(?:(\d\d)(?::(\d\d)(?::(\d\d)(\.\d{3})?)?)?)?/;
 
-/** Returns ms since 1970 of a temporal value in DolphinDB's notation, those since midnight for a time of day. */
+/** Returns a DolphinDB temporal value as ms since 1970, or as ms since midnight for a time of day. */
 function momentOf(text: string): number {
   const parts = notation.exec(text)?.slice(1) ?? [];
   const [year = 1970, month = 1, day = 1, hour = 0, minute = 0, second = 0, rest = 0] = parts.map((part) =>
@@ -93,7 +93,7 @@ function completed({ columns, rows }: DdbTable, request: ChartOptions): Required
 interface Point {
   at: number;
   label: string;
-  /** Which of the points of its group at the same place. */
+  /** Index among the points of its group that share an x position. */
   nth: number;
   group: string;
   row: Cell[];
@@ -126,7 +126,10 @@ function resolved({ table, step }: Points, x: number, by: number): Point[] {
 
 const farApart = 20;
 
-/** Says which lines are on the other side of the widest gap between their greatest values than the first one; none where all are of one size. */
+/**
+ * Returns, for each line, whether the widest gap between the lines' peaks separates it from the first line. All
+ * false if their magnitudes are similar.
+ */
 function apart(lines: Chart['lines']): boolean[] {
   const sizes = lines.map(({ values }) =>
     values.reduce<number>((most, value) => Math.max(most, Math.abs(value ?? 0)), 0),

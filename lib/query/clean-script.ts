@@ -8,7 +8,7 @@ const named = new RegExp(
   'gi',
 );
 
-/** Returns a script without what it holds of passwords, so that it can be kept; at most `most` characters. */
+/** Returns a script with its passwords removed, so that it can be stored. At most `most` characters. */
 export function withoutSecrets(script: string, mask: (text: string) => string, most: number): string {
   const clean = redact(mask(script), [], Number.POSITIVE_INFINITY)
     .replace(connecting, '$1(***)')

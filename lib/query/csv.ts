@@ -1,10 +1,10 @@
 import { csvLine, csvMark, noFormula } from '@/lib/format/csv';
 import { asTable, cellText, type DdbValue } from './as-table';
 
-/** A negative number stays a number, also where it travels as text (LONG, DECIMAL). */
+/** A negative number stays a number, even when it arrives as text (LONG, DECIMAL). */
 const harmless = (text: string) => (Number.isNaN(Number(text)) ? noFormula(text) : text);
 
-/** Returns a result as CSV, some rows at a time; `page` gives the part that begins at a row. */
+/** Returns a result as CSV, in batches of rows. `page` returns the rows from an offset. */
 export function* csvOf(page: (offset: number) => DdbValue): Generator<string> {
   let table = asTable(page(0));
   if (!table) return;

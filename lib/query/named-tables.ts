@@ -7,7 +7,7 @@ export interface NamedTable {
 const handles = /(\w+)\s*=\s*database\(\s*["'`]([^"'`]+)["'`]?/g;
 const loads = /\bloadTable\(\s*(?:["']([^"']+)["']|(\w+))\s*,\s*["'`]([^"'`\s,)]+)/g;
 
-/** Returns the stored tables that a script loads, by the path of their database or by a variable that stands for it. */
+/** Returns the stored tables that a script loads, whether it names their database by path or through a variable. */
 export function namedTables(script: string): NamedTable[] {
   const databases = new Map([...script.matchAll(handles)].map(([, variable, path]) => [variable, path]));
   const found = [...script.matchAll(loads)].flatMap(([, path, variable, name]) => {

@@ -162,7 +162,7 @@ export async function logIn(
   remember(clusterId, account, requester);
 }
 
-/** Forgets a user's DolphinDB password, and ends the scripts that run with it. */
+/** Forgets a user's DolphinDB password, and stops the scripts that run with it. */
 export async function logOut(clusterId: string, requester: Requester): Promise<void> {
   await logins().get(keyOf(clusterId, requester))?.end(requester.name);
 }
@@ -173,7 +173,7 @@ export interface QueryLoginState {
   user?: string | undefined;
 }
 
-/** Returns what the Query page shows about accounts. */
+/** Returns the login state for the Query page. */
 export async function loginState(clusterId: string, requester: Requester): Promise<QueryLoginState> {
   return {
     ownAccounts: await usesOwnAccounts(clusterId),

@@ -32,7 +32,7 @@ import { csvOf } from './csv';
 import { type QueryAccount, queryAccount, type Requester } from './own-account';
 
 const scriptMs = 180_000;
-/** For questions about what there is. */
+/** Timeout for metadata queries. */
 export const treeMs = 15_000;
 
 async function connectTo({ clusterId, alias }: OnNode, account: QueryAccount): Promise<DdbSession> {
@@ -58,7 +58,7 @@ export interface OnNode {
 
 const locationOf = ({ clusterId, alias }: OnNode) => `${clusterId} ${alias}`;
 
-/** Returns who of Deck's users has sessions on a node, by the server's ids of the sessions. */
+/** Returns the names of the Deck users with sessions on a node, keyed by server session id. */
 export async function usersOnNode(clusterId: string, alias: string): Promise<Map<string, string>> {
   const owners = shellOwners(locationOf({ clusterId, alias }));
   if (owners.size === 0) return owners;
@@ -74,7 +74,7 @@ export async function usersOnNode(clusterId: string, alias: string): Promise<Map
 export const noteStoppedOn = (node: Omit<OnNode, 'shellId'>, sessionId: string, by: string): void =>
   noteStopped(locationOf(node), sessionId, by);
 
-/** Opens a shell on a node, or gives the one that is named where it still lives; throws as `openShell`. */
+/** Opens a shell on a node, or reuses the requested one if it is still alive. Throws as `openShell`. */
 export async function openClusterShell(wanted: OnNode, requester: Requester): Promise<{ shellId: string }> {
   const account = await queryAccount(wanted.clusterId, requester);
   const shell = {
@@ -109,12 +109,12 @@ async function remember(request: ScriptRequest): Promise<void> {
   });
 }
 
-/** What a person finds again in the own history, and everybody in the audit. */
+/** Characters of a script that are kept for the user's history and the audit log. */
 const keptChars = 10_000;
 
 /**
- * Runs a script on one node with the user's query account and returns prints and the first page of its result;
- * the session stays open for the next script. Leaves an audit row.
+ * Runs a script on one node with the user's query account. Returns its printed output and the first page of its
+ * result. The session stays open for the next script. Writes an audit entry.
  */
 export async function runClusterScript(
   request: ScriptRequest,
@@ -130,7 +130,7 @@ export async function runClusterScript(
     ...(own && { account: own.user }),
     script: withoutSecrets(request.script.trim(), mask, keptChars),
   };
-  // Before it runs: who was at work must be known also when Deck does not live to see the end.
+  // Audit first, so that the user is on record even if Deck stops before the script finishes.
   const id = await writeAudit(db(), actor, {
     action: 'cluster.script',
     ...about('cluster', request.clusterId, name),
@@ -184,7 +184,7 @@ export interface Variable {
   memory: number;
 }
 
-/** What the client defines for itself. */
+/** Helpers that the client library defines for its own use. */
 const helpers = ['jsrpc', 'pnode_run', 'invoke'];
 
 /** Returns the variables of a shell; throws SHELL-GONE. */
@@ -200,14 +200,14 @@ export async function variablesOf(shellId: string, owner: string): Promise<Varia
     }));
 }
 
-/** Cancels what a shell runs; throws SHELL-GONE. */
+/** Cancels the script running in a shell. Throws SHELL-GONE. */
 export const cancelScript = (shellId: string, owner: string, by: string): Promise<void> =>
   cancelShell(shellId, owner, by);
 
 /** Stops the scripts of a user who has lost access, on behalf of `by`. */
 export const endScriptsOf = (userId: string, by: string): Promise<void> => endShellsOf(userId, by);
 
-/** Returns what came of the last script of a shell, after its end; throws SHELL-GONE, and what the script came to. */
+/** Returns the outcome of a shell's last script once it has finished. Throws SHELL-GONE, or the script's own error. */
 export const lastAnswer = async (shellId: string, owner: string): Promise<ScriptAnswer> => ({
   ...(await shellOutcome(shellId, owner)),
   shellId,
@@ -215,10 +215,10 @@ export const lastAnswer = async (shellId: string, owner: string): Promise<Script
 
 const exportRows = 5000;
 
-/** Returns the whole last result of a shell as CSV, some rows at a time; throws SHELL-GONE. */
+/** Returns a shell's whole last result as CSV, in batches of rows. Throws SHELL-GONE. */
 export const resultCsv = (shellId: string, owner: string): Generator<string> =>
   csvOf((offset) => shellPage(shellId, owner, { offset, limit: exportRows }));
 
-/** Returns the last result of a shell for a chart; undefined where it is no table or the like. Throws SHELL-GONE. */
+/** Returns a shell's last result as chart points, or undefined if it is not tabular. Throws SHELL-GONE. */
 export const resultPoints = (shellId: string, owner: string): Points | undefined =>
   pointsOf((offset, limit) => asTable(shellPage(shellId, owner, { offset, limit })));

@@ -4,10 +4,10 @@ import { records } from '@/lib/dolphindb/values';
 import type { Requester } from './own-account';
 import { askNode, type OnNode, treeMs } from './shell';
 
-/** What an editor can complete. */
+/** An autocomplete suggestion for the editor. */
 export interface QueryWord {
   label: string;
-  /** What stands behind it: a function's parameters, a column's type. */
+  /** Shown after the word: a function's parameters or a column's type. */
   detail: string;
   type: 'function' | 'property';
 }

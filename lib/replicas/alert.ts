@@ -22,11 +22,11 @@ export const replicaAlertKind = {
     en: 'On the cluster’s Data tab, open Replicas to see the damaged replicas and their repair options. Try the first option listed.',
     zh: '请打开集群“数据”页的“副本”，先尝试其中的第一种修复方式。',
   },
-  // Long enough for the next check to contradict one that met a starting node.
+  // Long enough for the next check to overrule one that ran while a node was starting.
   standard: { enabled: true, severity: 'warning', threshold: null, forS: 120, clearS: 0 },
 } as const;
 
-/** Returns what the last check means for the alert. A check that failed, or could not ask every node, never clears it. */
+/** Returns what the last check means for the alert. A check that failed, or could not query every node, never clears it. */
 export function observeReplicas(report: ReplicaReport | undefined): Observed[] {
   if (!report || report.failure) return [];
   const count = problemCount(report);

@@ -9,7 +9,7 @@ export interface BalanceNode {
   pool: string;
   /** Nodes that may share a disk have the same name here. */
   disk: string;
-  /** Bytes that its disk can take. */
+  /** Bytes that its disk can still accept. */
   room: number;
 }
 

@@ -104,7 +104,7 @@ async function checkAndStore(clusterId: string, full: boolean): Promise<ReplicaR
   const report = await requireFeature(clusterId, 'replicaHealth')
     .then(() => inspect(storage, before, full))
     .catch((error: unknown): ReplicaReport => ({ ...before, failure: toAppError(error).text }));
-  // A few problems are cheap to follow closely, so that their alert is raised and cleared soon.
+  // A few problems are cheap to recheck often, so that their alert is raised and cleared quickly.
   const count = problemCount(report);
   const isFollowed = !report.failure && count > 0 && count === report.problems.length;
   const data = { report: json(report), dueAt: new Date(Date.now() + (isFollowed ? MINUTE : EVERY_MS)) };
@@ -116,8 +116,9 @@ const checks = () =>
   singleton('replica-checks', () => ({ inTurn: turns(), pending: new Map<string, number>() }));
 
 /**
- * Checks a cluster's replicas and stores the report. Checks of one cluster take turns. A `full` check compares every replica and measures the nodes; the
- * others do so once a day, and when the running data nodes have changed. A cluster that does not respond gives a report with `failure`. Throws NOT-FOUND.
+ * Checks a cluster's replicas and stores the report. Checks of one cluster run one at a time. A `full` check
+ * compares every replica and measures the nodes; the others do so once a day, and when the running data nodes have
+ * changed. If the cluster does not respond, the report has `failure`. Throws NOT-FOUND.
  */
 export async function checkReplicas(clusterId: string, { full }: { full: boolean }): Promise<ReplicaReport> {
   const { inTurn, pending } = checks();

@@ -8,7 +8,7 @@ export interface NodeChunks {
   tablets: Map<string, Tablets>;
 }
 
-/** The leader's chunks and the answers of the data nodes. The nodes were asked a moment later. */
+/** The leader's chunks and the data nodes' responses. The nodes were queried a moment later. */
 export interface Snapshot {
   chunks: ListedChunk[];
   nodes: Map<string, NodeChunks>;
@@ -32,7 +32,8 @@ function stateOf(chunk: ListedChunk, version: number, local: LocalChunk): Replic
 
 /** Returns the replicas of a chunk. Those on nodes that have left the cluster do not count. */
 export function replicasOf(chunk: ListedChunk, { nodes, offline }: Snapshot): Replica[] {
-  // The leader's list is of one moment. The nodes may have taken a write since, so their versions only count if that list shows nothing wrong.
+  // The leader's list is a snapshot. The nodes may have accepted a write since, so their versions count only if
+  // that list shows nothing wrong.
   const agrees = chunk.replicas.every(({ version, corrupted }) => version === chunk.version && !corrupted);
   const replicas: Replica[] = chunk.replicas
     .filter(({ alias }) => offline.includes(alias))
@@ -76,7 +77,7 @@ function kindOf(chunk: ListedChunk, replicas: Replica[], snapshot: Snapshot): Pr
   return good.some(({ rows }) => rows !== good[0]?.rows) ? 'different' : undefined;
 }
 
-/** Returns what looks wrong in one snapshot. Writes cause passing differences, so confirm it with `fingerprint`. */
+/** Returns what looks wrong in one snapshot. Writes cause transient differences, so confirm it with `fingerprint`. */
 export function diagnose(snapshot: Snapshot): Problem[] {
   const problems: Problem[] = [];
   for (const chunk of snapshot.chunks) {
@@ -88,7 +89,10 @@ export function diagnose(snapshot: Snapshot): Problem[] {
   return problems;
 }
 
-/** Is equal for two sightings of the same problem. It ignores what writes change on good replicas, so that a busy chunk cannot hide a bad one. */
+/**
+ * Returns a key that is equal for two observations of the same problem. It ignores what writes change on good
+ * replicas, so that a busy chunk cannot hide a bad one.
+ */
 export function fingerprint({ id, kind, version, replicas }: Problem): string {
   const bad = replicas.filter((replica) => !isGood(replica) && replica.state !== 'offline');
   const marks = bad.map(

@@ -31,7 +31,7 @@ async function checkAfterRun(runId: string): Promise<void> {
   if (run) await checkReplicas(run.clusterId, { full: true });
 }
 
-/** Starts checking the replicas of the clusters that `ready` names, and of any cluster after a run has moved some. */
+/** Starts checking the replicas of the clusters that `ready` returns, and of any cluster after a run has moved replicas. */
 export function startReplicaJob(ready: () => string[]): void {
   let busy = false;
   const timer = setInterval(async () => {

@@ -25,7 +25,7 @@ export const Storage = ControllersArgs.extend({
 });
 export type Storage = z.infer<typeof Storage>;
 
-/** Deck reads every chunk of a cluster only up to this number, which keeps each answer below the size limit of a session. */
+/** Deck reads all chunks of a cluster only up to this number, which keeps each response below a session's size limit. */
 export const MOST_CHUNKS = 200_000;
 
 const ASK_MS = 10_000;
@@ -49,7 +49,7 @@ export async function onStorageLeader<T>(
   return onProvenLeader(controllers, account, work, { timeoutMs: ASK_MS, electionMs: ASK_MS });
 }
 
-/** Runs `work` on each data node that is not in `skipped`. Returns the answers by alias; a node that fails has none. */
+/** Runs `work` on each data node that is not in `skipped`. Returns the results by alias, without the nodes that failed. */
 export async function onDataNodes<T>(
   { clusterId, dataNodes }: Storage,
   skipped: readonly string[],
@@ -74,7 +74,7 @@ export async function stoppedNodes(session: DdbSession, { dataNodes }: Storage):
   return dataNodes.map(({ alias }) => alias).filter((alias) => !online.includes(alias));
 }
 
-/** Asks the leader, then the data nodes, about the chunks with these ids, or about all chunks. */
+/** Queries the leader, then the data nodes, for the chunks with these ids, or for all chunks. */
 export async function takeSnapshot(storage: Storage, ids?: readonly string[]): Promise<Snapshot> {
   const [stopped, chunks] = await onStorageLeader(
     storage,

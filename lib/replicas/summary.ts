@@ -2,7 +2,7 @@ import { groupBy } from '@/lib/group-by';
 import { fingerprint, isPassing, isRecovering } from './diagnose';
 import { type NodeShare, type Problem, problemKinds, type ReplicaReport, type Sighting } from './types';
 
-/** Problems of one kind that a report lists. It counts all of them. */
+/** Maximum number of problems of one kind that a report lists. It still counts all of them. */
 const MOST_LISTED = 200;
 
 /** Nodes count as balanced while the fullest holds at most this many times the bytes of the emptiest. */
@@ -10,7 +10,7 @@ export const BALANCED = 1.2;
 
 type Findings = Pick<ReplicaReport, 'counts' | 'recovering' | 'problems' | 'watched'>;
 
-/** Keeps the problems that two snapshots show alike. `earlier` has those of the previous check, which keep their age. */
+/** Keeps the problems that are the same in both snapshots. `earlier` has those of the previous check, which keep their age. */
 export function confirm(first: Problem[], second: Problem[], earlier: Sighting[], now: number): Findings {
   const seen = new Set(first.map(fingerprint));
   const ages = new Map(earlier.map((each) => [fingerprint(each), each.since]));

@@ -17,14 +17,14 @@ export type ProblemKind = (typeof problemKinds)[number];
 export const repairKinds = ['report', 'copy', 'recopy', 'adopt', 'lower-version', 'forget'] as const;
 export type RepairKind = (typeof repairKinds)[number];
 
-/** Chunks that one repair takes. */
+/** Maximum number of chunks in one repair. */
 export const MOST_REPAIRED = 200;
 
 /** One replica of a chunk, as the leader and its data node see it together. */
 export interface Replica {
   alias: string;
   version: number;
-  /** `unlisted`: only the node knows of it. `absent`: only the leader does. `offline`: the node could not be asked. */
+  /** `unlisted`: only the node knows of it. `absent`: only the leader does. `offline`: the node could not be queried. */
   state: 'ok' | 'corrupted' | 'stale' | 'ahead' | 'unlisted' | 'absent' | 'waiting' | 'busy' | 'offline';
   rows?: number;
 }
@@ -61,7 +61,7 @@ export interface ReplicaReport {
   /** Why the last attempt failed. The rest of the report is then older. */
   failure?: Text;
   chunks: number;
-  /** Data nodes that could not be asked. */
+  /** Data nodes that could not be queried. */
   offline: string[];
   nodes: NodeShare[];
   counts: Partial<Record<ProblemKind, number>>;
@@ -69,7 +69,7 @@ export interface ReplicaReport {
   recovering: number;
   /** The most serious of the counted problems. */
   problems: Sighting[];
-  /** Chunks in a transaction or a recovery. They are stuck if they stay so. */
+  /** Chunks in a transaction or a recovery. They are stuck if they stay in that state. */
   watched: Sighting[];
 }
 

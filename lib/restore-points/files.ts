@@ -6,7 +6,7 @@ import type { ConnectOptions, ExecOptions, HostConnection } from '@/lib/ssh/type
 import { FILE_LIST, MANIFEST_FILE } from './layout';
 import { damagedPoint, type Manifest, type PointFile, parseFileLine, parseManifest } from './manifest';
 
-/** Only a command that ran to its end can show that a restore point is damaged. */
+/** Only a command that ran to completion can show that a restore point is damaged. */
 async function inspect(conn: HostConnection, command: string, options: ExecOptions & { label: string }) {
   const result = await conn.exec(command, { ...options, check: false });
   if (result.cancelled) throw cancelled(conn.address, options.label);

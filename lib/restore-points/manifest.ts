@@ -66,7 +66,7 @@ export type Manifest = z.infer<typeof Manifest>;
 export type ManifestDatabase = Manifest['databases'][number];
 export type ManifestTable = ManifestDatabase['tables'][number];
 
-/** What lists show of one database. It is stored in `RestorePoint.databases`. */
+/** Summary of one database for lists. It is stored in `RestorePoint.databases`. */
 export interface DatabaseSummary {
   path: string;
   whole: boolean;
@@ -128,7 +128,7 @@ export interface PointFile {
   path: string;
 }
 
-/** Throws RESTORE-POINT-DAMAGED, also for a path that leads out of the restore point. */
+/** Throws RESTORE-POINT-DAMAGED, including for a path that leads out of the restore point. */
 export function parseFileLine(line: string): PointFile {
   const [, sha256, bytes, path] = /^([0-9a-f]{64})\t(\d+)\t(settings\.bin|data\/[^\t]+)$/.exec(line) ?? [];
   if (!sha256 || !path || path.split('/').includes('..'))

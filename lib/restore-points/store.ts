@@ -9,7 +9,7 @@ import type { Selection } from './selection';
 export type Policy = Omit<BackupPolicy, 'selection'> & { selection: Selection };
 export type Point = Omit<RestorePoint, 'databases'> & { databases: DatabaseSummary[]; drilled: boolean };
 
-/** A restore that failed longer ago than this no longer holds on to its restore point. */
+/** A restore that failed longer ago than this no longer protects its restore point. */
 const RESUMABLE_MS = 7 * 86_400_000;
 
 export async function policiesOf(clusterId: string): Promise<Policy[]> {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** What Deck stores once a change of configuration has been read back. */
+/** What Deck stores after reading back a configuration change. */
 export const RecordRevisionArgs = z.object({
   clusterId: z.string(),
   revisionId: z.string(),

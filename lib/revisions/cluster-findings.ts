@@ -9,8 +9,8 @@ import { lastRead } from './last-read';
 import { newestApplied } from './store';
 
 /**
- * Returns the findings that the Config tabs show, without asking any host. It checks the files' text, because the spec
- * has lost their line endings, duplicate keys and unparsable lines.
+ * Returns the findings that the Config tabs show, without contacting any host. It checks the files' text, because
+ * the spec has lost their line endings, duplicate keys and unparsable lines.
  */
 export async function clusterFindings(clusterId: string): Promise<Finding[]> {
   const revision = await newestApplied(clusterId);

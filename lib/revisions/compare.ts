@@ -2,21 +2,21 @@ import { entryChanges, valuesIn } from '@/lib/config/merge';
 import { documentOf } from './documents';
 import type { DriftItem } from './types';
 
-/** What one document says in all the places that hold it. */
+/** The content of one config file everywhere it is stored. */
 export interface Held {
   key: string;
   /** Text of the last applied revision. */
   stored: string;
-  /** What the Raft group says; absent where it owns nothing or could not be asked. */
+  /** The Raft group's content. Absent if the group does not own the file or could not be queried. */
   group?: string;
   files: { host: string; text: string }[];
-  /** The group is the truth and the files are copies that the server may leave behind. */
+  /** The Raft group is authoritative, and the files are copies that the server may leave outdated. */
   copies: boolean;
   /** Texts of earlier revisions. A copy that is only outdated is not drift. */
   earlier?: string[];
 }
 
-/** Returns the entries of a document that do not say the same everywhere. */
+/** Returns the entries of a config file that are not the same everywhere. */
 export function driftOf({ key, stored, group, files, copies, earlier = [] }: Held): DriftItem[] {
   const { kind } = documentOf(key, stored);
   const old = new Map<string, Set<string | undefined>>();
@@ -53,7 +53,7 @@ export function driftOf({ key, stored, group, files, copies, earlier = [] }: Hel
   });
 }
 
-/** Where the group itself says something else than Deck, its copies on the hosts say nothing of their own: they follow it sooner or later. */
+/** If the Raft group itself differs from Deck, the copies on the hosts are ignored, because they eventually follow the group. */
 const saysWhat = ({ stored, group, files }: DriftItem) =>
   JSON.stringify([
     stored ?? null,

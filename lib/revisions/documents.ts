@@ -10,24 +10,24 @@ import type { ClusterSpec } from '@/lib/topology/spec';
 export const GROUP_KEYS = ['cluster.cfg', 'cluster.nodes'] as const;
 export type GroupKey = (typeof GROUP_KEYS)[number];
 
-/** Returns whether a document exists once for the whole cluster. */
+/** Returns whether a config file is cluster-wide. */
 export function isGroupKey(key: string): key is GroupKey {
   return key === 'cluster.cfg' || key === 'cluster.nodes';
 }
 
-/** Returns the key of a node's own document. */
+/** Returns the key of a node's own config file. */
 export function ownKey(kind: 'controller.cfg' | 'agent.cfg', alias: string): string {
   return `${kind}:${alias}`;
 }
 
-/** Returns a document from its key and text. */
+/** Returns a `ConfigDocument` from its key and text. */
 export function documentOf(key: string, text: string): ConfigDocument {
   const colon = key.indexOf(':');
   if (colon === -1) return { key, kind: key as DocumentKind, text };
   return { key, kind: key.slice(0, colon) as DocumentKind, alias: key.slice(colon + 1), text };
 }
 
-/** Returns the lines that the group can hold: it knows neither comments nor blank lines, and for cluster.nodes no header. */
+/** Returns the lines that the Raft group can store: no comments, no blank lines, and no header in cluster.nodes. */
 export function groupLines(key: GroupKey, text: string): string[] {
   return text
     .replace(/^\uFEFF/, '')
@@ -40,7 +40,7 @@ export function groupLines(key: GroupKey, text: string): string[] {
 
 const COLUMNS = ['localSite', 'mode', 'computeGroup', 'zone'];
 
-/** Returns the document for what the group holds, as a file would say it. */
+/** Returns the Raft group's lines as the text of a config file. */
 export function groupText(key: GroupKey, lines: readonly string[]): string {
   const columns = Math.min(4, Math.max(2, ...lines.map((line) => line.split(',').length)));
   const all = key === 'cluster.nodes' ? [COLUMNS.slice(0, columns).join(','), ...lines] : lines;
@@ -53,7 +53,7 @@ interface TreeLocation {
   path: string;
 }
 
-/** Returns the path of every document's copies in a tree `<host name>/[<installation>/]<file>` (see `renderFiles`). Throws `SpecError`. */
+/** Returns the path of every copy of each config file in a tree `<host name>/[<installation>/]<file>` (see `renderFiles`). Throws `SpecError`. */
 function specLocations(spec: ClusterSpec): TreeLocation[] {
   return installationsOf(spec).flatMap(({ host, installations }) =>
     installations.flatMap(({ number, controller, agent }) => {
@@ -71,7 +71,7 @@ function controllerLocations(folder: string, alias: string): TreeLocation[] {
   return [own, ...GROUP_KEYS.map((key) => ({ key, path: `${folder}/${key}` }))];
 }
 
-/** A document that the spec does not have yet belongs to a node that is to be added on the host of its `localSite`. */
+/** A config file that the spec does not have yet belongs to a node being added on the host of its `localSite`. */
 function addedLocations(
   spec: ClusterSpec,
   locations: TreeLocation[],
@@ -92,14 +92,17 @@ function addedLocations(
   });
 }
 
-/** A tree of files with the document behind each path. */
+/** A file tree, with the config file key for each path. */
 export interface DocumentTree {
   files: Record<string, string>;
   /** Key by path. */
   keys: Map<string, string>;
 }
 
-/** Returns the files that these documents are on the hosts of a spec, with one copy of cluster.cfg and cluster.nodes a controller. Throws `SpecError`. */
+/**
+ * Returns these config files as a file tree on the spec's hosts, with one copy of cluster.cfg and cluster.nodes per
+ * controller. Throws `SpecError`.
+ */
 export function treeOf(spec: ClusterSpec, documents: readonly ConfigDocument[]): DocumentTree {
   const texts = new Map(documents.map(({ key, text }) => [key, text]));
   const planned = specLocations(spec);
@@ -112,7 +115,7 @@ export function treeOf(spec: ClusterSpec, documents: readonly ConfigDocument[]):
   };
 }
 
-/** Returns the documents that a spec renders. Throws `SpecError`. */
+/** Returns the config files that a spec renders. Throws `SpecError`. */
 export function documentsOfSpec(spec: ClusterSpec): ConfigDocument[] {
   const documents = new Map<string, ConfigDocument>();
   for (const { installations } of installationsOf(spec)) {

@@ -56,7 +56,7 @@ const listByHand = (edit: (rows: string[]) => string[]) =>
     return rows;
   });
 
-/** Since when a node waits for a restart, as alerts count it. */
+/** When a node started waiting for a restart, as alerts count it. */
 const waitingSince = async (alias: string) =>
   (await readFacts(id, Date.now()))?.restartMarks?.find((mark) => mark.alias === alias)?.since;
 

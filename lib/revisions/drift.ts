@@ -26,7 +26,7 @@ import type { DriftItem, DriftReport } from './types';
 
 const EARLIER = 50;
 
-/** Returns what the last comparison found, without looking at any host. */
+/** Returns the result of the last comparison, without contacting any host. */
 export async function driftReport(clusterId: string): Promise<DriftReport> {
   const row = await db().configDrift.findUnique({ where: { clusterId } });
   if (!row) return { items: [], problems: [] };
@@ -122,7 +122,7 @@ async function settleHeld(
     orderBy: { number: 'desc' },
   });
   const run = row?.runId ? await db().run.findUnique({ where: { id: row.runId } }) : undefined;
-  // What the leader has refused is not in force, although the group may hold it.
+  // A change that the leader rejected is not in effect, although the Raft group may hold it.
   if (!row || !run || (run.error as { code?: string } | null)?.code?.startsWith('CONFIG-REFUSED'))
     return undefined;
   const written = revisionOf(row);
@@ -136,9 +136,10 @@ async function settleHeld(
 }
 
 /**
- * Compares the last applied revision with the Raft group and every file on the hosts, stores and gives what differs; also takes off restart marks of nodes
- * that have restarted. While a run works on the cluster the last report is given: half a change is no drift. Of two that overlap the one that looked
- * last is stored. Throws as `lastApplied`.
+ * Compares the last applied revision with the Raft group and every file on the hosts, then stores and returns the
+ * differences. Also clears the restart marks of nodes that have restarted. While a run is active, it returns the
+ * last report, because a partial change is not drift. Checks of one cluster run one at a time. Throws as
+ * `lastApplied`.
  */
 export function checkDrift(clusterId: string): Promise<DriftReport> {
   return singleton('drift-checks', turns)(clusterId, () => check(clusterId));
@@ -170,7 +171,7 @@ async function store(clusterId: string, { items, problems, unread }: Compared): 
   });
 }
 
-/** Puts entries out of sight until they say something else again, and keeps who decided it; or, with `ignored` false, brings them back. */
+/** Ignores entries until their value changes, and records who decided it. With `ignored` false, shows them again. */
 export async function ignoreDrift(
   clusterId: string,
   entries: readonly { key: string; name: string }[],

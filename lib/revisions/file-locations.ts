@@ -15,7 +15,7 @@ export interface FileLocation {
   dir: string;
 }
 
-/** Returns every file of the cluster that holds a document; those of cluster.cfg and cluster.nodes exist once a controller. */
+/** Returns the location of every config file of the cluster. Each controller has a copy of cluster.cfg and cluster.nodes. */
 export function fileLocations(installations: readonly ResolvedInstallation[]): FileLocation[] {
   return installations.flatMap((at) => {
     const { hostId, address, dir, controller, agent } = at;
@@ -34,12 +34,12 @@ export function fileLocations(installations: readonly ResolvedInstallation[]): F
   });
 }
 
-/** Returns the files that are the truth: all but the copies of what the Raft group owns. */
+/** Returns the authoritative files: all except the copies of what the Raft group owns. */
 export function ownedFiles(installations: readonly ResolvedInstallation[], ha: boolean): FileLocation[] {
   return fileLocations(installations).filter(({ key }) => !(ha && isGroupKey(key)));
 }
 
-/** Returns what changes from one text of a document to another, with where it is written: the Raft group, or a path on each host that holds it. */
+/** Returns the diff between two texts of a config file, and where it is written: the Raft group, or a path on each host that has the file. */
 export function diffOf(
   { spec, installations }: ResolvedCluster,
   key: string,

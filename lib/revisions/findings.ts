@@ -9,7 +9,7 @@ import { treeOf } from './documents';
 const identity = ({ rule, severity, file, alias, host, message }: Finding, line?: number) =>
   [rule, severity, file, alias, host, message.en, line].join('\n');
 
-/** Returns the findings on documents with their keys as `file`; the copies of cluster.cfg and cluster.nodes count once. */
+/** Returns the findings for config files, with each file's key as `file`. The copies of cluster.cfg and cluster.nodes count once. */
 export function findingsOf(
   spec: ClusterSpec,
   documents: readonly ConfigDocument[],
@@ -36,7 +36,7 @@ export function findingsOf(
   });
 }
 
-/** Returns the errors among the findings that were not there before, wherever their lines have moved. */
+/** Returns the errors that are new, ignoring changes of line number. */
 export function newErrors(before: readonly Finding[], after: readonly Finding[]): Finding[] {
   const known = new Set(before.map((finding) => identity(finding)));
   return after.filter((finding) => finding.severity === 'error' && !known.has(identity(finding)));

@@ -43,16 +43,19 @@ async function stored(clusterId: string, number: number): Promise<StoredRevision
   throw new AppError('NOT-FOUND', { en: `There is no revision ${number}.`, zh: `修订 ${number} 不存在。` });
 }
 
-/** Returns one revision with its differences and documents; throws NOT-FOUND. */
+/** Returns one revision with its diffs and config files. Throws NOT-FOUND. */
 export async function getRevision(clusterId: string, number: number): Promise<RevisionView> {
   const revision = await stored(clusterId, number);
   return { ...summary(revision), diffs: revision.changes, documents: revision.documents };
 }
 
-/** How a revision comes back: by its documents, or as a change of nodes, which Nodes Setup makes. */
+/** How to revert to a revision: by writing its config files, or by a node change in Nodes Setup. */
 export type Revert = { way: 'documents'; change: ConfigChange } | { way: 'nodes' };
 
-/** Returns what brings back what the documents were after a revision, against what they are now; documents that did not exist then stay. The note is in the reader's language. Throws NOT-FOUND. */
+/**
+ * Returns the change that restores the config files as of a revision. Files that did not exist then are kept. The
+ * note is in the reader's language. Throws NOT-FOUND.
+ */
 export async function revertTo(clusterId: string, number: number, locale: Locale): Promise<Revert> {
   const [earlier, view] = await Promise.all([
     stored(clusterId, number),

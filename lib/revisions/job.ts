@@ -39,7 +39,7 @@ async function round(): Promise<void> {
     await guarded('comparing the configuration failed', () => checkDrift(clusterId));
 }
 
-/** After a run the documents and the nodes' processes may be others. */
+/** A run may have changed the config files and restarted nodes. */
 async function afterRun(runId: string): Promise<void> {
   const run = await db().run.findUnique({
     where: { id: runId },

@@ -33,7 +33,7 @@ export async function textByHash(clusterId: string, key: string, hash: string): 
   return undefined;
 }
 
-/** Returns the newest revision that made a document what it is; nothing when it was changed outside Deck. */
+/** Returns the newest revision that gave a config file this text, or undefined if it was changed outside Deck. */
 export async function whoWrote(
   clusterId: string,
   key: string,
@@ -42,7 +42,7 @@ export async function whoWrote(
   const all = await newestRevisions(clusterId, REVISIONS_SEARCHED);
   const at = all.findIndex(({ documents }) => documents.find((each) => each.key === key)?.text === text);
   if (at === -1) return undefined;
-  // The revisions before it that have the same text did not change it later.
+  // Of consecutive revisions with this text, the oldest one made the change.
   let first = all[at];
   for (const revision of all.slice(at + 1)) {
     if (revision.documents.find((each) => each.key === key)?.text !== text) break;

@@ -12,7 +12,7 @@ export function rememberRead({ id, clusterId }: Revision, documents: ConfigDocum
   byCluster().set(clusterId, { revisionId: id, documents });
 }
 
-/** Returns a revision's documents as they were last read from the cluster, or as stored; asks no host. */
+/** Returns a revision's config files as last read from the cluster, or as stored. Contacts no host. */
 export function lastRead({ id, clusterId, documents }: Revision): ConfigDocument[] {
   const found = byCluster().get(clusterId);
   if (found?.revisionId !== id) return documents;

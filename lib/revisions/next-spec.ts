@@ -7,13 +7,13 @@ import { documentsOfSpec, treeOf } from './documents';
 
 export interface NextSpec {
   spec: ClusterSpec;
-  /** True when the spec renders documents of the same meaning; else the documents say more than it can hold. */
+  /** True if the spec renders equivalent config files. Otherwise the files contain more than the spec can express. */
   complete: boolean;
 }
 
 /**
- * Returns the spec that stands for these documents, with the hosts of the one before in their order. Nothing when the documents name a host that the cluster
- * does not have, or cannot be rendered safely: then the spec before must stay.
+ * Returns the spec for these config files, keeping the previous spec's hosts and their order. Returns undefined if
+ * the files name a host outside the cluster or cannot be rendered safely; the previous spec must then stay.
  */
 export function nextSpec(before: ClusterSpec, documents: readonly ConfigDocument[]): NextSpec | undefined {
   const { spec } = specFromFiles(treeOf(before, documents).files);

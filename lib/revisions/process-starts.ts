@@ -9,7 +9,7 @@ import { onHost } from './read-files';
 const CHECK_MS = 8000;
 
 interface NodeProcess {
-  /** In steady time. */
+  /** In monotonic time (see `steadyNow`). */
   startedAt: Date;
   args: string[];
 }
@@ -22,7 +22,7 @@ export async function processesOn(
   const found = new Map<string, NodeProcess>();
   await onHost(hostId, async (conn) => {
     for (const at of oneOfEach(nodes)) {
-      // A slow answer must not make a process younger than it is.
+      // Read the clock first, so that a slow response cannot make a process look younger than it is.
       const now = steadyNow().getTime();
       const { stdout } = await conn.exec(scanCommand(at), {
         timeoutMs: CHECK_MS,
@@ -38,7 +38,7 @@ export async function processesOn(
   return found;
 }
 
-/** Returns when each running node of one host started, in steady time. Throws connection errors. */
+/** Returns when each running node of one host started, in monotonic time. Throws connection errors. */
 export async function startsOn(hostId: string, nodes: readonly NodeArgs[]): Promise<Map<string, Date>> {
   const processes = await processesOn(hostId, nodes);
   return new Map([...processes].map(([alias, { startedAt }]) => [alias, startedAt]));

@@ -11,13 +11,13 @@ import type { Text } from '@/lib/text';
 import type { FileLocation } from './file-locations';
 
 const READ_MS = 6000;
-/** A configuration file above this is not one. */
+/** A larger file cannot be a config file. */
 const MOST_BYTES = 2 ** 20;
 
-/** Deck looks now and then: a session that stays open in between is one that the hosts' administrators would have to explain. */
+/** Deck reads the files only occasionally. An SSH session left open in between would raise questions for the hosts' administrators. */
 const pool = () => singleton('config-ssh-pool', () => new SshPool({ idleMs: 3_000 }));
 
-/** What a file on a host holds, or why it could not be read. */
+/** The content of a file on a host, or why it could not be read. */
 export interface FileContent extends FileLocation {
   text?: string;
   encoding?: Encoding;
@@ -46,7 +46,7 @@ function problemOf(error: unknown): Text {
   return isAppError(error) ? text : { en: `${text.en} (${code})`, zh: `${text.zh}（${code}）` };
 }
 
-/** Runs work on one host over the connection that all short looks for pages share. Throws what connecting throws. */
+/** Runs `work` on one host, over the connection shared by the pages' short reads. Throws connection errors. */
 export async function onHost<T>(hostId: string, work: (conn: HostConnection) => Promise<T>): Promise<T> {
   return closeAfter(await pool().get(await targetFor(hostId), { timeoutMs: READ_MS }), work);
 }

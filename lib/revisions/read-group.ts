@@ -14,16 +14,16 @@ import { type GroupKey, groupText } from './documents';
 
 const ASK_MS = 3000;
 
-/** What the Raft group holds, as documents. */
+/** The Raft group's content, as config files. */
 export interface GroupContent {
   texts: Record<GroupKey, string>;
-  /** Who said so. */
+  /** The controller that it was read from. */
   by: Site;
-  /** Set when no leader could be asked. */
+  /** Set when no leader could be queried. */
   problem?: Text;
 }
 
-/** Returns the group's documents as the controller of a session has them, signed in. */
+/** Returns the Raft group's config files from the controller of a signed-in session. */
 export async function groupTexts(session: DdbSession, timeoutMs = ASK_MS): Promise<GroupContent['texts']> {
   const options = { timeoutMs, urgent: true };
   return {
@@ -48,7 +48,10 @@ const behind = (site: Site): Text => ({
   zh: `读取自 ${site.alias ?? site.host}（非 leader），内容可能滞后。`,
 });
 
-/** Returns what the group holds, from the leader or else from any controller that answers; throws GROUP-SILENT with the last refusal when none does, and DDB-OTHER-NODE when strangers answer instead. */
+/**
+ * Returns the Raft group's content, from the leader or else from any controller that responds. Throws GROUP-SILENT
+ * with the last error if none does, and DDB-OTHER-NODE if other nodes respond on their addresses.
+ */
 export async function readGroup(cluster: ResolvedCluster): Promise<GroupContent> {
   const controllers = controllersOf(cluster);
   const [account, view] = await Promise.all([

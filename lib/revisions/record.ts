@@ -11,7 +11,10 @@ import { nextSpec } from './next-spec';
 import { revisionOf, type StoredRevision } from './store';
 import { forgetView } from './view';
 
-/** Returns what keeps the spec from standing for these documents, for a log; updates it where it can. */
+/**
+ * Updates the spec to match these config files where it can. Returns log messages about what the spec cannot
+ * represent.
+ */
 export async function keepSpecInStep(
   tx: Tx,
   clusterId: string,
@@ -41,7 +44,10 @@ export async function keepSpecInStep(
       ];
 }
 
-/** Marks nodes that run with older values than a revision's; a mark's age, and what its node runs, count from the first. */
+/**
+ * Marks nodes that run with values older than a revision's. A node that is marked again keeps its original
+ * `waitingSince` and `startedWith`.
+ */
 export async function markForRestart(
   tx: Pick<Tx, 'restartMark' | 'configRevision'>,
   clusterId: string,
@@ -67,7 +73,10 @@ export async function markForRestart(
   }
 }
 
-/** Makes a pending (or failed) revision the applied one, with spec, marks and audit in one transaction; returns sentences for the run's log. Does nothing for one that is applied. */
+/**
+ * Marks a pending or failed revision as applied, and updates the spec, restart marks and audit log in the same
+ * transaction. Returns messages for the run's log. Does nothing if it is already applied.
+ */
 export async function recordApplied(revisionId: string, restart: readonly string[]): Promise<Text[]> {
   const row = await db().configRevision.findUniqueOrThrow({ where: { id: revisionId } });
   const revision = revisionOf(row);

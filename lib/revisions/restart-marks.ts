@@ -20,7 +20,7 @@ import type { OpenSetting, RestartMarkView } from './types';
 const ASK_MS = 5000;
 const PARALLEL = 16;
 
-/** Returns the nodes of a cluster that wait for a restart, and for what. */
+/** Returns the nodes of a cluster that need a restart, and why. */
 export async function restartMarks(clusterId: string): Promise<RestartMarkView[]> {
   const marks = await db().restartMark.findMany({ where: { clusterId }, orderBy: { alias: 'asc' } });
   return marks.map(({ alias, revision, since, open }) => ({
@@ -31,12 +31,12 @@ export async function restartMarks(clusterId: string): Promise<RestartMarkView[]
   }));
 }
 
-/** Takes the mark off a node that started at `startedAt` (steady time), unless its configuration was changed after that start. */
+/** Clears the mark of a node that started at `startedAt` (monotonic time), unless its configuration changed after that. */
 export async function clearRestartMarks(clusterId: string, alias: string, startedAt: Date): Promise<void> {
   await db().restartMark.deleteMany({ where: { clusterId, alias, since: { lte: startedAt } } });
 }
 
-/** Leaves out the settings that a running node has as they should be; one that does not answer has none of them. */
+/** Returns the settings that a running node does not have yet, or all of them if it does not respond. */
 async function stillOpen(clusterId: string, node: NodeArgs, open: OpenSetting[]): Promise<OpenSetting[]> {
   if (!open.some(({ online }) => online !== undefined)) return open;
   try {
@@ -56,7 +56,7 @@ async function stillOpen(clusterId: string, node: NodeArgs, open: OpenSetting[])
   }
 }
 
-/** Compares what marked nodes run with what the last revision says, and takes the marks off those that have all of it. */
+/** Compares the running settings of marked nodes with the last revision, and clears the marks of those that match. */
 async function settle(clusterId: string, nodes: NodeArgs[]): Promise<void> {
   const marks = await db().restartMark.findMany({ where: { clusterId, startedWith: { not: null } } });
   if (marks.length === 0) return;
@@ -70,7 +70,7 @@ async function settle(clusterId: string, nodes: NodeArgs[]): Promise<void> {
   const evaluate = async ({ alias, startedWith, revision }: (typeof marks)[number]) => {
     const node = nodes.find((each) => each.alias === alias);
     const since = revisions.filter(({ number }) => number >= (startedWith ?? 0));
-    // A revision that was forgotten leaves nothing to compare with.
+    // If that revision is no longer stored, there is nothing to compare with.
     if (!node || since[0]?.number !== startedWith) return;
     const texts = since.map(({ documents }) => documents);
     const changed = openSettings(texts, alias).filter(({ name }) => !overrideOf(overrides, alias, name));
@@ -83,13 +83,16 @@ async function settle(clusterId: string, nodes: NodeArgs[]): Promise<void> {
   await pMap(marks, evaluate, { concurrency: PARALLEL });
 }
 
-/** Takes off the marks of nodes that have restarted since, as their hosts say, or that run with all that they should; who does not answer keeps its mark. */
+/**
+ * Clears the marks of nodes that have restarted since, according to their hosts, or that already run with all the
+ * new settings. A node that does not respond keeps its mark.
+ */
 export async function refreshRestartMarks(clusterId: string): Promise<void> {
   const marked = new Set((await restartMarks(clusterId)).map(({ alias }) => alias));
   if (marked.size === 0) return;
   const { installations } = await resolveCluster(clusterId);
   const nodes = installations.flatMap(nodesIn).filter(({ alias }) => marked.has(alias));
-  // A node that left the cluster waits for nothing.
+  // A node that left the cluster needs no restart.
   const known = new Set(nodes.map(({ alias }) => alias));
   await db().restartMark.deleteMany({ where: { clusterId, alias: { notIn: [...known] } } });
   await Promise.allSettled(

@@ -7,11 +7,11 @@ import { parseNodes } from '@/lib/config/nodes-file';
 import { isSecret } from '@/lib/config/secret-values';
 import type { OnlineOffer, OpenSetting, RestartNeed } from './types';
 
-/** What a change asks of running nodes. */
+/** The effect of a change on running nodes. */
 export interface Effect {
-  /** Nodes that must be restarted when nothing is set in them. */
+  /** Nodes that must be restarted if no value is set online. */
   restart: RestartNeed[];
-  /** Parameters that running nodes take as well. */
+  /** Parameters that can also be set online. */
   online: OnlineOffer[];
 }
 
@@ -67,7 +67,7 @@ function ownChanges(before: Texts, after: Texts): Map<string, Changed[]> {
   const changes = new Map<string, Changed[]>();
   for (const { key, kind, alias, text } of after.values()) {
     const old = before.get(key);
-    // A document that was not there before belongs to a node that has not started yet.
+    // A new config file belongs to a node that has not started yet.
     if (alias === undefined || !old) continue;
     const list = entryChanges(kind, old.text, text).map(({ name, after: value }) => ({ name, value }));
     if (list.length > 0) changes.set(alias, list);
@@ -129,7 +129,7 @@ export function withoutOnline({ restart, online }: Effect): RestartNeed[] {
   });
 }
 
-/** What a server takes where nothing is written, as far as that is known. */
+/** The server's default for a parameter, if known. */
 const defaultOf = (name: string) => {
   const known = parameter(name)?.default;
   return known === null || known === undefined || known === '' ? undefined : String(known);

@@ -1,7 +1,7 @@
 import type { ConfigDocument, CurrentDocument } from '@/lib/config/document';
 import { otherNodes } from '@/lib/topology/change-nodes-back';
 
-/** Documents that bring an earlier revision back, each with the hash that it has now. */
+/** Config files that restore an earlier revision, each with the hash of its current text. */
 type Reverted = { key: string; text: string; baseHash: string }[];
 
 /** Returns the files that revert to an earlier revision, or undefined if its nodes differ: only Nodes Setup may change membership, because it checks replicas, agents and processes. The Raft group's node list is kept if only its order differs. */

@@ -12,7 +12,7 @@ import { json } from '@/lib/runs/store';
 import { documentOf, isGroupKey, ownKey } from './documents';
 import type { DocumentDiff, RevisionKind, RevisionStatus } from './types';
 
-/** A stored revision with its JSON columns read. */
+/** A stored revision with its JSON columns parsed. */
 export interface StoredRevision
   extends Omit<ConfigRevision, 'documents' | 'changes' | 'restart' | 'kind' | 'status'> {
   kind: RevisionKind;
@@ -27,7 +27,7 @@ export function revisionOf(row: ConfigRevision): StoredRevision {
   return row as unknown as StoredRevision;
 }
 
-/** Returns the newest revisions of a cluster, whatever became of them, newest first. */
+/** Returns the newest revisions of a cluster, of any status, newest first. */
 export async function newestRevisions(clusterId: string, take: number): Promise<StoredRevision[]> {
   const rows = await db().configRevision.findMany({
     where: { clusterId },
@@ -37,7 +37,10 @@ export async function newestRevisions(clusterId: string, take: number): Promise<
   return rows.map(revisionOf);
 }
 
-/** Returns the revision that the cluster should have: the one applied last; makes the first one of what the deployment wrote. Throws CONFIG-NOT-DEPLOYED. */
+/**
+ * Returns the last applied revision, which the cluster should match. If there is none, creates the first from the
+ * files that the deployment wrote. Throws CONFIG-NOT-DEPLOYED.
+ */
 export async function lastApplied(clusterId: string): Promise<StoredRevision> {
   const found = await newestApplied(clusterId);
   if (found) return found;
@@ -47,7 +50,7 @@ export async function lastApplied(clusterId: string): Promise<StoredRevision> {
   return made;
 }
 
-/** Returns the revision applied last, or nothing before the first view of a deployed cluster's configuration. */
+/** Returns the last applied revision, or undefined until a deployed cluster's configuration is first viewed. */
 export async function newestApplied(clusterId: string): Promise<StoredRevision | undefined> {
   const row = await db().configRevision.findFirst({
     where: { clusterId, status: 'applied' },
@@ -63,7 +66,7 @@ function notDeployed(): AppError {
   });
 }
 
-/** Returns the documents that the steps of a deployment have written. */
+/** Returns the config files that a deployment's steps wrote. */
 function writtenBy(
   plan: Plan,
   locations: Awaited<ReturnType<typeof resolveCluster>>['installations'],
@@ -107,7 +110,7 @@ async function makeFirst(clusterId: string): Promise<void> {
     createdAt: at,
     appliedAt: at,
   };
-  // Two first views at the same time make the same row; the second finds it there.
+  // Two concurrent first views create the same row, so the second keeps the existing one.
   await db().configRevision.upsert({
     where: { clusterId_number: { clusterId, number: 1 } },
     create: data,
@@ -153,7 +156,7 @@ export async function storeRevision(
   });
 }
 
-/** Marks revisions as failed whose run has ended without applying them; a resume of that run still applies them. */
+/** Marks revisions as failed if their run ended without applying them. Resuming that run still applies them. */
 export async function settleRevisions(clusterId: string): Promise<void> {
   const pending = await db().configRevision.findMany({
     where: { clusterId, status: 'pending' },

@@ -34,7 +34,7 @@ export interface DocumentDiff {
 /** A node that has to be restarted for a change to take effect. */
 export interface RestartNeed {
   alias: string;
-  /** Names of the parameters that ask for it. */
+  /** Names of the parameters that require it. */
   names: string[];
 }
 
@@ -56,9 +56,9 @@ export interface Conflict extends Merge {
   by?: { author: string; revision: number; at: string };
 }
 
-/** What a change of documents would come to. */
+/** Preview of a change to config files. */
 export interface ConfigReview {
-  /** Of the whole resulting configuration; `file` is the key of a document. */
+  /** For the whole resulting configuration. `file` is a config file's key. */
   findings: Finding[];
   diffs: DocumentDiff[];
   restart: RestartNeed[];
@@ -79,12 +79,12 @@ export interface DriftItem {
   ignored?: { by: string; at: string };
 }
 
-/** What the last comparison found. */
+/** The result of the last comparison. */
 export interface DriftReport {
   /** ISO time; absent before the first comparison. */
   checkedAt?: string;
   items: DriftItem[];
-  /** Why it could not see everything. */
+  /** Why the comparison is incomplete. */
   problems: Text[];
 }
 
@@ -93,9 +93,9 @@ export interface AdoptReview {
   /** From the stored to the live content. */
   diffs: DocumentDiff[];
   restart: RestartNeed[];
-  /** Of the whole configuration with it; `file` is the key of a document. */
+  /** For the whole configuration after adopting. `file` is a config file's key. */
   findings: Finding[];
-  /** What the differences were made of, so that nothing else is taken over. */
+  /** Hashes of the content behind the diffs, so that nothing else is adopted. */
   shown: { key: string; hash: string }[];
 }
 
@@ -115,9 +115,9 @@ export interface RevisionSummary {
   appliedAt?: string;
   revertOf?: number;
   runId?: string;
-  /** Keys of the documents that it changed. */
+  /** Keys of the config files that it changed. */
   keys: string[];
-  /** Aliases of the nodes that it asks to restart. */
+  /** Aliases of the nodes that it requires to restart. */
   restart: string[];
 }
 
@@ -129,11 +129,11 @@ export interface RevisionView extends RevisionSummary {
 /** A setting that a node does not run with yet. */
 export interface OpenSetting {
   name: string;
-  /** The value that it should have, where a running node takes it. */
+  /** The target value, if it can be set online. */
   online?: string;
 }
 
-/** A node that waits for a restart, and the revision that asked for it. */
+/** A node that needs a restart, and the revision that requires it. */
 export interface RestartMarkView {
   alias: string;
   revision: number;

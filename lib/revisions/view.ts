@@ -16,7 +16,7 @@ import { readOverrides } from './read-overrides';
 import { lastApplied, settleRevisions } from './store';
 import type { ConfigView } from './types';
 
-/** Pages ask every few seconds; the hosts need not be asked as often. */
+/** Pages poll every few seconds; the hosts need not be read that often. */
 const FRESH_MS = 3000;
 
 interface Cached {
@@ -88,8 +88,9 @@ async function read(clusterId: string): Promise<ConfigView> {
 }
 
 /**
- * Returns every configuration document as it is now: cluster.cfg and cluster.nodes from the leader of a high-availability cluster, all others from the hosts'
- * files; what cannot be read is given as last stored, with the reason. Read again after 3 s or with `fresh`. Throws NOT-FOUND and CONFIG-NOT-DEPLOYED.
+ * Returns the current content of every config file: cluster.cfg and cluster.nodes from the leader of a
+ * high-availability cluster, all others from the hosts. An unreadable file is returned as last stored, with the
+ * reason. Cached for 3 s unless `fresh`. Throws NOT-FOUND and CONFIG-NOT-DEPLOYED.
  */
 export function configView(clusterId: string, { fresh = false } = {}): Promise<ConfigView> {
   const found = cache().get(clusterId);

@@ -31,11 +31,11 @@ export const RoundArgs = ControllersArgs.extend({
 });
 export type RoundArgs = z.infer<typeof RoundArgs>;
 
-/** The stop of a controller or agent, alone or in a round. */
+/** Arguments for stopping a controller or agent, alone or in a round. */
 export const StopArgs = z.object({ node: NodeArgs, round: RoundArgs.optional() });
 export type StopArgs = z.infer<typeof StopArgs>;
 
-/** The stop of data and compute nodes. */
+/** Arguments for stopping data and compute nodes. */
 export const StopNodesArgs = LedNodesArgs.extend({
   round: RoundArgs.optional(),
   /** The nodes were just stopped: any that restarted can be stopped without another gate. */
@@ -43,20 +43,20 @@ export const StopNodesArgs = LedNodesArgs.extend({
 });
 export type StopNodesArgs = z.infer<typeof StopNodesArgs>;
 
-/** Nodes that have to serve again, with this version where one is named. */
+/** Nodes that must be back in service, with this version if one is given. */
 export const ReadyArgs = ControllersArgs.extend({
   nodes: z.array(NodeArgs).min(1),
   version: z.string().optional(),
 });
 export type ReadyArgs = z.infer<typeof ReadyArgs>;
 
-/** A unit file of systemd for one controller or agent. */
+/** A systemd unit file for one controller or agent. */
 export const UnitArgs = z.object({ node: NodeArgs, unit: z.string().regex(/^[\w.@:-]+\.service$/) });
 export type UnitArgs = z.infer<typeof UnitArgs>;
 
 export const InstallUnitArgs = UnitArgs.extend({ content: z.string() });
 export type InstallUnitArgs = z.infer<typeof InstallUnitArgs>;
 
-/** An installation whose services must not start it. */
+/** An installation whose services must not start its nodes. */
 export const HoldArgs = z.object({ dir: z.string().startsWith('/') });
 export type HoldArgs = z.infer<typeof HoldArgs>;

@@ -22,7 +22,7 @@ function noLeader(view: LeaderView | undefined): AppError {
   });
 }
 
-/** Waits until all controllers answer and one of them leads. */
+/** Waits until all controllers respond and one of them is the leader. */
 export const awaitLeader: Action<ControllersArgs> = {
   name: 'await-leader',
   args: ControllersArgs,

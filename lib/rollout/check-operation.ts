@@ -52,7 +52,7 @@ function requireAgents({ start, controllers }: CheckOperationArgs, view: LeaderV
   }
 }
 
-/** Refuses, right before anything happens, what must not be done now: the state may have changed since the plan was made. Changes nothing and is never skipped. */
+/** Rejects an unsafe operation just before it starts, because the state may have changed since planning. Changes nothing and is never skipped. */
 export const checkOperation: Action<CheckOperationArgs> = {
   name: 'check-operation',
   args: CheckOperationArgs,

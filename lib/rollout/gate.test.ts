@@ -10,7 +10,7 @@ vi.mock('@/lib/installations/sessions/controllers', () => ({
   askControllers: vi.fn(),
   onLeader: (_ctx: unknown, _id: unknown, _all: unknown, work: (session: unknown) => unknown) => work({}),
 }));
-// Waits by the clock of the test.
+// Waits on the test's clock.
 vi.mock('@/lib/installations/wait', () => ({
   poll: async (_ctx: unknown, until: number, ask: () => Promise<unknown>, everyMs: number) => {
     for (; performance.now() <= until; vi.advanceTimersByTime(everyMs)) {

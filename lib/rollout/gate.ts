@@ -14,27 +14,27 @@ import type { RoundArgs } from './args';
 type GateArgs = Pick<RoundArgs, 'clusterId' | 'controllers' | 'confirmed'> & {
   /** Nodes that will stop together; empty to check only the cluster. */
   leaving: NodeArgs[];
-  /** Nothing that holds data stops: how the chunks stand does not matter. */
+  /** No node that holds data stops, so the state of the chunks does not matter. */
   quorumOnly?: boolean;
 };
 
 interface Observation {
   open: boolean;
-  /** All controllers that must answer do, and one leads. */
+  /** All required controllers respond, and one is the leader. */
   led: boolean;
-  /** So many controllers are down that none can lead. */
+  /** Too many controllers are down to elect a leader. */
   lost: boolean;
   /** The observed state, as one line for the run's log. */
   seen: Text;
   chunks?: ChunkState;
   /** Chunks in a transaction, with their versions. */
   writes?: string[];
-  /** Nothing keeps the gate shut but chunks that have no replica on any other node, however long one waits. */
+  /** The only blocker is chunks with no replica on any other node, which waiting cannot fix. */
   forGood?: boolean;
 }
 
 const POLL_EVERY_MS = 1000;
-/** The leader notices a replica that fell behind only when its node has reported; a gate must be open for so many looks in a row. */
+/** The gate must be open for this many polls in a row, because the leader notices a lagging replica only after its node has reported. */
 const STEADY_LOOKS = 3;
 const TOLD_AGAIN_MS = 30_000;
 /** Longer than an election or a brief network outage. After this, a lost majority fails any wait, and a missing leader fails a wait for data: controllers cannot be started during a run. */

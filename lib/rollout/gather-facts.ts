@@ -54,7 +54,7 @@ async function dataFacts(
   if (!view.leader || input.operation === 'start') return {};
   const online = view.nodes.filter((row) => row.online && row.role === 'datanode').map(({ alias }) => alias);
   const options = { timeoutMs: askMs, electionMs: askMs };
-  // What cannot be asked is said to be unknown; the plan's own check asks again.
+  // Report whatever cannot be queried as unknown; the plan's own check queries it again.
   return onProvenLeader(
     input.controllers,
     await input.account(),
@@ -67,7 +67,10 @@ async function dataFacts(
   ).catch(() => restartUnknown);
 }
 
-/** Asks the cluster for what a plan needs to know: leader, who is up, whose data has no other replica, whether nodes are started again. Never throws for what the network does. */
+/**
+ * Queries the cluster for what a plan needs: the leader, the nodes that are up, data with no other replica, and
+ * whether nodes restart automatically. Never throws on network errors.
+ */
 export async function operateFacts(input: FactsInput): Promise<OperateFacts> {
   const { controllers } = input;
   const view = await askLeader(controllers, askMs);

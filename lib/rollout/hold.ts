@@ -17,10 +17,10 @@ async function run(ctx: ActionContext, command: string): Promise<void> {
 }
 
 const holding = (dir: string) => `mkdir -p ${quote(ownPathsOf(dir).staging)} && : > ${quote(holdPath(dir))}`;
-/** Returns the command after which services may start the nodes of an installation again. */
+/** Returns the command that lets an installation's services start its nodes again. */
 export const releasing = (dir: string) => `rm -f ${quote(holdPath(dir))}`;
 
-/** Keeps the services of an installation from starting its nodes, at a boot or by systemd's own restart; nodes that run are left alone. */
+/** Keeps an installation's services from starting its nodes, at boot or through systemd's own restart. Running nodes are left alone. */
 export const holdServices: Action<HoldArgs> = {
   name: 'hold-services',
   args: HoldArgs,

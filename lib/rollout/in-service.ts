@@ -17,7 +17,7 @@ async function isInitialized(session: DdbSession, node: NodeArgs, clusterId: str
   try {
     return await isDataNodeReady(session, options);
   } catch (error) {
-    // With enableClientAuth, guests may not ask.
+    // With enableClientAuth, guests may not run this query.
     if (!isDdbError(error, 'DDB-AUTH', 'DDB-NO-PRIVILEGE')) throw error;
   }
   const { user, password } = await sources().consoleAccount(clusterId, [node]);
@@ -25,7 +25,7 @@ async function isInitialized(session: DdbSession, node: NodeArgs, clusterId: str
   return isDataNodeReady(session, options);
 }
 
-/** A data node that is online may still load its metadata; servers without the question count as ready. */
+/** An online data node may still be loading its metadata. Servers that lack this check count as ready. */
 async function ready(node: NodeArgs, clusterId: string): Promise<boolean> {
   if (!isWorker(node)) return true;
   try {
@@ -41,7 +41,10 @@ async function ready(node: NodeArgs, clusterId: string): Promise<boolean> {
   }
 }
 
-/** True when there is a leader that sees all these nodes online, the compute nodes among them answer, and the data nodes have loaded their metadata. Throws if Deck has to sign in and cannot. */
+/**
+ * True when there is a leader that sees all these nodes online, the compute nodes among them respond, and the data
+ * nodes have loaded their metadata. Throws if Deck has to sign in and cannot.
+ */
 export async function inService(
   { clusterId, controllers }: Pick<ControllersArgs, 'controllers'> & { clusterId: string },
   nodes: NodeArgs[],

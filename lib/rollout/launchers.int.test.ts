@@ -224,7 +224,7 @@ describe('supervisord, simple units with the default KillMode, and scripts in an
   });
 });
 
-// Half a minute more, so on demand: ALL_LAUNCHERS=1.
+// Adds half a minute, so it runs only with ALL_LAUNCHERS=1.
 if (process.env.ALL_LAUNCHERS)
   describe('a oneshot unit, a wrapper in the foreground, and user units', () => {
     let first: Snapshot;

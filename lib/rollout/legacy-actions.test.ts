@@ -5,13 +5,13 @@ import { legacyActions } from './legacy-actions';
 const node = (role: string) => ({ alias: `${role}1`, role, address: 'h1', port: 1, hostId: 'h', dir: '/d' });
 const known = { clusterId: 'c1', controllers: [node('controller')], confirmed: false };
 const everything = ['controller', 'agent', 'datanode', 'computenode'].map(node);
-/** As they were stored: a rolling restart's for one node, a rolling upgrade's for one host. */
+/** Arguments as older versions stored them: per node for a rolling restart, per host for a rolling upgrade. */
 const stored = {
   node: { ...known, ha: true, since: '2026-01-01T00:00:00.000Z' },
   host: { ...known, nodes: everything, programs: [], places: ['/d/.deck/backups/b1'], later: [] },
 };
 
-/** What a step stored by an older Deck does now, by the first words of its commands. */
+/** Returns the first words of the commands that a step stored by an older Deck runs now. */
 function does(name: string, args: object): string[] {
   const action = legacyActions.find((each) => each.name === name);
   const { commands = [] } = action?.describe(action.args.parse(args), {} as PlanStep) ?? {};

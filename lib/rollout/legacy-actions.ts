@@ -38,7 +38,7 @@ const inOne = <A>(name: string, args: z.ZodType<A>, parts: (args: A) => Part[]):
   },
 });
 
-/** As a rolling restart named its node. */
+/** The old rolling restart's arguments, which name one node. */
 const OneNode = ControllersArgs.extend({
   node: NodeArgs,
   since: z.iso.datetime(),
@@ -61,7 +61,7 @@ function stops(round: RoundArgs): Part[] {
   ];
 }
 
-/** Only ever of one node. */
+/** The round always has exactly one node. */
 function restarts(round: RoundArgs): Part[] {
   const { nodes, since } = round;
   return [
@@ -73,7 +73,7 @@ function restarts(round: RoundArgs): Part[] {
   ];
 }
 
-/** The actions by which older plans name the steps of their rounds. */
+/** The actions that older plans use for the steps of their rounds. */
 export const legacyActions = [
   inOne('rolling-gate', OneNode, (args) => [part(gate, roundOf(args))]),
   inOne('rolling-restart', OneNode, (args) => restarts(roundOf(args))),

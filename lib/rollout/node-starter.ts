@@ -21,18 +21,18 @@ import { onLeader } from '@/lib/installations/sessions/controllers';
 import type { ActionContext } from '@/lib/runs/action';
 import { calledOn, errorLine } from '@/lib/runs/log-words';
 
-/** How often in a row a node's process must be missing before it counts as ended. */
+/** Consecutive polls in which a node's process must be missing before it counts as exited. */
 const MISSES = 3;
-/** An agent forks a node at once; without a process after so long the order has failed. */
+/** An agent forks a node at once, so the start request has failed if there is no process after this long. */
 const NO_PROCESS_MS = 20_000;
-/** After a change of leader an order may be lost; it is given again no sooner than this. */
+/** A start request may be lost in a leader change. It is repeated no sooner than this. */
 const REPEAT_MS = 5000;
-/** After so long without a process its output is read. */
+/** After this long without a process, the node's output is read. */
 const QUICK_END_MS = 3000;
 
 interface Watched {
   node: NodeArgs;
-  /** When and by which leader it was ordered. */
+  /** When the start was requested, and from which leader. */
   ordered?: { at: number; leader: string };
   seen: boolean;
   misses: number;
@@ -40,7 +40,7 @@ interface Watched {
 
 const groupByHost = (watched: Watched[]) => groupBy(watched, ({ node }) => node.hostId);
 
-/** Orders nodes from the leader, each only while it has no process, and notices when one ends again. */
+/** Starts nodes through the leader, each only while it has no process, and detects when one exits. */
 export class NodeStarter {
   private readonly watched: Map<string, Watched>;
   private readonly before = new Map<string, Before>();
@@ -61,7 +61,7 @@ export class NodeStarter {
     if (due.length > 0) await this.order(due, leader);
   }
 
-  /** Throws the error of the first node that is not there although its time is over. */
+  /** Throws the error for the first node that is still missing at the deadline. */
   async giveUp(pending: NodeArgs[]): Promise<never> {
     const [node] = pending;
     const each = node && this.watched.get(node.alias);
@@ -96,7 +96,7 @@ export class NodeStarter {
     if (each.seen && each.misses >= MISSES) await this.fail(each, 'gone');
     const waited = each.ordered ? performance.now() - each.ordered.at : 0;
     if (each.seen || waited < QUICK_END_MS) return;
-    // A process that ended between two looks is known by what it has written.
+    // A process that exited between two polls is detected by its output.
     if (waited > NO_PROCESS_MS) await this.fail(each, 'not-started');
     else if (each.misses > 0 && diagnose((await this.evidence(each)).output)) await this.fail(each, 'gone');
   }
@@ -111,7 +111,7 @@ export class NodeStarter {
         startNodes(session, aliases),
       );
     } catch (error) {
-      // The leader may have died with the order half carried out; what became of it is seen on the hosts.
+      // The leader may have died partway through the request. Polling the hosts shows the outcome.
       if (!isDdbError(error, 'DDB-CLOSED', 'DDB-TIMEOUT', 'DDB-UNREACHABLE')) throw error;
       this.ctx.log(errorLine(error), 'err');
     }

@@ -7,7 +7,7 @@ import type { OperateFacts, Operation } from './operate-facts';
 
 const are = (nodes: NodeArgs[], role: NodeArgs['role']) => nodes.filter((node) => node.role === role);
 
-/** Returns the notice where it applies. */
+/** Returns the notice if it applies. */
 const notice = (applies: boolean, rule: string, message: Text): Finding[] =>
   applies ? [finding.warning(rule, { accept: 'read', ...message })] : [];
 

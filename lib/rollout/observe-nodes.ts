@@ -31,7 +31,7 @@ function scan(ctx: ActionContext, inPlan: boolean, hostId: string, nodes: NodeAr
   return onHost(hostId, (conn) => runningOf({ ...ctx, connect: async () => conn }, nodes));
 }
 
-/** Finds the running nodes of a cluster by their processes. For hosts that SSH does not reach, it asks the leader, then the nodes. */
+/** Finds the running nodes of a cluster by their processes. For hosts that SSH does not reach, it queries the leader, then the nodes. */
 export const observeNodes: NodeObserver = async ({ plan, ...run }) => {
   const [step] = planSteps(plan);
   const seen: ObservedNodes = { running: new Map(), unknown: new Set() };

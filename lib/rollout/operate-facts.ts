@@ -8,14 +8,14 @@ export interface OperateFacts {
   leader: string | null;
   /** Set when there is no leader because another cluster's nodes respond on the controllers' addresses. */
   stranger?: Finding;
-  /** Aliases of the controllers that answer. */
+  /** Aliases of the controllers that respond. */
   controllersUp: string[];
   /** Aliases that the leader sees online; empty without a leader. */
   online: string[];
   /** Data that is unavailable without the operation's nodes; absent if unknown. */
   lone?: { count: number; examples: string[] };
-  /** Seconds after which the leader starts an offline node again, and whether also one that was stopped on purpose. */
+  /** Seconds after which the leader restarts an offline node, and whether that includes nodes stopped on purpose. */
   restart?: { seconds: number; level: 'CRASH' | 'OFFLINE' };
-  /** The leader was asked about automatic restarts and did not answer. */
+  /** The leader did not respond to the query about automatic restarts. */
   restartUnknown?: true;
 }

@@ -1,7 +1,7 @@
 import type { Plan, PlanStep } from '@/lib/runs/plan';
 import { effectsOf } from '@/lib/runs/registry';
 
-/** What a plan means for the nodes that it stops or starts. */
+/** The effect of a plan on the nodes that it stops or starts. */
 export interface PlannedNodes {
   /** Every node that the plan stops or starts. */
   touched: string[];
@@ -11,7 +11,7 @@ export interface PlannedNodes {
   started: string[];
 }
 
-/** Returns the nodes that a step touches, each with whether the step means it to run afterwards. */
+/** Returns the nodes that a step touches, each with whether it should be running afterwards. */
 function touchedBy(step: PlanStep): [alias: string, starts: boolean][] {
   const { stops, starts, joins } = effectsOf(step);
   const up = [...starts, ...joins];
@@ -19,8 +19,9 @@ function touchedBy(step: PlanStep): [alias: string, starts: boolean][] {
 }
 
 /**
- * Returns which nodes a plan stops or starts, and how it means to leave them: the last step that touches a node decides, so a restart that failed
- * half-way leaves a node that should run. `begun` says whether a step has been taken up.
+ * Returns the nodes that a plan stops or starts, and their intended state. The last step that touches a node
+ * decides, so after a restart that failed halfway the node should be running. `begun` returns whether a step has
+ * started.
  */
 export function plannedNodes(plan: Plan, begun: (stepKey: string) => boolean): PlannedNodes {
   const last = new Map<string, { up: boolean; begun: boolean }>();
@@ -35,7 +36,7 @@ export function plannedNodes(plan: Plan, begun: (stepKey: string) => boolean): P
   };
 }
 
-/** Returns for each node the last step of a plan that was taken up and stopped it or was to start it. */
+/** Returns, for each node, the last step that stops or starts it, among the steps that have begun. */
 export function lastSteps(
   plan: Plan,
   begun: (stepKey: string) => boolean,
@@ -50,7 +51,7 @@ export function lastSteps(
   );
 }
 
-/** Returns the steps of a plan that stop nodes, with the aliases of these. */
+/** Returns the steps of a plan that stop nodes, with the nodes' aliases. */
 export function stoppingSteps(plan: Plan): { key: string; aliases: string[] }[] {
   const steps = plan.stages.flatMap((stage) => stage.steps);
   return steps

@@ -23,7 +23,10 @@ async function prove(ctx: HostContext, node: NodeArgs, until: number): Promise<v
   });
 }
 
-/** Proves on one host what the leader has reported: process of this installation, port, start marker. Changes nothing and therefore runs every time. */
+/**
+ * Verifies on one host what the leader reported: this installation's process, the port and the start marker.
+ * Changes nothing, so it always runs.
+ */
 export const proveNodes = hostAction<ProveNodesArgs>({
   name: 'prove-nodes',
   args: ProveNodesArgs,

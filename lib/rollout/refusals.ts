@@ -5,7 +5,7 @@ import type { Finding } from '@/lib/finding';
 import { finding } from '@/lib/make-finding';
 import { namesOf } from '@/lib/topology/nodes';
 
-/** Returns the refusal for nodes that the cluster does not have any more. */
+/** Returns the blocker for nodes that are no longer in the cluster. */
 export function goneRefusal(aliases: string[]): Finding {
   const list = aliases.join(', ');
   return finding.error('OPERATE-GONE', {
@@ -15,7 +15,7 @@ export function goneRefusal(aliases: string[]): Finding {
   });
 }
 
-/** Returns the refusal for a stop that leaves too few controllers for a leader. */
+/** Returns the blocker for a stop that leaves too few controllers to elect a leader. */
 export function majorityRefusal(away: NodeArgs[], left: number, total: number): Finding {
   const needed = Math.floor(total / 2) + 1;
   return finding.error('OPERATE-MAJORITY', {
@@ -54,7 +54,7 @@ export function wholeRefusal(clusterName: string): Finding {
   });
 }
 
-/** Returns the refusal for a start whose agents are down. */
+/** Returns the blocker for starting nodes whose agents are down. */
 export function agentRefusal(nodes: NodeArgs[], agents: NodeArgs[]): Finding {
   return finding.error('OPERATE-AGENT-DOWN', {
     en: `${namesOf(nodes)} cannot be started without a running agent on ${agents.map(({ address }) => address).join(', ')}. The leader controller reports ${namesOf(agents)} as offline.`,
@@ -67,7 +67,7 @@ export function agentRefusal(nodes: NodeArgs[], agents: NodeArgs[]): Finding {
   });
 }
 
-/** Returns the refusal for nodes that only a leader could start. */
+/** Returns the blocker for nodes that cannot start without a leader. */
 export function leaderRefusal(nodes: NodeArgs[], up: number, total: number): Finding {
   return finding.error('OPERATE-NO-LEADER', {
     en: `${namesOf(nodes)} cannot be started because there is no leader controller. Controllers responding: ${up} of ${total}.`,
@@ -79,7 +79,7 @@ export function leaderRefusal(nodes: NodeArgs[], up: number, total: number): Fin
   });
 }
 
-/** Returns the refusal for a rolling restart that would wait for a leader before it stops anything. */
+/** Returns the blocker for a rolling restart of a cluster that has no leader. */
 export function rollingRefusal(nodes: NodeArgs[], up: number, total: number): Finding {
   return {
     ...leaderRefusal(nodes, up, total),
@@ -90,13 +90,13 @@ export function rollingRefusal(nodes: NodeArgs[], up: number, total: number): Fi
   };
 }
 
-/** Returns the refusal for what needs a leader while another cluster's node answers in its place. */
+/** Returns the blocker for an operation that needs a leader when another cluster's node responds instead. */
 export function strangerRefusal({ code, text, detail }: AppError): Finding {
   const remedy = detail.remedy ?? { en: 'Stop that node first.', zh: '请先停止该节点。' };
   return finding.error(code, { ...text, remedy });
 }
 
-/** Returns the error that a step or a request throws for a refusal. */
+/** Returns the error that a step or a request throws for a blocker. */
 export function refused({ rule, message, remedy }: Finding, seen?: string): AppError {
   return new AppError(rule, { ...message, ...(remedy && { remedy }), ...(seen && { seen }) });
 }

@@ -48,7 +48,7 @@ const rollback = (): Plan =>
 const run = (plan: Plan, options: Partial<RunOptions> = {}): Promise<Outcome> =>
   runPlan(plan, { connect, ...options });
 
-/** Versions that the nodes of every host answer with. */
+/** Versions that the nodes of each host report. */
 async function versions(): Promise<Record<string, string[]>> {
   const found: Record<string, string[]> = {};
   for (const { host, port } of spec().nodes) {

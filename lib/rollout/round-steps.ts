@@ -35,7 +35,7 @@ function leadsHere(view: LeaderView, leader: string, old: NodeArgs[]): AppError 
   });
 }
 
-/** Leadership may have moved since the plan was made; throws ROLLING-LEADER where another host has to come before this one. */
+/** Leadership may have moved since the plan was made. Throws ROLLING-LEADER if another host must go before this one. */
 async function requireFollower({ controllers, nodes, later = [], programs }: RoundArgs): Promise<void> {
   const target = programs?.[0]?.package.version;
   if (!target) return;
@@ -47,7 +47,7 @@ async function requireFollower({ controllers, nodes, later = [], programs }: Rou
   if (old.length > 0) throw leadsHere(view, leader, old);
 }
 
-/** Waits until the nodes may stop together. Once its own data nodes are stopped, how the chunks stand does not matter. */
+/** Waits until the nodes may stop together. Once the round's data nodes are stopped, the state of the chunks does not matter. */
 async function awaitOpen(
   ctx: ActionContext,
   round: RoundArgs,
@@ -65,7 +65,7 @@ export async function stillOpen(ctx: ActionContext, round: RoundArgs | undefined
   if (round) await awaitOpen(ctx, round, Math.min(patienceOf(ctx), performance.now() + STILL_OPEN_MS), 1);
 }
 
-/** Says so in a dry run. */
+/** The dry-run line for repeating the gate. */
 export const askedAgain = (round: RoundArgs | undefined): string[] =>
   round ? [shell`# check again that ${namesOf(round.nodes)} can be stopped safely`] : [];
 

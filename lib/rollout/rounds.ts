@@ -9,7 +9,7 @@ import { startStages } from './start-stages';
 import { allNodes, knownOf } from './steps';
 import { heldStopStages, releaseStage, stopStages } from './stop-stages';
 
-/** Recovery of replicas that fell behind takes as long as there are data; a day of it is a fault. */
+/** Recovery of lagging replicas takes longer with more data, but exceeding this limit is a fault. */
 const GATE_MS = 60 * MINUTE;
 const READY_MS = 20 * MINUTE;
 
@@ -25,7 +25,7 @@ export function leaderLast<R extends Pick<Round, 'nodes'>>(rounds: R[], leader: 
   return [...rounds.filter((round) => !leads(round)), ...rounds.filter(leads)];
 }
 
-/** Returns the stage that waits until the leader says that all chunks are complete. */
+/** Returns the stage that waits until the leader reports all chunks complete. */
 export function settleStage(context: ClusterContext): PlanStage {
   const title = { en: 'Wait until all data has recovered', zh: '等待全部数据恢复完整' };
   return clusterStage('rolling-settle', title, knownOf(context), GATE_MS);
@@ -43,7 +43,7 @@ export function roundStages(
   const back: ReadyArgs = { ...knownOf(context), nodes, ...(version && { version }) };
   const at = { hostId: nodes[0]?.hostId ?? '', host: nodes[0]?.address ?? '' };
   const own = (key: string, { en, zh }: Text, stages: PlanStage[]): PlanStage => {
-    // What concerns the whole cluster comes once for every round.
+    // Cluster-wide steps repeat in every round, so their keys include the round's name.
     const steps = stages
       .flatMap((each) => each.steps)
       .map((step) => (step.hostId ? step : { ...step, ...at, key: `${step.key}@${name}` }));
@@ -65,7 +65,7 @@ export function roundStages(
     ...change.map((each) => own(each.key, each.title, [each])),
     own('start', { en: 'start its nodes', zh: '启动节点' }, [
       ...(changes ? [releaseStage(context, nodes)] : []),
-      // What else the start of a single node waits for, the next step says as well.
+      // For a single node, the next step covers the remaining waits.
       ...(nodes.length > 1 ? start : start.slice(0, 1)),
     ]),
     own('ready', { en: 'wait until its data has recovered', zh: '等待数据恢复完整' }, [
@@ -99,8 +99,8 @@ interface RollingFacts {
 }
 
 /**
- * Returns the stages that restart exactly these nodes in rounds of their own: compute nodes, data nodes, agents, controllers with the leader last. Aliases that
- * the cluster does not have are left out; no alias gives no stage.
+ * Returns the stages that restart exactly these nodes, one per round: compute nodes, data nodes, agents, then
+ * controllers with the leader last. Unknown aliases are skipped, and an empty list yields no stages.
  */
 export function rollingRestartStages(
   context: ClusterContext,

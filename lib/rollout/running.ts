@@ -14,7 +14,7 @@ export interface Running {
   process: RunningProcess;
 }
 
-/** Returns those of the nodes whose processes run. */
+/** Returns the nodes whose processes are running. */
 export async function runningOf(ctx: ActionContext, nodes: NodeArgs[]): Promise<Running[]> {
   const found = await Promise.all(
     oneOfEach(nodes).map(async (at) => {

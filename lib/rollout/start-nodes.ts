@@ -8,7 +8,7 @@ import { namesOf } from '@/lib/topology/nodes';
 import { offline } from './await-agents';
 import { NodeStarter } from './node-starter';
 
-/** Has the leader start the data and compute nodes and waits until it reports each of them online. */
+/** Starts the data and compute nodes through the leader, and waits until it reports each of them online. */
 export const startNodesAction: Action<LedNodesArgs> = {
   name: 'start-nodes',
   args: LedNodesArgs,

@@ -23,16 +23,16 @@ import { startPreflight } from './start-preflight';
 
 type Managed = 'controller' | 'agent';
 
-/** How often in a row a process must be missing before it counts as ended. */
+/** Consecutive polls in which a process must be missing before it counts as exited. */
 const MISSES = 3;
 
-/** Returns the command that starts a controller or agent when no unit and no record says otherwise. */
+/** Returns the default start command of a controller or agent, used when there is no unit and no recorded launch. */
 export function startCommand(node: NodeArgs, role: Managed): string {
   const service = serviceOf(node);
   return service ? upCommand(node, service) : defaultStartCommand({ ...node, role });
 }
 
-/** Starts a controller or agent unless it is running; throws DEPLOY-PORT-TAKEN when another one has its port. */
+/** Starts a controller or agent unless it is running. Throws DEPLOY-PORT-TAKEN if another process has its port. */
 export async function startUnlessRunning(ctx: HostContext, node: NodeArgs, role: Managed): Promise<void> {
   const running = findNode(await processesOf(ctx, node), role, node.alias);
   if (running)

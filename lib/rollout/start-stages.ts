@@ -6,13 +6,13 @@ import { clusterStage, MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
 import type { Text } from '@/lib/text';
 import { allNodes, knownOf, stepTitle } from './steps';
 
-/** Returns the step that starts the controller or agent of an installation; with `since` only a process that is younger counts as started. */
+/** Returns the step that starts an installation's controller or agent. With `since`, only a newer process counts as started. */
 function startStep(at: ResolvedInstallation, node: NodeArgs, since?: string): PlanStep {
   const args: Args.NodeStepArgs = { node, ...(since && { since }) };
   return stepOn(at, `start-${node.role}`, stepTitle('start', [node]), args, 2 * MINUTE);
 }
 
-/** Returns the step that proves the data and compute nodes of an installation by what runs on the host. */
+/** Returns the step that verifies an installation's data and compute nodes against the host's processes. */
 function proofStep(at: ResolvedInstallation): PlanStep {
   const args: Args.ProveNodesArgs = { nodes: at.nodes };
   const title = { en: `Check the nodes on ${at.address}`, zh: `确认 ${at.address} 上的节点` };

@@ -10,7 +10,7 @@ const connect = sandboxHosts(3);
 const [, second = ''] = addresses;
 const CONTROLLER = "pgrep -f 'mode [c]ontroller'";
 
-/** Carries out a plan; `before` is done ahead of the stage of that name. */
+/** Runs a plan. Each function in `before` runs ahead of the stage with that key. */
 function deploy(
   input: DeployInput,
   before: Record<string, () => Promise<unknown>> = {},
@@ -72,7 +72,7 @@ describe('a start that cannot succeed ends with its cause', () => {
 
 describe('a controller that dies while it starts', () => {
   const HALTS = '/run/standin-halts-controller';
-  /** Ends the controller before it is ready, once. */
+  /** Kills the controller once, before it is ready. */
   const watch = () =>
     onHost(
       1,
@@ -92,7 +92,7 @@ describe('a controller that dies while it starts', () => {
 describe('a node that never says that it is ready', () => {
   const LOG = '/opt/dolphindb/server/clusterDemo/log';
   const old = '2020-01-01 00:00:00.000000 <INFO> :';
-  /** A full disk of its own for the logs; those of nodes that were stopped long ago take its last bytes, so that nothing can be added to them. */
+  /** Puts the logs on a full disk of their own. Old logs of stopped nodes take its last bytes, so that nothing can be appended to them. */
   const fill = () =>
     onHost(
       1,

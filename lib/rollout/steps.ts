@@ -9,7 +9,7 @@ import type { CheckOperationArgs } from './args';
 /** A safe shutdown first flushes caches and finishes transactions. */
 export const STOP_MS = 10 * MINUTE;
 
-/** Returns a step about one node; several nodes of a host have steps of their own, so the key names the alias. */
+/** Returns a step for one node. Its key includes the alias, because a host can have several nodes. */
 export function nodeStep(
   action: string,
   node: NodeArgs,
@@ -30,21 +30,21 @@ export function agentFor({ installations }: ClusterContext, node: NodeArgs): Nod
   return installations.find((each) => nodesIn(each).some(({ alias }) => alias === node.alias))?.agent;
 }
 
-/** Returns whom steps on the whole cluster ask. */
+/** Returns the controllers that cluster-wide steps query. */
 export function knownOf(context: ClusterContext): ControllersArgs {
   return { clusterId: context.owner.clusterId, controllers: controllersOf(context) };
 }
 
 const verbs = { start: ['Start', '启动'], stop: ['Stop', '停止'] } as const;
 
-/** Says which nodes start or stop: a single one by its name, more of them as the data and compute nodes that they are. */
+/** Returns the title of a start or stop step: a single node by name, several as data and compute nodes. */
 export function stepTitle(verb: keyof typeof verbs, [node, ...more]: NodeArgs[]): Text {
   const [en, zh] = verbs[verb];
   if (!node || more.length > 0) return { en: `${en} data and compute nodes`, zh: `${zh}数据节点和计算节点` };
   return { en: `${en} ${node.alias} on ${node.address}`, zh: `在 ${node.address} 上${zh} ${node.alias}` };
 }
 
-/** Returns the stage that refuses, right before anything happens, what must not be done now. */
+/** Returns the stage that rejects an unsafe operation just before it starts. */
 export function checkStage(
   context: ClusterContext,
   rest: Omit<CheckOperationArgs, keyof ControllersArgs>,

@@ -16,10 +16,10 @@ import { askedAgain, stillOpen } from './round-steps';
 import { dueOf, type Running, runningOf } from './running';
 import { stopNodesPreflight } from './stop-preflight';
 
-/** How long the leader has for its order before the processes are asked directly. */
+/** How long the leader gets to stop the nodes before Deck stops the processes directly. */
 const LEADER_MS = 30_000;
 
-/** Asks the leader; without one the processes are asked directly, which is just as safe. */
+/** Requests the stop from the leader. Without one, Deck stops the processes directly, which is just as safe. */
 async function askLeader(ctx: ActionContext, args: LedNodesArgs, running: Running[]): Promise<boolean> {
   const view = await askControllers(args.controllers);
   if (!view.leader) return false;
@@ -29,7 +29,7 @@ async function askLeader(ctx: ActionContext, args: LedNodesArgs, running: Runnin
   return order(ctx, args, aliases);
 }
 
-/** A leader that dies with the order half carried out is followed once; what became of the order is seen on the hosts. */
+/** Retries once if the leader dies partway through the request. Polling the hosts shows the outcome. */
 async function order(
   ctx: ActionContext,
   args: LedNodesArgs,
@@ -52,7 +52,7 @@ async function order(
 
 const identity = ({ node, process }: Running) => `${node.hostId} ${process.pid} ${process.startedAt}`;
 
-/** Waits for the end of these processes; one that was started in their place is another one. Returns those that are left. */
+/** Waits for these processes to exit, ignoring any started to replace them. Returns those still running. */
 async function waitUntilGone(ctx: ActionContext, before: Running[], until: number): Promise<Running[]> {
   const asked = new Set(before.map(identity));
   const nodes = before.map(({ node }) => node);

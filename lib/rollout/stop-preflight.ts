@@ -93,7 +93,7 @@ async function notInherited(ctx: PreflightContext, running: Running[]): Promise<
     if (!at || at.project) return [];
     const remote = await hostOf(ctx, at.hostId);
     const agent = await processOf(remote, { ...at, role: 'agent' });
-    // A node that its present agent started has all that the agent passes on.
+    // A node started by the current agent has all the variables that the agent passes on.
     const older = own.filter(({ process }) => agent && Number(process.startedAt) < Number(agent.startedAt));
     if (!agent || older.length === 0) return [];
     const command = older.map(({ process }) => notInheritedCommand(process.pid, agent.pid)).join('\n');

@@ -56,7 +56,10 @@ export function stopStages(
   ];
 }
 
-/** Returns the stage after a stop that ends what came up again: the leader starts a node that it finds offline, until the controllers are gone too (datanodeRestartInterval, V-OPS-03). */
+/**
+ * Returns the stage that stops any nodes that came back up after a stop. Until the controllers stop too, the leader
+ * restarts nodes that it finds offline (datanodeRestartInterval, V-OPS-03).
+ */
 export function stillStages(
   context: ClusterContext,
   nodes: NodeArgs[] = allNodes(context),
@@ -70,7 +73,10 @@ export function stillStages(
   }));
 }
 
-/** Returns the stages that stop nodes, or else the whole cluster, so that nothing starts them before `releaseStage`: neither their services, at a boot, nor the leader. */
+/**
+ * Returns the stages that stop these nodes, or the whole cluster, so that nothing starts them before
+ * `releaseStage`: neither their services at boot nor the leader.
+ */
 export function heldStopStages(...chosen: Parameters<typeof stopStages>): PlanStage[] {
   const [context, nodes = allNodes(context)] = chosen;
   const title = { en: 'Prevent systemd from starting nodes', zh: '禁止系统服务拉起节点' };
@@ -78,7 +84,7 @@ export function heldStopStages(...chosen: Parameters<typeof stopStages>): PlanSt
   return [stage('hold', title, hold), ...stopStages(...chosen), ...stillStages(...chosen)];
 }
 
-/** Returns the stage after which services may start these nodes, or else all, again. */
+/** Returns the stage that lets services start these nodes (by default all) again. */
 export function releaseStage(context: ClusterContext, nodes: NodeArgs[] = allNodes(context)): PlanStage {
   const title = { en: 'Let systemd start nodes again', zh: '恢复系统服务' };
   const release = { en: 'Re-enable the services on', zh: '恢复系统服务' };

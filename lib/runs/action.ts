@@ -5,7 +5,7 @@ import type { Text } from '@/lib/text';
 import type { Plan, PlanStep } from './plan';
 import type { StepProgress } from './view';
 
-/** What a step would do, for the dry run and the downloadable script; never a secret. */
+/** What a step would do, for the dry run and the downloadable script. Never contains a secret. */
 export interface StepPreview {
   /** Shell commands in order, as they run on the host. */
   commands: string[];
@@ -19,7 +19,7 @@ export interface ActionContext {
   step: PlanStep;
   /** Aborted by cancel, by the step's deadline and at shutdown. */
   signal: AbortSignal;
-  /** Adds to the run's log (redacted before it is stored): a sentence of Deck's, or what a program has printed. */
+  /** Adds a Deck message or a program's output to the run's log. It is redacted before it is stored. */
   log(text: string | Text, stream?: 'out' | 'err' | 'info'): void;
   /** Shows progress in the step's own units without storing a line for each change. */
   progress(
@@ -65,7 +65,7 @@ export interface Needs {
 /** What a preflight check may use. In a review there is no run yet, and `runId` is empty. */
 export type PreflightContext = ActionContext & { plan: Plan };
 
-/** One kind of step. `check` says whether it is already so; `apply` does it and proves it by what can be observed afterwards. */
+/** One kind of step. `check` reports whether it is already done; `apply` does it and verifies the result. */
 export interface Action<A, Context = ActionContext> {
   name: string;
   args: z.ZodType<A>;
@@ -75,7 +75,7 @@ export interface Action<A, Context = ActionContext> {
   needs?(args: A): Needs[];
   /** Checks what `needs` cannot express, at the same two moments. Changes nothing; an error blocks the run. */
   preflight?(ctx: PreflightContext, args: A): Promise<Finding[]>;
-  /** Looks without changing anything. `done` = skip; `needed` = apply; throws AppError when the host is in a state that must not be touched. */
+  /** Read-only. Returns `done` to skip or `needed` to apply. Throws AppError if the host is in a state that must not be touched. */
   check?(ctx: Context, args: A): Promise<'done' | 'needed'>;
   apply(ctx: Context, args: A): Promise<void>;
 }

@@ -3,7 +3,7 @@ import { secretsIn } from '@/lib/config/secret-values';
 import { db } from '@/lib/db/client';
 import { unseal } from '@/lib/secrets/seal';
 
-/** Returns the secrets of a cluster itself (its console password and what its configuration holds), so that a run's log can mask them. */
+/** Returns a cluster's own secrets (its console password and those in its configuration), so that a run's log can mask them. */
 export async function clusterSecrets(clusterId: string): Promise<string[]> {
   const cluster = await db().cluster.findUnique({
     where: { id: clusterId },

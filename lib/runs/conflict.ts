@@ -5,16 +5,16 @@ import { AppError } from '@/lib/errors';
 import type { Plan } from './plan';
 import { activeStatuses } from './transitions';
 
-/** Returns whether a write failed because another row holds the place. */
+/** Returns whether a write violated a unique constraint. */
 export function isUniqueViolation(error: unknown): boolean {
   return error instanceof Prisma.PrismaClientKnownRequestError && error.code === 'P2002';
 }
 
-/** Returns RUN-ACTIVE with what runs on the cluster, who asked for it and since when. */
+/** Returns RUN-ACTIVE with the cluster's active run, who requested it and when. */
 export async function activeError(clusterId: string, cause: unknown): Promise<AppError> {
   const run = await db().run.findFirst({
     where: { clusterId, status: { in: activeStatuses } },
-    // Of two that overlap, the urgent one is in the way of every run but another background run.
+    // If two runs overlap, report the urgent one: it blocks every run except another background run.
     orderBy: { lane: 'desc' },
   });
   const title = run ? (run.plan as unknown as Plan).title : { en: 'another run', zh: '其他任务' };
@@ -32,7 +32,7 @@ export async function activeError(clusterId: string, cause: unknown): Promise<Ap
   });
 }
 
-/** Returns the error for a run or cluster that is not there. */
+/** Returns the error for a run or cluster that does not exist. */
 export function runNotFound(): AppError {
   return new AppError('NOT-FOUND', {
     en: 'This run or its cluster does not exist. It may have been removed.',

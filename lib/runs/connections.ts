@@ -11,7 +11,7 @@ import { StopError } from './stop';
 
 const CONNECT_MS = 20_000;
 
-/** Returns the logins of a run's hosts, each read once; rejects with the first that cannot be had. */
+/** Returns the logins of a run's hosts, each read once. Rejects with the first error. */
 export async function loadTargets(
   hostIds: string[],
   deps: Pick<RunDeps, 'targetFor'>,
@@ -19,10 +19,10 @@ export async function loadTargets(
   return new Map(await Promise.all(hostIds.map(async (id) => [id, await deps.targetFor(id)] as const)));
 }
 
-/** A host and those that it is reached through. */
+/** A host and its jump hosts. */
 const withWay = (target: SshTarget): SshTarget[] => [target, ...(target.via ? withWay(target.via) : [])];
 
-/** Returns the function that masks every secret of a run: those of its hosts, of its cluster and of its plan, and what a line calls a secret itself. */
+/** Returns the function that masks a run's secrets: those of its hosts, cluster and plan, and any value that a line itself labels as a secret. */
 export function runRedactor(targets: Iterable<SshTarget>, clusterSecrets: string[], plan?: Plan): Redact {
   const ofHosts = [...targets]
     .flatMap(withWay)
@@ -31,7 +31,7 @@ export function runRedactor(targets: Iterable<SshTarget>, clusterSecrets: string
   return (text) => hideSecrets(redact(text));
 }
 
-/** The connections of one run: one a host, made at first use, replaced when lost, all closed with the run. */
+/** The connections of one run: one per host, opened on first use, replaced when lost, and closed with the run. */
 export class RunConnections {
   private readonly open = new Map<string, Promise<HostConnection>>();
   private closed = false;
@@ -48,7 +48,7 @@ export class RunConnections {
     return untilAborted(this.shared(hostId), signal);
   }
 
-  /** Closes them all, also those still being made. */
+  /** Closes all connections, including those still being opened. */
   close(): void {
     this.closed = true;
     for (const made of this.open.values()) void made.then((c) => c.close()).catch(() => undefined);
@@ -63,7 +63,7 @@ export class RunConnections {
     return this.open.get(hostId) ?? this.connect(hostId);
   }
 
-  /** Steps share it, so it ends with the run and not with the step that asked first. */
+  /** Steps share the connection, so it lives as long as the run, not the step that first requested it. */
   private async connect(hostId: string): Promise<HostConnection> {
     if (this.closed) throw new StopError('shutdown');
     const target = this.targets.get(hostId);

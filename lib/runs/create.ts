@@ -23,7 +23,11 @@ export interface CreateRunInput {
   also?(tx: Tx, runId: string): Promise<void>;
 }
 
-/** Stores a run with its steps and audit row, all or nothing, and makes the engine take it; returns its id. Throws RUN-ACTIVE when the cluster has an active run (the database decides), what a guard throws, RUN-PLAN, RUN-UNKNOWN-ACTION, RUN-BAD-ARGS, NOT-FOUND. */
+/**
+ * Stores a run with its steps and audit entry in one transaction, wakes the engine, and returns the run's id.
+ * Throws RUN-ACTIVE if the cluster has an active run (the database enforces this), guard errors, RUN-PLAN,
+ * RUN-UNKNOWN-ACTION, RUN-BAD-ARGS and NOT-FOUND.
+ */
 export async function createRun(input: CreateRunInput): Promise<string> {
   const plan = parsePlan(input.plan);
   planSteps(plan).forEach(bindStep);
@@ -71,7 +75,7 @@ function insert(
   });
 }
 
-/** Notes in the audit log that a run was refused. */
+/** Records a rejected run in the audit log. */
 export async function auditRefused(
   { clusterId, kind, plan, actor }: Pick<CreateRunInput, 'clusterId' | 'kind' | 'plan' | 'actor'>,
   clusterName: string,

@@ -1,9 +1,9 @@
 import 'server-only';
 import type { ConnectOptions, HostConnection, SshTarget } from '@/lib/ssh/types';
 
-/** What the engine needs of the rest of Deck; tests give their own. */
+/** The engine's dependencies on the rest of Deck. Tests supply their own. */
 export interface RunDeps {
-  /** Address and unsealed login of a host; throws AppError. */
+  /** Returns a host's address and decrypted login. Throws AppError. */
   targetFor(hostId: string): Promise<SshTarget>;
   connectHost(target: SshTarget, options: ConnectOptions): Promise<HostConnection>;
   /** Secrets of the cluster itself that must not reach the log. */
@@ -14,7 +14,7 @@ export interface RunDeps {
   stopGraceMs: number;
 }
 
-/** Returns what the product runs with; modules are loaded at first use, so that nothing opens at import. */
+/** Returns the production dependencies. Modules load on first use, so that nothing opens at import. */
 export function productDeps(): RunDeps {
   return {
     targetFor: async (hostId) => (await import('@/lib/hosts/target')).targetFor(hostId),

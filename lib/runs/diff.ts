@@ -1,10 +1,10 @@
 import { diffArrays } from 'diff';
 import type { DiffLine } from './view';
 
-/** Beyond this many changed lines the texts are shown one after the other instead. */
+/** Beyond this many changed lines, the two texts are shown in sequence instead of as a diff. */
 const CHANGES_MAX = 2000;
 
-/** Returns the lines that lead from one text to another, unchanged stretches shortened to `context` lines around each change. */
+/** Returns the line diff of two texts, with `context` unchanged lines around each change. */
 export function diffLines(before: string, after: string, context = 3): DiffLine[] {
   return shortened(changes(linesOf(before), linesOf(after)), context);
 }

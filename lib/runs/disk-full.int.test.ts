@@ -18,7 +18,7 @@ afterAll(() => stopEngine());
 
 const put = (key: string) => db().setting.create({ data: { key, value: 'x'.repeat(3000) } });
 
-/** SQLite refuses then as it does when the disk takes no more. Returns the error that a change meets. */
+/** Makes SQLite reject writes as it does on a full disk. Returns the error that a write gets. */
 async function fillDisk(): Promise<unknown> {
   const pages = await db().$queryRaw<{ page_count: bigint }[]>`PRAGMA page_count`;
   await db().$queryRawUnsafe(`PRAGMA max_page_count = ${pages[0]?.page_count}`);

@@ -87,7 +87,7 @@ describe('a plan', () => {
       world.behaviours.set(key, async () => {
         most = Math.max(most, ++now);
         await expect.poll(() => most).toBeGreaterThan(1);
-        // Room for a third, which must not come.
+        // Leave time for a third to start, which must not happen.
         await new Promise((resolve) => setTimeout(resolve, 20));
         now--;
       });

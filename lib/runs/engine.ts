@@ -21,7 +21,7 @@ interface Engine {
   timer: NodeJS.Timeout | undefined;
 }
 
-/** Queued runs are taken at once when they are made; this finds those whose nudge was lost. */
+/** Queued runs start as soon as they are created. This poll finds those whose wake-up was lost. */
 const CHECK_MS = 5000;
 
 const engine = () =>
@@ -34,7 +34,7 @@ const engine = () =>
     timer: undefined,
   }));
 
-/** Starts taking queued runs. */
+/** Starts executing queued runs. */
 export function openEngine(deps: Partial<RunDeps> = {}): void {
   const state = engine();
   state.deps = { ...productDeps(), ...deps };
@@ -44,7 +44,7 @@ export function openEngine(deps: Partial<RunDeps> = {}): void {
   nudgeEngine();
 }
 
-/** Stops taking runs, tells the running ones to stop, and waits for them at most `graceMs`. */
+/** Stops accepting runs, aborts the running ones, and waits up to `graceMs` for them. */
 export async function closeEngine(graceMs: number): Promise<void> {
   const state = engine();
   state.accepting = false;
@@ -55,7 +55,7 @@ export async function closeEngine(graceMs: number): Promise<void> {
   await Promise.race([ends, new Promise((resolve) => setTimeout(resolve, graceMs).unref())]);
 }
 
-/** Returns whether this process takes queued runs. */
+/** Returns whether this process executes queued runs. */
 export function isEngineOpen(): boolean {
   return engine().accepting;
 }
@@ -65,14 +65,14 @@ export function isExecuting(runId: string): boolean {
   return engine().handles.has(runId);
 }
 
-/** Tells a run of this process to stop; returns false when it is not executed here. */
+/** Aborts a run. Returns false if this process is not executing it. */
 export function abortRun(runId: string): boolean {
   const handle = engine().handles.get(runId);
   handle?.abort.abort(new StopError('cancel'));
   return handle !== undefined;
 }
 
-/** Makes the engine look for queued runs; does nothing in a process whose engine is not open. */
+/** Wakes the engine to check for queued runs. Does nothing if this process's engine is not open. */
 export function nudgeEngine(): void {
   const state = engine();
   if (!state.accepting) return;
@@ -98,7 +98,7 @@ async function takeQueued(state: Engine): Promise<void> {
   for (const { id } of queued) if (state.accepting && !state.handles.has(id)) launch(state, id);
 }
 
-/** The handle is there before the run is claimed, so that a cancel always finds the one that runs. */
+/** The handle is registered before the run is claimed, so that a cancel always finds a running run. */
 function launch(state: Engine, runId: string): void {
   const abort = new AbortController();
   setMaxListeners(0, abort.signal);

@@ -2,7 +2,7 @@ import 'server-only';
 import { EventEmitter } from 'node:events';
 import { singleton } from '@/lib/singleton';
 
-/** What happened to a run; only a nudge: the database holds the truth. */
+/** A notification that a run changed. The database holds the actual state. */
 export interface RunEvent {
   runId: string;
   what: 'changed' | 'progress' | 'log';
@@ -10,13 +10,13 @@ export interface RunEvent {
 
 const emitter = () => singleton('run-events', () => new EventEmitter().setMaxListeners(0));
 
-/** Tells this process's listeners that something happened to a run. */
+/** Notifies this process's listeners of a run event. */
 export function emitRunEvent(event: RunEvent): void {
   emitter().emit(event.runId, event);
   emitter().emit('*', event);
 }
 
-/** Calls `listener` at each event of one run, or of every run for '*'; returns the function that ends it. */
+/** Calls `listener` on each event of one run, or of every run for '*'. Returns the function that unsubscribes. */
 export function onRunEvent(runId: string, listener: (event: RunEvent) => void): () => void {
   emitter().on(runId, listener);
   return () => {

@@ -16,7 +16,10 @@ beforeAll(() => {
   registerOperations();
 });
 
-/** What a shell would read as its own: no comments, quoted words, escaped characters and texts of quoted here-documents. */
+/**
+ * Returns the text that a shell would interpret: the script without comments, quoted words, escaped characters and
+ * quoted here-documents.
+ */
 const bare = (script: string) =>
   script.replace(/<<'(\w+)'\n[\s\S]*?\n\1$|(?<=^|\s)#.*|'[^']*'|\\[\s\S]/gm, '');
 

@@ -6,15 +6,15 @@ import type { StepProgress } from './view';
 interface LiveStep {
   lastOutputAt: Date;
   progress?: StepProgress;
-  /** Where the present count stood first, and when (`performance.now()`). */
+  /** The starting value of the current count, and when it was reported (`performance.now()`). */
   began?: { done: number; at: number };
 }
 
-/** What running steps show between two stored states; it lives and dies with the process, as the steps do. */
+/** Live state of running steps between database writes. Like the steps, it lasts only as long as the process. */
 const live = () => singleton('run-live', () => new Map<string, LiveStep>());
 const id = (runId: string, stepKey: string) => `${runId}\n${stepKey}`;
 
-/** Returns what a running step last showed. */
+/** Returns the latest live state of a running step. */
 export function liveStep(runId: string, stepKey: string): Readonly<LiveStep> | undefined {
   return live().get(id(runId, stepKey));
 }
@@ -31,7 +31,7 @@ function withRate(progress: StepProgress, known?: LiveStep): Pick<LiveStep, 'pro
   };
 }
 
-/** Notes that a step gave a sign of life, with its progress where it has one. */
+/** Records activity of a step, with its progress if it has any. */
 export function touchStep(runId: string, stepKey: string, progress?: StepProgress): void {
   const known = live().get(id(runId, stepKey));
   live().set(id(runId, stepKey), {

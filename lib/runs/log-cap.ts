@@ -1,7 +1,7 @@
 import 'server-only';
 import { db } from '@/lib/db/client';
 
-/** Keeps a run's log bounded: the newest lines of each step stay, and a note stands where older ones were. */
+/** Keeps a run's log bounded: each step's newest lines are kept, and a note replaces the older ones. */
 export class LogCap {
   private constructor(
     private readonly runId: string,
@@ -15,7 +15,7 @@ export class LogCap {
     return new LogCap(runId, capLines, new Map(groups.map((group) => [group.stepKey, group._count])));
   }
 
-  /** Counts lines just stored and trims the steps that have passed the bound by a tenth. */
+  /** Counts newly stored lines, and trims the steps that exceed the cap by a tenth. */
   async added(rows: { stepKey: string | null }[]): Promise<void> {
     for (const { stepKey } of rows) this.counts.set(stepKey, (this.counts.get(stepKey) ?? 0) + 1);
     for (const stepKey of new Set(rows.map((row) => row.stepKey))) {

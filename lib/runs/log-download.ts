@@ -3,7 +3,7 @@ import type { Locale } from '@/lib/text';
 import { type LogQuery, readLog } from './log-reader';
 import type { LogLine } from './view';
 
-/** Returns the stored log as text in a language, page by page as the reader takes it. */
+/** Returns the stored log as text in one language, streamed page by page as the reader consumes it. */
 export function logTextStream(runId: string, query: LogQuery, locale: Locale): ReadableStream<Uint8Array> {
   const encoder = new TextEncoder();
   let last = query.after ?? 0;

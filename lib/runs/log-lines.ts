@@ -7,7 +7,10 @@ const TERMINAL = /\u001b(?:\[[0-?]*[ -/]*[@-~]|\][^\u0007]*(?:\u0007|\u001b\\)|[
 // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what is taken out.
 const CONTROL = /[\u0000-\u0008\u000b-\u001f\u007f]/g;
 
-/** Returns text as log lines: secrets masked before it is cut, one entry a line, progress bars as they ended, no terminal sequences, at most 8 KiB each; a sentence in both languages. */
+/**
+ * Splits text into log lines of at most 8 KiB, masking secrets first. Removes terminal sequences and keeps only the
+ * final state of progress bars. A `Text` yields both languages.
+ */
 export function logLines(text: string | Text, redact: Redact): { text: string; zh?: string }[] {
   if (typeof text === 'string') return linesOf(text, redact).map((line) => ({ text: line }));
   const [en, zh] = [linesOf(text.en, redact), linesOf(text.zh, redact)];

@@ -4,14 +4,14 @@ import { eachChange } from './events';
 import type { LogLine } from './view';
 
 export interface LogQuery {
-  /** Lines with a greater number than this. */
+  /** Only lines with a higher number than this. */
   after?: number;
   limit?: number;
   stepKey?: string;
 }
 
 const PAGE_LINES = 500;
-/** A nudge can be lost (another process wrote, the event came too early): look again after this. */
+/** A notification can be lost (another process wrote, or it came too early), so poll again after this. */
 const POLL_AGAIN_MS = 2000;
 
 /** Returns stored lines in order, at most `limit` (default 500). */
@@ -29,7 +29,7 @@ export async function readLog(runId: string, query: LogQuery = {}): Promise<LogL
   }));
 }
 
-/** Returns the number before the last `lines` stored lines, for readers that want only the tail. */
+/** Returns the `after` value that yields only the last `lines` stored lines. */
 export async function tailStart(runId: string, lines: number): Promise<number> {
   const first = await db().runLog.findFirst({
     where: { runId },
@@ -40,7 +40,7 @@ export async function tailStart(runId: string, lines: number): Promise<number> {
   return first ? first.seq - 1 : 0;
 }
 
-/** Returns each stored line after `after` once and in order, then the new ones as they come, until the signal aborts. */
+/** Yields each stored line after `after` once and in order, then new ones as they arrive, until the signal aborts. */
 export async function* followLog(
   runId: string,
   after: number,

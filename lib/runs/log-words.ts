@@ -1,6 +1,6 @@
 import type { Text } from '@/lib/text';
 
-/** Returns the log's line of an error. */
+/** Returns the log line for an error. */
 export const errorLine = ({ code, text: { en, zh } }: { code: string; text: Text }): Text => ({
   en: `${code}: ${en}`,
   zh: `${code}：${zh}`,

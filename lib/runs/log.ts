@@ -12,7 +12,7 @@ import { stored } from './retry-write';
 const BATCH_LINES = 200;
 const BATCH_MS = 250;
 const RETRY_MS = 1000;
-/** Largest insert: the database works in this thread, and what it holds up is everybody's page. */
+/** Maximum lines per insert. The database runs in this thread, so a large insert would stall every page. */
 const INSERT_LINES = 400;
 const PENDING_LINES = 40_000;
 
@@ -21,7 +21,7 @@ interface Pending {
   stepKey: string | null;
   stream: Stream;
   text: string;
-  /** The same in Chinese, where it is a sentence of Deck's. */
+  /** The Chinese text, for Deck's own messages. */
   zh?: string;
   at: Date;
 }
@@ -33,7 +33,10 @@ export interface RunLogOptions {
   capLines: number;
 }
 
-/** Writes one run's log: lines get their number when they are stored, in the order they came; the stored lines are the truth, the event only a nudge. */
+/**
+ * Writes one run's log. Lines are numbered in arrival order when they are stored. The stored lines are
+ * authoritative; the event is only a notification.
+ */
 export class RunLog {
   private pending: Pending[] = [];
   private timer: NodeJS.Timeout | undefined;
@@ -46,7 +49,7 @@ export class RunLog {
     private readonly cap: LogCap,
   ) {}
 
-  /** Opens the log behind its last stored line. */
+  /** Opens the log for appending after its last stored line. */
   static async open(options: RunLogOptions): Promise<RunLog> {
     const { _max } = await db().runLog.aggregate({ where: { runId: options.runId }, _max: { seq: true } });
     return new RunLog(options, (_max.seq ?? 0) + 1, await LogCap.open(options.runId, options.capLines));
@@ -69,7 +72,7 @@ export class RunLog {
     while (this.pending.length > 0 || this.storing) await this.store();
   }
 
-  /** Ends the log; later lines are dropped. */
+  /** Closes the log; later lines are dropped. */
   async close(): Promise<void> {
     await this.flush().catch((error) =>
       logger().error({ err: error, runId: this.options.runId }, 'run log not stored'),

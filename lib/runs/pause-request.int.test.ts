@@ -43,7 +43,7 @@ const create = () => createRun({ clusterId, kind: 'deploy', plan: rolling(), act
 const request = (runId: string, what: PauseRequest | null) =>
   requestPause({ runId, wish: what, actor: anna });
 
-/** Begins a run and holds it in the first host's first step. */
+/** Starts a run and holds it in the first host's first step. */
 async function held(): Promise<{ runId: string; open: () => void }> {
   const hold = gate();
   world.behaviours.set('stop1', () => hold.opened);

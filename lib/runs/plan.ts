@@ -9,11 +9,11 @@ const PlanStep = z.object({
   title: Sentence,
   /** Id of the host in the inventory. */
   hostId: z.string().optional(),
-  /** Address of the host, for people. */
+  /** Address of the host, for display. */
   host: z.string().optional(),
   /** Name in the action registry. */
   action: z.string(),
-  /** Arguments of the action; never a login. Configuration files in them are stored with their secrets sealed. */
+  /** Arguments of the action; never a login. Secrets in their config files are stored encrypted. */
   args: z.record(z.string(), z.unknown()),
   /** Deadline in ms after which the step fails. */
   timeoutMs: z.number().int().positive(),
@@ -23,10 +23,10 @@ export type PlanStep = z.infer<typeof PlanStep>;
 const PlanStage = z.object({
   key: z.string().min(1),
   title: Sentence,
-  /** Most steps at once; 1 = one after the other. */
+  /** Maximum number of concurrent steps; 1 = sequential. */
   parallelism: z.number().int().positive(),
   steps: z.array(PlanStep),
-  /** The cluster is whole after this stage: a run may be paused or ended here. */
+  /** The cluster is fully up after this stage, so a run may be paused or cancelled here. */
   pauseAfter: z.boolean().optional(),
 });
 export type PlanStage = z.infer<typeof PlanStage>;

@@ -45,7 +45,7 @@ function checksByHost(steps: PlanStep[], stops: boolean): HostChecks[] {
   }));
 }
 
-/** The steps that stop and start a node ask its host the same questions. */
+/** The steps that stop and start a node run the same checks on its host. */
 function sharing(connect: Context['connect']): Context['connect'] {
   const connections = new Map<string, Promise<HostConnection>>();
   return (hostId) => {
@@ -63,7 +63,7 @@ async function checkHost(ctx: Context, plan: Plan, { hostId, steps, needs }: Hos
   return found;
 }
 
-/** A run that stops nothing may try its luck on the other hosts, so there an unchecked host is only a warning. */
+/** For a run that stops nothing, an unchecked host is only a warning: the run may still succeed on the other hosts. */
 function unchecked(error: AppError, host: string | undefined, stops: boolean): Finding {
   return { ...findingOf(error), severity: stops ? 'error' : 'warning', ...(host && { host }) };
 }

@@ -11,7 +11,7 @@ export function compareFile(
 ): FileDiff {
   const base = { path: file.path, ...(file.mode === undefined ? {} : { mode: file.mode }) };
   const before = present && decodeConfig(present).text;
-  // Masked after the comparison: a secret that changes is a line that changes.
+  // Mask after comparing, so that a changed secret shows as a changed line.
   const lines = diffLines(before ?? '', file.content).map((line) => ({ ...line, text: redact(line.text) }));
   if (before === undefined) return { ...base, state: 'new', lines };
   return { ...base, state: before === file.content ? 'same' : 'changed', lines };

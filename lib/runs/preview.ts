@@ -21,7 +21,7 @@ const GRACE_MS = 1000;
 export interface PreviewInput {
   clusterId: string;
   plan: Plan;
-  /** Called as soon as a step's forecast is known. */
+  /** Called as soon as a step's dry-run result is known. */
   onStep?: (dryRun: StepDryRun) => void;
   deps?: Partial<RunDeps>;
 }
@@ -29,7 +29,7 @@ export interface PreviewInput {
 /** Dry run: each step's commands, file diffs and whether it is already done. Changes nothing. Steps on an unreachable host are unknown. */
 export async function previewPlan({ clusterId, plan, onStep, deps }: PreviewInput): Promise<PlanDryRun> {
   const { signal } = new AbortController();
-  // One listener a step on the same signal is meant, not a leak.
+  // One listener per step on the same signal is intended, not a leak.
   setMaxListeners(0, signal);
   const all = { ...productDeps(), ...deps };
   const hosts = new PreviewHosts(all, signal);

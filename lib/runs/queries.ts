@@ -25,7 +25,7 @@ import type {
 const include = { steps: true, cluster: { select: { name: true } } } satisfies Prisma.RunInclude;
 type StoredRun = Run & { steps: RunStep[]; cluster: { name: string } };
 
-/** Returns all that the run page shows; throws NOT-FOUND. */
+/** Returns the data for the run page. Throws NOT-FOUND. */
 export async function getRunView(runId: string): Promise<RunView> {
   const run = await db().run.findUnique({ where: { id: runId }, include });
   if (!run) throw runNotFound();
@@ -56,7 +56,7 @@ export interface RunFilter {
   ids?: string[];
   clusterId?: string | { in: string[] } | undefined;
   status?: RunStatus[];
-  /** Made before this time (ISO 8601), for paging. */
+  /** Only runs created before this time (ISO 8601), for paging. */
   before?: string;
   limit?: number;
 }

@@ -9,7 +9,7 @@ import type { PlanStep } from './plan';
 
 const actions = () => singleton('run-actions', () => new Map<string, Action<unknown>>());
 
-/** Makes an action known by its name; a later one of the same name takes its place (Next loads modules more than once). */
+/** Registers an action by name. A later one with the same name replaces it, because Next loads modules more than once. */
 export function registerAction<A>(action: Action<A>): void {
   actions().set(action.name, action as Action<unknown>);
 }
@@ -37,7 +37,10 @@ export interface BoundStep {
   apply(ctx: ActionContext): Promise<void>;
 }
 
-/** Joins a step to its action; throws RUN-UNKNOWN-ACTION, or RUN-BAD-ARGS when the arguments are not what the action takes, SECRET-UNREADABLE when a value in them did not open. */
+/**
+ * Binds a step to its action. Throws RUN-UNKNOWN-ACTION, RUN-BAD-ARGS for invalid arguments, and SECRET-UNREADABLE
+ * if a value in them could not be decrypted.
+ */
 export function bindStep(step: PlanStep): BoundStep {
   if (holdsSealed(step.args)) throw unreadable();
   const action = actionFor(step.action);
@@ -60,7 +63,7 @@ export function bindStep(step: PlanStep): BoundStep {
   };
 }
 
-/** Checks of a whole plan ask for each step many times. */
+/** Cached, because checks of a whole plan query each step many times. */
 const effects = new WeakMap<PlanStep, Required<Effects>>();
 
 /** Returns what a step does to the cluster. A stored step that this version cannot run has no effects. */

@@ -118,7 +118,7 @@ async function mustRecheck(
 const from = (plan: Plan, since: string): Plan =>
   JSON.parse(JSON.stringify(plan), (key, value) => (key === 'since' ? since : value));
 
-/** Clears a pause or cancel request that was honoured; one that an interruption preceded still applies. */
+/** Clears a pause or cancel request that was honoured. If the run was interrupted first, the request still applies. */
 async function clearPauseRequest(tx: Tx, runId: string): Promise<void> {
   const where = { id: runId, status: { in: ['paused', 'cancelled'] } };
   await tx.run.updateMany({ where, data: { wish: null, wishBy: null } });

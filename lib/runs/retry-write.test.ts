@@ -4,7 +4,7 @@ import { stored } from './retry-write';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** How often a write is tried that fails `failures` times with this message, and what comes of it. */
+/** Returns the attempt count and outcome of a write that fails `failures` times with this message. */
 async function tries(message: string, failures: number) {
   const write = vi.fn(async () => {
     if (write.mock.calls.length <= failures) throw new Error(message);

@@ -6,7 +6,10 @@ import { bindStep } from './registry';
 
 const LOCAL = 'deck';
 
-/** Returns a plan as a readable POSIX shell script: one function a step, called by stage and host; without logins, but with whole configuration files. */
+/**
+ * Returns a plan as a readable POSIX shell script: one function per step, called by stage and host. It contains no
+ * logins, but does contain whole config files.
+ */
 export function planScript(plan: Plan): string {
   const hosts = [...new Set(plan.stages.flatMap((stage) => stage.steps.map(hostOf)))];
   const numbered = plan.stages.map((stage, s) => ({
@@ -54,7 +57,7 @@ function head(plan: Plan, hosts: string[]): string {
   ].join('\n');
 }
 
-/** The body is a subshell, so that a step can neither end the script nor leave its directory to the next one. */
+/** The body is a subshell, so that a step can neither exit the script nor change the next step's working directory. */
 function stepFunction(name: string, step: PlanStep): string {
   const { commands, files = [] } = bindStep(step).describe();
   return [

@@ -2,7 +2,10 @@ import 'server-only';
 import type { PlanStage, PlanStep } from './plan';
 import { type RunScope, runStep, type StepEnd } from './step';
 
-/** Runs the steps of one stage, at most `parallelism` at once. After a failure or a stop no further step begins, and those running come to their end. Returns the ends that were not good. */
+/**
+ * Runs the steps of one stage, at most `parallelism` at once. After a failure or a stop, no further step starts and
+ * the running ones finish. Returns the unsuccessful outcomes.
+ */
 export async function runStage(
   run: RunScope,
   stage: PlanStage,

@@ -36,7 +36,7 @@ export interface StepEnd {
   error?: RunError;
 }
 
-/** Runs one step (check, then apply where needed) within its deadline and stores how it ended; never rejects because of the step itself. */
+/** Runs one step (check, then apply if needed) within its deadline and stores the outcome. Never rejects because of the step itself. */
 export async function runStep(run: RunScope, step: PlanStep): Promise<StepEnd> {
   if (!(await stored(() => startStep(run.runId, step.key))))
     throw new Error(`step ${step.key} was not pending`);
@@ -99,7 +99,7 @@ function contextOf(run: RunScope, step: PlanStep, signal: AbortSignal): ActionCo
   };
 }
 
-/** Checks after the last step that every node runs that should. Returns how that failed, if it did. */
+/** Checks after the last step that all expected nodes are running. Returns the failure, if any. */
 export async function checkOutcome(run: RunScope): Promise<StepEnd[]> {
   const scope = stopScope(run.signal, OUTCOME_MS);
   try {
@@ -122,7 +122,7 @@ function endOf(error: unknown, signal: AbortSignal, redact: Redact): StepEnd {
   return { status: 'failed', error: runError(error, redact) };
 }
 
-/** An action that knows what it waited for says so better than the deadline does. */
+/** An action's own error about what it waited for is more informative than the deadline's. */
 function saysMore(error: unknown): boolean {
   return isAppError(error) && !isStopError(error) && !['SSH-CANCELLED', 'SSH-TIMEOUT'].includes(error.code);
 }

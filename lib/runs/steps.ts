@@ -6,7 +6,7 @@ export const MINUTE = 60_000;
 /** Hosts that are worked on at the same time. */
 export const HOSTS_AT_ONCE = 10;
 
-/** Returns a step on one host; its key names action and place. */
+/** Returns a step on one host. Its key is the action and the location. */
 export function stepOn(
   at: { hostId: string; address: string; number?: number },
   action: string,
@@ -24,12 +24,11 @@ export function clusterStep(action: string, title: Text, args: object, timeoutMs
   return { key: action, title, action, args: { ...args }, timeoutMs };
 }
 
-/** Returns a stage. */
 export function stage(key: string, title: Text, steps: PlanStep[], parallelism = HOSTS_AT_ONCE): PlanStage {
   return { key, title, parallelism, steps };
 }
 
-/** Returns a stage of one step on the whole cluster, by the name of its action where it has no other. */
+/** Returns a stage with one cluster-wide step. Its key defaults to the action's name. */
 export const clusterStage = (
   action: string,
   title: Text,
@@ -38,6 +37,6 @@ export const clusterStage = (
   key = action,
 ): PlanStage => stage(key, title, [clusterStep(action, title, args, timeoutMs)], 1);
 
-/** Returns a stage, or none where it has no steps. */
+/** Returns a stage, or none if it has no steps. */
 export const stageOf = (...[key, title, steps, parallelism]: Parameters<typeof stage>): PlanStage[] =>
   steps.length > 0 ? [stage(key, title, steps, parallelism)] : [];

@@ -4,7 +4,7 @@ import { AppError, isAppError } from '@/lib/errors';
 /** Why running work is told to stop. */
 export type StopCause = 'cancel' | 'shutdown' | 'deadline';
 
-/** The reason of an aborted signal; also what a step fails with when it has nothing better to say. */
+/** The reason of an aborted signal. A step also fails with it if it has no more specific error. */
 export class StopError extends AppError {
   override name = 'StopError';
   constructor(
@@ -15,7 +15,7 @@ export class StopError extends AppError {
   }
 }
 
-/** Returns whether something is a reason to stop; by its field, because the run page and the engine may each have their own copy of the class. */
+/** Returns whether a value is a `StopError`. It checks a field, because the run page and the engine may each have their own copy of the class. */
 export function isStopError(reason: unknown): reason is StopError {
   return isAppError(reason) && 'stopCause' in reason;
 }
@@ -34,7 +34,7 @@ const sentences = {
   deadline: { en: 'The step timed out.', zh: '步骤未在时限内完成。' },
 };
 
-/** Longest delay that setTimeout takes. */
+/** Longest delay that setTimeout accepts. */
 const LONGEST_MS = 2 ** 31 - 1;
 
 /** Returns a signal that follows `parent` and aborts by itself after `timeoutMs`; call `end` when the work is over. */
@@ -55,7 +55,7 @@ export function stopScope(parent: AbortSignal, timeoutMs: number) {
   return { signal: own.signal, end };
 }
 
-/** Returns the work's result; when it has not settled `graceMs` after the signal aborted, rejects with the signal's reason and leaves the work behind. */
+/** Returns the work's result. If it has not settled `graceMs` after the signal aborted, rejects with the signal's reason and abandons the work. */
 export async function settledOrLeft<T>(work: Promise<T>, signal: AbortSignal, graceMs: number): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   let arm = () => {};

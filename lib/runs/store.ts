@@ -16,13 +16,13 @@ export function json(value: unknown): Prisma.InputJsonValue {
   return JSON.parse(JSON.stringify(value)) as Prisma.InputJsonValue;
 }
 
-/** Takes a run to a state if it is in one of the states before it; returns whether it did. */
+/** Moves a run to a state if the transition is allowed. Returns whether it moved. */
 export async function moveRun(tx: Runs, runId: string, to: RunStatus, data: RunData = {}): Promise<boolean> {
   const where = { id: runId, status: { in: runFrom[to] } };
   return (await tx.run.updateMany({ where, data: { ...data, status: to } })).count === 1;
 }
 
-/** Takes one step, or all steps of a run, to a state from the states before it; returns how many moved. */
+/** Moves one step, or all steps of a run, to a state where the transition is allowed. Returns how many moved. */
 export async function moveSteps(
   tx: Steps,
   where: { runId: string; key?: string; from?: StepStatus[] },
@@ -35,7 +35,7 @@ export async function moveSteps(
   ).count;
 }
 
-/** Takes a queued run for execution; returns its row, or undefined when another state came first. */
+/** Claims a queued run for execution. Returns its row, or undefined if its state changed first. */
 export async function claimRun(runId: string) {
   const before = await db().run.findUnique({ where: { id: runId }, include: { steps: true } });
   if (!before) return undefined;
@@ -48,7 +48,7 @@ export async function saveLostNodes(runId: string, nodes: readonly object[]): Pr
   await db().run.update({ where: { id: runId }, data: { lostNodes: json(nodes) } });
 }
 
-/** Notes that a step begins; returns false when it is not pending any more. */
+/** Records that a step has started. Returns false if it is no longer pending. */
 export async function startStep(runId: string, key: string): Promise<boolean> {
   const data = { startedAt: new Date(), endedAt: null, error: Prisma.DbNull, attempt: { increment: 1 } };
   const moved = await moveSteps(db(), { runId, key }, 'running', data);
@@ -56,7 +56,7 @@ export async function startStep(runId: string, key: string): Promise<boolean> {
   return moved === 1;
 }
 
-/** Notes how a running step ended. */
+/** Records the outcome of a running step. */
 export async function endStep(runId: string, key: string, to: StepStatus, error?: RunError): Promise<void> {
   await moveSteps(db(), { runId, key }, to, {
     endedAt: new Date(),
@@ -67,7 +67,10 @@ export async function endStep(runId: string, key: string, to: StepStatus, error?
 
 export type RunEnd = 'succeeded' | 'failed' | 'paused' | 'cancelled' | 'interrupted';
 
-/** Ends a run with its audit row; a cancel that was stored first wins over success and failure. Returns the state it got, undefined when it had ended. */
+/**
+ * Finishes a run and writes its audit entry. A cancel that was stored first wins over success and failure. Returns
+ * the final state, or undefined if the run had already finished.
+ */
 export async function finishRun(runId: string, end: RunEnd, error?: RunError): Promise<RunEnd | undefined> {
   const data = { endedAt: new Date(), ...(error ? { error: json(error) } : {}) };
   const result = await db().$transaction(async (tx) => {
@@ -93,7 +96,7 @@ async function reach(tx: Tx, runId: string, end: RunEnd, data: RunData): Promise
   return (await moveRun(tx, runId, 'cancelled', data)) ? 'cancelled' : undefined;
 }
 
-/** Runs of the wizard's first steps leave a draft. */
+/** Runs of only the wizard's first steps leave the cluster a draft. */
 async function noteDeployed(tx: Tx, runId: string): Promise<void> {
   const { clusterId, plan } = await tx.run.findUniqueOrThrow({
     where: { id: runId },
@@ -106,7 +109,7 @@ async function noteDeployed(tx: Tx, runId: string): Promise<void> {
   });
 }
 
-/** Returns who asked for a run. */
+/** Returns who requested a run. */
 export function requesterOf(run: { requestedBy: string; requestedById: string | null }): Actor {
   return { userName: run.requestedBy, ...(run.requestedById ? { userId: run.requestedById } : {}) };
 }

@@ -14,7 +14,10 @@ const line: LogLine = { seq: 1, stream: 'out', text: 'x'.repeat(300 * 1024), at:
 let leave = new AbortController();
 afterEach(() => leave.abort());
 
-/** Opens a stream whose log is `lines`; returns its reader, and the signal that its parts wait for. */
+/**
+ * Opens a stream whose log is `lines`. Returns its reader, and a function that counts the abort listeners on its
+ * signal.
+ */
 function open(lines: (signal: AbortSignal) => AsyncGenerator<LogLine[]>) {
   leave = new AbortController();
   let signal = leave.signal;
@@ -32,7 +35,7 @@ const silent = (signal: AbortSignal) =>
     yield [];
   })();
 
-/** The pause after a view waits for the signal as well, and takes that back. */
+/** The pause after a view also adds an abort listener, and removes it afterwards. */
 const briefly = 1;
 
 const timesRead = (times: number) =>

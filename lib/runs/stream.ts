@@ -13,11 +13,14 @@ export interface RunStreamOptions {
   runId: string;
   /** Number of the last log line that the reader has. */
   after: number;
-  /** Aborted when the reader leaves. */
+  /** Aborted when the reader disconnects. */
   signal: AbortSignal;
 }
 
-/** Returns the server-sent events of one run: `run` (RunView) at the start and after changes, `log` (LogLine[], id = last number) without gap or repetition, and a heartbeat comment. */
+/**
+ * Returns the server-sent events of one run: `run` (RunView) at the start and after changes, `log` (LogLine[], id =
+ * last number) without gaps or duplicates, and a heartbeat comment.
+ */
 export function runEventStream({ runId, after, signal }: RunStreamOptions): ReadableStream<Uint8Array> {
   return eventStream(signal, BUFFER_BYTES, (out, end) => {
     out.keepAlive();

@@ -1,6 +1,9 @@
 import type { RunStatus, StepStatus } from './view';
 
-/** From which states a run may go to each state; everything else is refused, so a state that ended is never overwritten. */
+/**
+ * For each state, the states from which a run may enter it. All other transitions are rejected, so a final state is
+ * never overwritten.
+ */
 export const runFrom: Record<RunStatus, RunStatus[]> = {
   running: ['queued'],
   succeeded: ['running'],
@@ -23,7 +26,7 @@ export const stepFrom: Record<StepStatus, StepStatus[]> = {
   pending: ['running', 'failed', 'cancelled', 'interrupted'],
 };
 
-/** States in which a run holds its cluster; the same list is in the migration's partial unique index. */
+/** States in which a run locks its cluster. The migration's partial unique index has the same list. */
 export const activeStatuses: RunStatus[] = ['queued', 'running', 'cancelling'];
 export const resumableStatuses: RunStatus[] = runFrom.queued;
 

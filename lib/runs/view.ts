@@ -34,7 +34,7 @@ export interface StepProgress {
   unit: 'bytes' | 'nodes' | 'files' | 'chunks';
   /** For a copy that counts partitions as well as bytes. */
   partitions?: { done: number; total: number };
-  /** Units a second since this count began; absent in its first second. */
+  /** Units per second since this count started; absent in its first second. */
   rate?: number;
 }
 
@@ -50,7 +50,7 @@ export interface StepView {
   startedAt?: string;
   endedAt?: string;
   error?: RunError;
-  /** Last output or progress of a running step: its age is the silence that the page shows. */
+  /** When a running step last had output or progress. The page shows how long it has been silent. */
   lastOutputAt?: string;
   progress?: StepProgress;
 }
@@ -77,7 +77,7 @@ export interface RunSummary {
   startedAt?: string;
   endedAt?: string;
   error?: RunError;
-  /** Steps that are done (succeeded or already so), and all steps. */
+  /** Steps that are done (succeeded or skipped as already done), and all steps. */
   done: number;
   total: number;
 }
@@ -87,13 +87,13 @@ export type PauseRequest = 'pause' | 'cancel';
 
 export interface RunView extends RunSummary {
   stages: StageView[];
-  /** Waits for the next place where the run may be paused or ended; `by` is who asked. */
+  /** A pause or cancel request that waits for the run's next boundary. `by` is who requested it. */
   wish?: { wish: PauseRequest; by: string };
-  /** Such a place is ahead. */
+  /** The run has a pause boundary ahead. */
   canWish: boolean;
   canCancel: boolean;
   canResume: boolean;
-  /** The server's clock when this was made: ages are counted against it, not against the browser's clock. */
+  /** The server's time when this view was built. Ages are measured against it, not the browser's clock. */
   serverTime: string;
 }
 
@@ -102,12 +102,12 @@ export interface LogLine {
   stepKey?: string;
   stream: 'out' | 'err' | 'info';
   text: string;
-  /** The same in Chinese, where it is a sentence of Deck's. */
+  /** The Chinese text, for Deck's own messages. */
   zh?: string;
   at: string;
 }
 
-/** One line of a file comparison: kept, only in the new text, only in the present text, or a mark for lines left out. */
+/** One line of a file diff: unchanged, added, removed, or a marker for omitted lines. */
 export interface DiffLine {
   op: 'same' | 'add' | 'remove' | 'skip';
   text: string;

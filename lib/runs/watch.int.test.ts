@@ -17,7 +17,7 @@ withEngine((scene) => {
 let running: Map<string, string>;
 let unknown: Set<string>;
 let blockers: Map<string, Finding>;
-/** What else happens when a step is applied, by its key. */
+/** Side effects of applying a step, by step key. */
 let sideEffects: Map<string, () => unknown>;
 let pid = 0;
 const launch = (alias: string) => running.set(alias, String(++pid));

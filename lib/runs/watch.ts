@@ -9,7 +9,7 @@ import { preflight } from './preflight';
 import { effectsOf } from './registry';
 
 export interface ObservedNodes {
-  /** The nodes that run, by alias, each with a name for its process where that could be seen. */
+  /** The running nodes by alias, each with an identifier of its process if that could be observed. */
   running: Map<string, string | undefined>;
   /** Nodes whose state could not be determined. */
   unknown: Set<string>;
@@ -44,8 +44,8 @@ function wentDown(aliases: string[]): AppError {
 }
 
 /**
- * Holds one attempt of a run to its plan. It repeats the preflight check before the first stop. After each stop and at the end it compares the running nodes
- * with those that should run.
+ * Checks one attempt of a run against its plan. It repeats the preflight check before the first stop. After each
+ * stop and at the end, it compares the running nodes with those that should be running.
  */
 export class RunWatch {
   /** The nodes that should run now, as in `ObservedNodes`. */
@@ -81,12 +81,12 @@ export class RunWatch {
       if (isStop) this.stopping--;
     }
     for (const alias of starts) if (apply || !this.expected.has(alias)) this.expected.set(alias, undefined);
-    // Of stops that run side by side, the last one checks for all.
+    // When stops run in parallel, the last one checks for all.
     if (isStop && this.stopping === 0) await this.compare(ctx, this.nextStops(ctx.step));
     this.pending.delete(ctx.step);
   }
 
-  /** Throws RUN-NODE-LOST unless every node runs that should. */
+  /** Throws RUN-NODE-LOST unless all expected nodes are running. */
   async finish(ctx: Context): Promise<void> {
     const last = new Map<string, boolean>();
     for (const { stops, starts } of planSteps(this.plan).map(effectsOf)) {

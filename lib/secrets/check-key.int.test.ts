@@ -9,7 +9,7 @@ import { withDatabase } from '@/lib/testing/runs/with-database';
 withDatabase();
 
 const singletons = () => (globalThis as unknown as { deckSingletons: Map<string, unknown> }).deckSingletons;
-/** What the check at the next start says when the key file holds this. */
+/** Returns the result of the startup check when the key file contains this text. */
 async function start(text: string | undefined): Promise<string> {
   singletons().delete('seal-key');
   if (text === undefined) rmSync(dataPath('key'), { force: true });

@@ -33,6 +33,6 @@ export function decrypt(key: Buffer, sealed: string, context: string): string {
   return Buffer.concat([decipher.update(Buffer.from(body, 'base64')), decipher.final()]).toString('utf8');
 }
 
-/** Returns a further key in hex, bound to `purpose`. */
+/** Derives a key in hex, bound to `purpose`. */
 export const derive = (key: Buffer, purpose: string): string =>
   createHmac('sha256', key).update(purpose).digest('hex');

@@ -15,10 +15,10 @@ export const keyFileOf = (dataDir: string): string => process.env.DECK_KEY_FILE 
 export const readKey = (file: string): Buffer | undefined =>
   existsSync(file) ? parseKey(readFileSync(file, 'utf8')) : undefined;
 
-/** Returns where a new key waits until the database uses it: beside the key, also when that is reached by a link. */
+/** Returns where a new key is staged until the database uses it: next to the key file, after resolving symlinks. */
 export const nextKeyFile = (file: string): string => `${realpathSync(file)}.next`;
 
-/** Puts the waiting key in place if the database, whose mark is given, already uses it. */
+/** Installs the staged key if the database's `mark` shows that it already uses that key. */
 export function finishRotation(file: string, mark: unknown): void {
   const next = existsSync(file) && readKey(nextKeyFile(file));
   if (next && markOf(next) === mark) renameSync(nextKeyFile(file), realpathSync(file));

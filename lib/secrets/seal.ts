@@ -9,17 +9,20 @@ import { keyFileOf } from './key-file';
 
 export const keyFile = () => keyFileOf(dataPath());
 
-/** Returns whether the key file is there. */
+/** Returns whether the key file exists. */
 export function keyExists(): boolean {
   return existsSync(keyFile());
 }
 
 const otherKey = () => singleton('other-seal-key', () => new AsyncLocalStorage<Buffer>());
 
-/** Runs `work` with a key that is not in its place yet, such as that of a backup. */
+/** Runs `work` with a key that is not installed yet, such as a backup's. */
 export const withKey = <T>(bytes: Buffer, work: () => T): T => otherKey().run(bytes, work);
 
-/** Returns the 32-byte key that seals secrets: `DECK_KEY_FILE`, or `key` in the data directory, made at first use with mode 0600. */
+/**
+ * Returns the 32-byte key that encrypts secrets, from `DECK_KEY_FILE` or `key` in the data directory. The file is
+ * created on first use with mode 0600.
+ */
 function key(): Buffer {
   return (
     otherKey().getStore() ??
@@ -41,12 +44,12 @@ function key(): Buffer {
   );
 }
 
-/** Encrypts a secret (AES-256-GCM) for storage; `context` binds it to its place, so that a sealed value cannot be moved to another row. */
+/** Encrypts a secret (AES-256-GCM) for storage. `context` binds it to its location, so that the value cannot be moved to another row. */
 export function seal(secret: string, context: string): string {
   return encrypt(key(), secret, context);
 }
 
-/** Returns SECRET-UNREADABLE, for what the present key does not open. */
+/** Returns SECRET-UNREADABLE, for a value that the current key cannot decrypt. */
 export function unreadable(cause?: unknown): AppError {
   return new AppError('SECRET-UNREADABLE', {
     en: 'Deck cannot decrypt a stored secret with its current encryption key file.',
@@ -59,7 +62,7 @@ export function unreadable(cause?: unknown): AppError {
   });
 }
 
-/** Decrypts what `seal` made; throws SECRET-UNREADABLE when the key or the value is another one. */
+/** Decrypts the output of `seal`. Throws SECRET-UNREADABLE if the key differs or the value was altered. */
 export function unseal(sealed: string, context: string): string {
   try {
     return decrypt(key(), sealed, context);
@@ -68,7 +71,7 @@ export function unseal(sealed: string, context: string): string {
   }
 }
 
-/** Returns a further key, bound to `purpose`, from the sealing key. */
+/** Derives a key from the encryption key, bound to `purpose`. */
 export function derivedKey(purpose: string): string {
   return derive(key(), purpose);
 }

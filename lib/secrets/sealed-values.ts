@@ -7,7 +7,7 @@ import { seal, unseal } from './seal';
 const SEALED = 'deck-sealed:';
 const IN_LINE = /\b(\w+)([ \t]*=[ \t]*)(deck-sealed:[\w.+/=]+)/g;
 
-/** A value opens only as the value of the same parameter, so that it cannot be moved to where it would be shown. */
+/** A value decrypts only for the same parameter, so that it cannot be moved to one that is displayed. */
 const location = (name: string) => `parameter:${name}`;
 
 /** Runs reject such a value (`bindStep`). This warns the administrator earlier. */
@@ -18,7 +18,7 @@ function warnOnce(parameter: string): void {
   warned.add(parameter);
 }
 
-/** What another key has sealed stays as it is: the rest of its document can still be read, and it is not sealed twice. */
+/** A value encrypted with another key is left unchanged, so the rest of its file stays readable and it is not encrypted twice. */
 function open(sealed: string, name: string): string {
   try {
     return unseal(sealed.slice(SEALED.length), location(name));
@@ -28,14 +28,14 @@ function open(sealed: string, name: string): string {
   }
 }
 
-/** Returns JSON as it is stored: the secret values of its documents, specs and plans are sealed, each on its own. */
+/** Returns JSON in its stored form: each secret value in its config files, specs and plans is encrypted separately. */
 export function sealValues<T>(from: T): T {
   return replaceSecrets(from, (value, name) =>
     value.startsWith(SEALED) ? value : SEALED + seal(value, location(name)),
   );
 }
 
-/** Returns JSON as it was before `sealValues`; what the present key does not open stays sealed. */
+/** Reverses `sealValues`. Values that the current key cannot decrypt stay encrypted. */
 export function openValues<T>(from: T): T {
   if (!holdsSealed(from)) return from;
   return mapStrings(from, (text, name) => {
@@ -48,7 +48,7 @@ export function openValues<T>(from: T): T {
   });
 }
 
-/** Returns whether any value is still sealed. */
+/** Returns whether any value is still encrypted. */
 export function holdsSealed(from: unknown): boolean {
   if (typeof from === 'string') return from.includes(SEALED);
   if (typeof from !== 'object' || from === null || ArrayBuffer.isView(from)) return false;

@@ -18,7 +18,7 @@ export async function configurationSettings(): Promise<ConfigurationSettings> {
   return parsed.success ? parsed.data : ConfigurationSettings.parse({});
 }
 
-/** Stores the settings; they count from the next comparison on. */
+/** Stores the settings. They apply from the next comparison. */
 export async function saveConfigurationSettings(value: ConfigurationSettings, actor: Actor): Promise<void> {
   await storeSetting(key, value, actor, value);
 }

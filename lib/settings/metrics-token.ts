@@ -21,13 +21,13 @@ export async function hasMetricsToken(): Promise<boolean> {
   return (await storedHash()) !== undefined;
 }
 
-/** Returns whether a token is the one that was made last; takes the same time whatever it is. */
+/** Returns whether a token is the current one. Compares in constant time. */
 export async function isMetricsToken(token: string | undefined): Promise<boolean> {
   const hash = await storedHash();
   return hash !== undefined && token !== undefined && timingSafeEqual(hash, hashOf(token));
 }
 
-/** Makes a new token for `/metrics`, which ends the one before; only its hash is stored. Returns the token. */
+/** Creates and returns a new token for `/metrics`, revoking the previous one. Only its hash is stored. */
 export async function createMetricsToken(actor: Actor): Promise<string> {
   const token = randomBytes(32).toString('base64url');
   await storeSetting(key, { sha256: hashOf(token).toString('hex') }, actor);

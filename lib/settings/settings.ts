@@ -4,14 +4,14 @@ import type { Actor } from '@/lib/audit/write';
 import { env } from '@/lib/env';
 import { storedSetting, storeSetting } from './store';
 
-/** An http(s) address that ends in a slash and holds nothing a shell could read as more. */
+/** An http(s) URL that ends in a slash and contains nothing a shell could interpret. */
 export const DownloadBase = z
   .url({ protocol: /^https?$/ })
   .max(300)
   .regex(/^[A-Za-z0-9:/._~-]+$/)
   .transform((base) => (base.endsWith('/') ? base : `${base}/`));
 
-/** The name of an image without a tag, and nothing that a shell could read as more. */
+/** An image name without a tag, containing nothing a shell could interpret. */
 export const ImageRepository = z
   .string()
   .trim()

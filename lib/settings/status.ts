@@ -10,9 +10,9 @@ export const StatusSettings = z.object({
   watchedS: z.coerce.number().min(1).max(60).default(1),
   /** Seconds between polls of any other cluster. */
   idleS: z.coerce.number().min(2).max(600).default(10),
-  /** Hours for which means per minute are kept. */
+  /** Hours for which one-minute averages are kept. */
   minutesH: z.coerce.number().int().min(1).max(168).default(24),
-  /** Days for which means per ten minutes are kept. */
+  /** Days for which ten-minute averages are kept. */
   historyD: z.coerce.number().int().min(1).max(365).default(7),
 });
 export type StatusSettings = z.infer<typeof StatusSettings>;
@@ -32,7 +32,7 @@ export async function loadStatusSettings(): Promise<StatusSettings> {
   return current().value;
 }
 
-/** Stores the settings; they count from the next look on. */
+/** Stores the settings. They apply from the next poll. */
 export async function saveStatusSettings(value: StatusSettings, actor: Actor): Promise<void> {
   await storeSetting(key, value, actor, value);
   current().value = value;

@@ -17,7 +17,7 @@ const EVERY_MS: Record<ProviderId, number> = { ldap: 45_000, oidc: 285_000 };
 /** Frequent binds with a wrong password would lock the bind account. */
 const AFTER_REJECTED_BIND_MS = 15 * 60_000;
 
-/** Keeps checks and changes of a provider's settings apart. A refresh token must also never be sent twice. */
+/** Serializes a provider's checks and settings changes. A refresh token must also never be sent twice. */
 export const inTurn = <T>(id: ProviderId, work: () => Promise<T>): Promise<T> =>
   singleton('sign-in-checks', turns)(id, work);
 

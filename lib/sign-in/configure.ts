@@ -69,7 +69,7 @@ export async function testProvider<Id extends ProviderId>(
   return report;
 }
 
-/** Returns what the new settings mean for the provider's users. */
+/** Returns the effect of the new settings on the provider's users. */
 async function predict(
   id: ProviderId,
   enabled: boolean,

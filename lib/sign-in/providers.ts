@@ -10,7 +10,7 @@ export const providerNames: Record<ProviderId, string> = { ldap: 'LDAP', oidc: '
 /** The settings that decide who receives the secret. */
 const RECIPIENT = { ldap: ['urls', 'ca', 'bindDn'], oidc: ['issuer', 'ca', 'clientId'] } as const;
 
-/** What pages may know about a provider. */
+/** The provider data that pages may see. */
 export interface ProviderView<Config> {
   enabled: boolean;
   config: Config;

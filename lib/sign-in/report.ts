@@ -4,7 +4,7 @@ import type { Text } from '@/lib/text';
 
 /** The result of the Test button. */
 export interface TestReport {
-  /** What works. */
+  /** The checks that passed. */
   passed: Text[];
   findings: Finding[];
   /** The groups of the user who was looked up. */

@@ -88,7 +88,7 @@ export async function signIn(input: SignInInput, back?: unknown): Promise<string
     triesOf(directory ? cleanName(input.username) : input.username),
     ...(address ? [`address:${address}`] : []),
   ];
-  // Counted apart, so that attempts that wait for the directory never hold up a local administrator.
+  // Counted separately, so that attempts waiting for the directory never block a local administrator.
   const keys = directory ? own.map((key) => `directory-${key}`) : own;
   await countTry(keys);
   let userId: string;

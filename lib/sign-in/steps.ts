@@ -36,7 +36,7 @@ interface Candidate {
   name: string;
   source: string;
   isEnrolled: boolean;
-  /** Changes with the password and the authenticator, which cancels a sign-in that is half done. */
+  /** Changes with the password and the authenticator, which cancels an unfinished sign-in. */
   stamp: string;
 }
 
@@ -62,7 +62,7 @@ async function beginSession({ id, name, source }: Candidate, secondFactor?: Text
   try {
     await auth().api.beginSession({ body: { userId: id }, headers: await headers() });
   } catch (error) {
-    // A full disk is no wrong password.
+    // Do not report a full disk as a wrong password.
     throw isAPIError(error) ? refused() : error;
   }
   const details = { method: methodOf(source), secondFactor };

@@ -21,7 +21,7 @@ export function streamOf(channel: ClientChannel): Duplex {
     try {
       if (!stream.push(data) && !stream.destroyed) channel.pause();
     } catch (error) {
-      // What a reader throws would else end the connection that carries others as well.
+      // Otherwise a reader's exception would close the connection, which other channels share.
       stream.destroy(error as Error);
     }
   });

@@ -50,7 +50,7 @@ describe('signing in', () => {
       `printf 'Match User ops\\n PasswordAuthentication no\\n KbdInteractiveAuthentication yes\\nMatch all\\n' > ${config}; systemctl reload ssh`,
     );
     try {
-      // While sshd takes its new configuration it refuses connections; anything else is a failure.
+      // sshd refuses connections while it reloads its configuration. Any other error is a failure.
       const connection = await until(async () => {
         try {
           return await connect(await sandboxTarget(0, 'ops'));
@@ -125,7 +125,7 @@ describe('hosts that do not answer', () => {
       'no route to host',
     ]);
     await faultInTest(1, 'partition');
-    // Until the neighbour entry expires the kernel sends into the void, afterwards it knows of no route.
+    // Packets are silently lost until the neighbour entry expires. After that, the kernel reports no route.
     expect(await seen({ address: sandboxHost(1) })).toEqual([
       'SSH-UNREACHABLE',
       expect.stringMatching(/^(timed out|no route to host)$/),

@@ -25,7 +25,7 @@ export async function connectHost(target: SshTarget, options: ConnectOptions): P
   };
 }
 
-/** What still runs is ended while the connection can carry the order. */
+/** Stops running commands while the connection is still usable. */
 async function endRunning(link: Link): Promise<void> {
   await Promise.all(
     [...link.running].map(async ([run, root]) => {

@@ -19,8 +19,9 @@ const ATTEMPTS = 5;
 const carriers = () => singleton('ssh-carriers', () => new Carriers(dial));
 
 /**
- * Opens one signed-in SSH connection, through the host before it where there is one; every connection of Deck begins here. Tries again, with growing pauses,
- * only when the host dropped us before the key exchange. A secret that the host has rejected throws SSH-AUTH without connecting.
+ * Opens one authenticated SSH connection, through the jump host if there is one. All of Deck's connections start
+ * here. Retries with backoff only if the host dropped us before the key exchange. A secret that the host has
+ * rejected throws SSH-AUTH without connecting.
  */
 export async function dial(
   target: SshTarget,
@@ -54,8 +55,8 @@ async function dialOnce(target: SshTarget, handshake: Parameters<typeof shake>[2
 }
 
 /**
- * Opens a TCP connection that begins on another host, `via`, over one SSH connection to it that everything shares which goes that way. Throws SSH-UNREACHABLE,
- * which says how far it came, or SSH-CANCELLED.
+ * Opens a TCP connection from the host `via`, over one SSH connection shared by all traffic through that host.
+ * Throws SSH-UNREACHABLE, which reports the hop that failed, or SSH-CANCELLED.
  */
 export async function openThrough(
   via: SshTarget,

@@ -5,7 +5,7 @@ type Detail = { seen?: string; cause?: unknown };
 
 const text = (en: string, zh: string): Text => ({ en, zh });
 
-/** A command on a host that did not end well: which host, which command, how it ended and its last words. */
+/** A failed remote command: its host, the command, how it exited and its last output. */
 export class RemoteCommandError extends AppError {
   override name = 'RemoteCommandError';
   constructor(
@@ -21,7 +21,7 @@ export class RemoteCommandError extends AppError {
   }
 }
 
-/** Returns SSH-UNREACHABLE: no TCP connection, `seen` says refused, no route or timed out. */
+/** Returns SSH-UNREACHABLE: no TCP connection. `seen` has the reason: refused, no route or timed out. */
 export function unreachable(address: string, port: number, detail: Detail): AppError {
   return new AppError('SSH-UNREACHABLE', {
     ...text(`${address}:${port} cannot be reached over SSH.`, `无法通过 SSH 连接 ${address}:${port}。`),
@@ -33,7 +33,7 @@ export function unreachable(address: string, port: number, detail: Detail): AppE
   });
 }
 
-/** Returns SSH-TIMEOUT for a host that takes the connection but does not finish the SSH greeting or sign-in. */
+/** Returns SSH-TIMEOUT for a host that accepts the connection but does not finish the SSH greeting or sign-in. */
 export function handshakeTimeout(address: string, timeoutMs: number, seen: string): AppError {
   return new AppError('SSH-TIMEOUT', {
     ...text(
@@ -48,7 +48,10 @@ export function handshakeTimeout(address: string, timeoutMs: number, seen: strin
   });
 }
 
-/** Returns SSH-AUTH: user name, password or key were refused; it is never tried again by itself, since hosts lock out. */
+/**
+ * Returns SSH-AUTH: the user name, password or key was rejected. It is never retried automatically, because hosts
+ * lock accounts.
+ */
 export function authFailed(address: string, username: string, detail: Detail): AppError {
   return new AppError('SSH-AUTH', {
     ...text(
@@ -131,7 +134,7 @@ export function cancelled(address: string, label: string): RemoteCommandError {
   return new RemoteCommandError('SSH-CANCELLED', message, address, label, null, '');
 }
 
-/** Returns SSH-COMMAND: the command ended with something else than 0. */
+/** Returns SSH-COMMAND: the command exited with a non-zero code. */
 export function commandFailed(
   address: string,
   label: string,
@@ -146,7 +149,7 @@ export function commandFailed(
   return new RemoteCommandError('SSH-COMMAND', message, address, label, exitCode, stderrTail);
 }
 
-/** Returns SSH-COMMAND for a command that the user's login shell did not even begin, with what it said instead. */
+/** Returns SSH-COMMAND for a command that the user's login shell never started, with the shell's output. */
 export function notBegun(
   address: string,
   username: string,
@@ -192,7 +195,7 @@ export function hashMismatch(address: string, path: string, expected: string, se
   });
 }
 
-/** What to change where it is not the rights that are missing, by sudo's own words. */
+/** Remedies for sudo failures other than missing permissions, matched by sudo's message. */
 const SUDO_REMEDIES: [RegExp, (username: string) => Text][] = [
   [
     /must have a tty/i,
@@ -212,7 +215,7 @@ const SUDO_REMEDIES: [RegExp, (username: string) => Text][] = [
   ],
 ];
 
-/** Returns what to do about sudo's refusal, by its own words where it said some. */
+/** Returns the remedy for a sudo failure, based on sudo's message if there is one. */
 export function sudoRemedy(username: string, seen = ''): Text {
   const known = SUDO_REMEDIES.find(([words]) => words.test(seen));
   if (known) return known[1](username);
@@ -222,7 +225,7 @@ export function sudoRemedy(username: string, seen = ''): Text {
   );
 }
 
-/** Returns SSH-NO-SUDO: the user may not run commands as root; `seen` is what sudo said. */
+/** Returns SSH-NO-SUDO: the user may not run commands as root. `seen` is sudo's output. */
 export function noSudo(address: string, username: string, seen?: string): AppError {
   return new AppError('SSH-NO-SUDO', {
     ...text(
@@ -234,7 +237,7 @@ export function noSudo(address: string, username: string, seen?: string): AppErr
   });
 }
 
-/** Returns SSH-SUDO-PASSWORD: sudo did not take the password. */
+/** Returns SSH-SUDO-PASSWORD: sudo rejected the password. */
 export function sudoPassword(address: string, username: string): AppError {
   return new AppError('SSH-SUDO-PASSWORD', {
     ...text(

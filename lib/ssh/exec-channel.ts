@@ -6,8 +6,8 @@ export interface Ending {
 }
 
 /**
- * A channel with a memory for its end. A host may send data, exit status and close in the same packet as the success of the
- * request; ssh2 emits `exit` then before anyone who awaits the channel can listen.
+ * A channel that remembers its exit and close. A host may send data, exit status and close in the same packet as
+ * the request's success. ssh2 then emits `exit` before code that awaits the channel can listen.
  */
 export class ExecChannel {
   exit?: Ending;

@@ -12,11 +12,11 @@ import { Stop } from './stop';
 import type { ExecResult } from './types';
 import { type WrapOptions, wrap } from './wrap';
 
-/** Commands with a longer deadline also watch their own SSH session, and end with it; for a short look that would be half of the work. */
+/** Commands with a longer deadline also watch their own SSH session and exit with it. For a short check, that would be half of the work. */
 const WATCH_FROM_MS = 20_000;
 const TAIL_CHARS = 2000;
 
-/** Runs one command on the link and gives how it ended; throws as `HostConnection.exec` says. */
+/** Runs one command on the link and returns its result. Throws as `HostConnection.exec`. */
 export async function runRemote(link: Link, command: string, options: FeedOptions): Promise<ExecResult> {
   const label = link.redact(options.label ?? shorten(command));
   const stop = new Stop(options.timeoutMs, options.signal);
@@ -55,7 +55,7 @@ export async function runRemote(link: Link, command: string, options: FeedOption
   }
 }
 
-/** Runs a command that takes a file, whose exit code is the caller's to read; throws SSH-CANCELLED and SSH-TIMEOUT. */
+/** Runs a command that receives a file. The caller checks the exit code. Throws SSH-CANCELLED and SSH-TIMEOUT. */
 export async function runReceiver(link: Link, command: string, options: FeedOptions & { label: string }) {
   const result = await runRemote(link, command, { ...options, check: false });
   if (result.cancelled) throw cancelled(link.address, options.label);

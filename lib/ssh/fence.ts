@@ -2,8 +2,9 @@
 import type { Lease } from '@/lib/lease';
 
 /**
- * Each command leaves an empty file named EPOCH.PID.GROUP.START, then reads the others. It gives up if one has a higher epoch, and first ends those with a
- * lower one. Writing before reading means that of two commands that start together, at least one sees the other. EPOCH.0.0.0 outlives the commands.
+ * Each command leaves an empty file named EPOCH.PID.GROUP.START, then reads the others. It gives up if one has a
+ * higher epoch, and first stops those with a lower one. Writing before reading means that of two commands that
+ * start together, at least one sees the other. EPOCH.0.0.0 outlives the commands.
  */
 const compare = (epoch: number, readStat: string): string => `(
 cd "$_f" || exit 0

@@ -18,7 +18,7 @@ const NEW_FILE = OPEN_MODE.READ | OPEN_MODE.WRITE | OPEN_MODE.CREAT | OPEN_MODE.
 const READ_CHUNK = 32 * 1024;
 const READ_MAX_BYTES = 4 * 1024 * 1024;
 
-/** Returns the hidden name beside `file` under which its new content arrives. */
+/** Returns the hidden temporary name next to `file` that its new content is written to. */
 export function temporaryName(file: string): string {
   return path.posix.join(
     path.posix.dirname(file),
@@ -26,7 +26,7 @@ export function temporaryName(file: string): string {
   );
 }
 
-/** Writes a small file as `HostConnection.writeFile` says: over SFTP, or through a shell as root or where there is no SFTP. */
+/** Implements `HostConnection.writeFile`: over SFTP, or through a shell as root or if there is no SFTP. */
 export async function writeRemote(
   link: Link,
   sessions: SftpSessions,
@@ -41,7 +41,7 @@ export async function writeRemote(
   });
 }
 
-/** Reads a file as `HostConnection.readFile` says. */
+/** Implements `HostConnection.readFile`. */
 export async function readRemote(
   link: Link,
   sessions: SftpSessions,
@@ -56,7 +56,7 @@ export async function readRemote(
   });
 }
 
-/** An SFTP session for one transfer; `ask` makes a call that ends with the transfer's deadline or cancel. */
+/** An SFTP session for one transfer. `ask` makes a call that aborts on the transfer's deadline or cancellation. */
 interface Session {
   link: Link;
   sftp: SFTPWrapper;
@@ -88,7 +88,7 @@ async function transfer<T>(
   }
 }
 
-/** SFTP answers in order, so what belongs together is sent together: three round trips for one file. */
+/** SFTP responds in order, so related requests are pipelined: three round trips per file. */
 async function writeBySftp(
   { link, sftp, ask }: Session,
   file: string,

@@ -22,7 +22,7 @@ export function describeHostKey(key: Buffer): HostKey {
   };
 }
 
-/** Returns the check of a host's key against the pinned fingerprint: SSH-HOST-KEY-CHANGED or SSH-HOST-KEY-UNKNOWN to stop with. */
+/** Returns a check of a host's key against the pinned fingerprint. It fails with SSH-HOST-KEY-CHANGED or SSH-HOST-KEY-UNKNOWN. */
 export function checkPinned({ address, hostKey }: SshTarget): KeyCheck {
   return (key) => {
     const seen = describeHostKey(key).fingerprint;

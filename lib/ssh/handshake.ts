@@ -23,7 +23,10 @@ interface Handshake extends ConnectOptions {
   checkKey: KeyCheck;
 }
 
-/** Signs in over an open socket, one login at a time on each host, and destroys the socket on failure. Throws DroppedEarly, SSH-TIMEOUT, SSH-AUTH, SSH-CANCELLED, SSH-UNREACHABLE or what `checkKey` gives. */
+/**
+ * Signs in over an open socket, one login at a time on each host, and destroys the socket on failure. Throws
+ * DroppedEarly, SSH-TIMEOUT, SSH-AUTH, SSH-CANCELLED, SSH-UNREACHABLE or the error from `checkKey`.
+ */
 export function shake(
   target: SshTarget,
   socket: Duplex,
@@ -36,7 +39,7 @@ export function shake(
     let keyError: AppError | undefined;
     let offered: string[] = [];
     let isBooting = false;
-    /** Held from sending the secret until the host has answered. */
+    /** Held from sending the secret until the host has responded. */
     let turn: LoginTurn | undefined;
     let abandoned = false;
     const settled = new AbortController();
@@ -49,7 +52,7 @@ export function shake(
     };
     const giveUp = (error: Error) => {
       if (!turn) return fail(error);
-      // The caller leaves now, but a rejection still has to be seen, or the next poll would repeat it.
+      // The caller gives up now, but a rejection must still be observed, or the next poll would repeat it.
       abandoned = true;
       clearTimeout(timer);
       timer = setTimeout(() => fail(error), VERDICT_MS).unref();
@@ -135,7 +138,7 @@ function earlyError({ address, port }: SshTarget, error?: Error & { level?: stri
   return unreachable(address, port, { seen: error.message, cause: error });
 }
 
-/** While a slow line carries our data the keepalive's answer waits behind it; every byte from the host proves it alive. */
+/** On a slow link the keepalive reply waits behind our data, so any byte from the host counts as a reply. */
 function countTrafficAsAnswer(client: Client, socket: Duplex): void {
   let last = performance.now();
   socket.on('data', () => {

@@ -3,7 +3,7 @@ import { hostKeyUnknown } from './errors';
 import { describeHostKey, type HostKey } from './fingerprint';
 import type { ConnectOptions, SshTarget } from './types';
 
-/** Returns the host key that a host shows now, without signing in, through `via` where it is reached so; throws SSH-UNREACHABLE, SSH-TIMEOUT or SSH-CANCELLED. */
+/** Returns a host's current key without signing in, through `via` if given. Throws SSH-UNREACHABLE, SSH-TIMEOUT or SSH-CANCELLED. */
 export async function probeHostKey(
   address: string,
   port: number,

@@ -3,7 +3,7 @@ import { quote, shell } from '@/lib/commands/quote';
 import type { End, PipeOptions } from './pipe';
 import type { ConnectOptions, HostConnection } from './types';
 
-/** Below it the way through Deck is faster than preparing another. */
+/** Below this size, copying through Deck is faster than setting up a direct copy. */
 export const WORTH_BYTES = 64 * 1024 * 1024;
 
 const CHECK_MS = 30_000;
@@ -20,12 +20,15 @@ const dropKeys = (key: string) =>
 /** Runs while no other copy changes the same file. */
 const locked = (script: string) => `( flock 9 || exit 1\n${script}\n) 9< ~/.ssh`;
 
-/** Lets the holder of a key run this one command, for as long as its script is there and not too old. Prints where it listens and its host keys. */
+/**
+ * Lets the holder of a key run this one command, while its script exists and has not expired. Prints the host's
+ * listening address and host keys.
+ */
 const admit = (command: string, key: string, seconds: number) =>
   [
     '[ -n "$SSH_CONNECTION" ] && command -v flock >/dev/null || exit 3',
     `umask 077; d=$(mktemp -d) && mkdir -p ~/.ssh || exit 3; end=$(($(date +%s) + ${seconds}))`,
-    // In a file of its own: sshd gives a forced command to the login shell, which may be any.
+    // In a separate file, because sshd passes a forced command to the login shell, which could be any shell.
     'printf \'[ "$SSH_ORIGINAL_COMMAND" != look ] || exit 0\\n[ "$(date +%%s)" -lt %s ] || exit 1\\n\' "$end" > "$d/receive"',
     `printf '%s\\n' ${quote(command)} >> "$d/receive"`,
     locked(
@@ -40,11 +43,11 @@ const admit = (command: string, key: string, seconds: number) =>
   ].join('\n');
 
 interface Way {
-  /** A directory of the copy on each host. */
+  /** The copy's directory on each host. */
   source: string;
   target: string;
   key: string;
-  /** Begins a command that speaks with the target from the source. */
+  /** Prefix for running a command on the target from the source. */
   ssh: string;
 }
 
@@ -83,7 +86,7 @@ async function prepare(
   return undefined;
 }
 
-/** Nothing of a copy stays on the hosts; what cannot be removed now has an end of its own. */
+/** Removes the copy's files and key from the hosts. If that fails, the key expires by itself. */
 async function forget(source: HostConnection, target: HostConnection, way: Way): Promise<void> {
   const options = { timeoutMs: CHECK_MS, check: false, label: 'end of a copy' };
   const remove = (dir: string) => (dir ? `rm -rf ${quote(dir)}` : 'true');
@@ -103,8 +106,9 @@ const sending = (command: string, { source, ssh }: Way) =>
   ].join('\n');
 
 /**
- * Returns what a command on one host prints to the input of a command on another, straight from host to host over SSH, with a key that is good for this alone; `onBytes`
- * hears how many have gone. Returns false when nothing was begun because the one cannot sign in to the other; throws as `exec`.
+ * Pipes the output of a command on one host into a command on another, directly over SSH with a key valid only for
+ * this copy. `onBytes` receives the bytes sent so far. Returns false, with nothing started, if the source cannot
+ * sign in to the target. Throws as `exec`.
  */
 export async function pipeHostToHost(
   from: End,

@@ -7,7 +7,7 @@ import type { SshTarget } from './types';
 import { killGroup, type RemoteProcess, wrap } from './wrap';
 
 const KILL_TIMEOUT_MS = 8000;
-/** Pauses before each try to reach a host again on which a command was left behind. */
+/** Delays before each attempt to reconnect to a host with an orphaned command. */
 const REAP_PAUSES_MS = [1000, 4000, 10_000, 20_000, 30_000, 60_000];
 
 interface Orphan {
@@ -18,7 +18,7 @@ interface Orphan {
 /** Commands whose connection was lost before they ended, by host and user. */
 const orphans = new Map<string, Orphan[]>();
 
-/** Ends the process group of a command: on a second channel, or, when the connection is gone, on a new one as soon as there is one. */
+/** Kills a command's process group: over a second channel or, if the connection is lost, over the next connection. */
 export async function endRemote(link: Link, process: RemoteProcess, root: boolean): Promise<void> {
   if (!link.gone && (await tryKill(link, { process, root }))) return;
   const key = keyOf(link.target);
@@ -30,7 +30,7 @@ export async function endRemote(link: Link, process: RemoteProcess, root: boolea
   }
 }
 
-/** Ends what an earlier, lost connection to the same host left running; called on each new connection. */
+/** Kills what an earlier, lost connection to the same host left running. Called on each new connection. */
 export async function endOrphans(link: Link): Promise<void> {
   const key = keyOf(link.target);
   const list = orphans.get(key);

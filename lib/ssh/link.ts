@@ -7,10 +7,10 @@ import { Slots } from './slots';
 import type { SshTarget } from './types';
 import type { RemoteProcess, WrapOptions } from './wrap';
 
-/** What all calls on one connection share: the ssh2 client, the channel queue, and the news that the connection is gone. */
+/** State shared by all calls on one connection: the ssh2 client, the channel queue and the connection-lost notification. */
 export class Link {
   readonly slots = new Slots();
-  /** Commands that run now, and whether as root. */
+  /** Running commands, each with whether it runs as root. */
   readonly running = new Map<{ readonly process?: RemoteProcess }, boolean>();
   readonly redact: (line: string) => string;
   private failure?: AppError;
@@ -36,7 +36,7 @@ export class Link {
     return this.failure;
   }
 
-  /** How a command becomes root's, or that of the user whom Deck works as; throws SSH-NO-SUDO. */
+  /** Returns how to run a command as root, or as the `workAs` user. Throws SSH-NO-SUDO. */
   becoming(root = false): Pick<WrapOptions, 'as' | 'user'> {
     const { username, workAs, sudo } = this.target;
     const user = root || workAs === username ? undefined : workAs;

@@ -10,7 +10,7 @@ import type { SshTarget } from './types';
 
 const options = { timeoutMs: 60_000 };
 
-/** A host that accepts the password `right`; `answer` holds back its verdict. */
+/** A host that accepts the password `right`; `answer` delays its response. */
 async function host({ banner = '', answer = async () => {} } = {}) {
   const attempts: string[] = [];
   const hostKeys = [ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 }).private];

@@ -3,7 +3,7 @@ import { type Login, type LoginTurn, pausedRemedy, rejectionOf, takeLoginTurn } 
 import { authFailed, sudoPassword } from './errors';
 import type { SshTarget } from './types';
 
-/** PAM delays its answer to a wrong password by seconds. Deck waits this long for it, even after the caller has given up. */
+/** PAM delays its response to a wrong password by seconds. Deck waits this long for it, even after the caller has given up. */
 export const VERDICT_MS = 15_000;
 
 /** Returns the login guard's name for a host. */

@@ -60,7 +60,7 @@ function cleanStart(bytes: Buffer): number {
   return start;
 }
 
-/** Cuts a stream of bytes into lines without ever splitting a character; a line above 64 Ki characters comes in pieces. */
+/** Splits a byte stream into lines without ever splitting a character. A line over 64 Ki characters arrives in pieces. */
 export class LineSplitter {
   private readonly decoder = new StringDecoder('utf8');
   private rest = '';
@@ -72,7 +72,7 @@ export class LineSplitter {
     this.emitLines();
   }
 
-  /** Returns the last line when the stream ended without a line end. */
+  /** Emits the last line if the stream ended without a newline. */
   end(): void {
     this.rest += this.decoder.end();
     this.emitLines();

@@ -14,7 +14,10 @@ export type PipeOptions = Pick<ExecOptions, 'timeoutMs' | 'signal' | 'label'> & 
 
 const AHEAD_BYTES = 4 * 1024 * 1024;
 
-/** Returns what a command on one host prints to the input of a command on another, by way of Deck; `onBytes` hears how many have gone. Throws as `exec`, what failed first. */
+/**
+ * Pipes the output of a command on one host into a command on another, through Deck. `onBytes` receives the bytes
+ * sent so far. Throws the first failure, as `exec`.
+ */
 export async function pipe(
   from: End,
   to: Omit<End, 'stdin'>,

@@ -20,7 +20,10 @@ export class SshPool {
     this.idleMs = idleMs;
   }
 
-  /** Returns the connection to a host, opened when there is none or the one there was lost; its `close()` only gives this use back. Throws as `connectHost`. */
+  /**
+   * Returns the connection to a host, opening one if there is none or it was lost. Its `close()` only releases this
+   * use. Throws as `connectHost`.
+   */
   async get(target: SshTarget, options: ConnectOptions): Promise<HostConnection> {
     const key = `${target.username}@${target.address}:${target.port}`;
     const entry = this.usable(key, target) ?? this.open(key, target, options);
@@ -40,7 +43,7 @@ export class SshPool {
     return this.get(target, options);
   }
 
-  /** Closes every connection, also those in use. */
+  /** Closes every connection, including those in use. */
   closeAll(): void {
     for (const [key, entry] of this.entries) {
       this.forget(key, entry);
@@ -48,7 +51,7 @@ export class SshPool {
     }
   }
 
-  /** A connection made with another password, key or pin is not this target's. */
+  /** A connection made with a different password, key or pinned fingerprint cannot be reused for this target. */
   private usable(key: string, target: SshTarget): Entry | undefined {
     const entry = this.entries.get(key);
     if (!entry || JSON.stringify(entry.target) === JSON.stringify(target)) return entry;

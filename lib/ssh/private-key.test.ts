@@ -11,7 +11,10 @@ async function load(text: string, secret?: string): Promise<ParsedKey> {
   return ssh2.utils.parseKey(usable.privateKey, usable.passphrase) as ParsedKey;
 }
 
-/** The key that ssh2 gets signs so that the original verifies it, and announces the matching public key. */
+/**
+ * Expects that the key given to ssh2 makes signatures that the original verifies, and announces the matching public
+ * key.
+ */
 async function expectSameKey(text: string, original: KeyObject, secret?: string) {
   const key = await load(text, secret);
   const hash = original.asymmetricKeyType === 'ed25519' ? undefined : 'sha256';
@@ -57,7 +60,7 @@ describe('PEM keys', () => {
   });
 });
 
-// Made for this test by PuTTYgen 0.78. They open nothing.
+// Made for this test by PuTTYgen 0.78. They grant access to nothing.
 const ed25519Public = 'AAAAC3NzaC1lZDI1NTE5AAAAIA6eaiXEqZqstzu0Ry6deuwDG43tz9ka/JEBAulF4+KL';
 const ecdsaPublic =
   'AAAAE2VjZHNhLXNoYTItbmlzdHAzODQAAAAIbmlzdHAzODQAAABhBDfeeGAB8bwnjZms9GtJZ3qzQOHbDB0pegaPXMj3RVzWtADYlYmW5FZqghCff8Sj6IEU8/zap/TNe9B7QslVcjLmaer+ThFyxC7L3KDPb8IIMX6P/BXu19jVZlfZuEkpFA==';

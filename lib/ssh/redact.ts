@@ -1,5 +1,5 @@
 const MASK = '•••';
-/** Shorter secrets would turn ordinary words of a log into masks. */
+/** Masking shorter secrets would hide ordinary words in a log. */
 const MIN_LENGTH = 4;
 
 /** Returns a function that masks the secrets in a line: as they are, quoted for sh, in base64, percent-encoded, and each line and word of a multi-line key. */
@@ -48,7 +48,7 @@ function base64Forms(secret: string): string[] {
   return forms;
 }
 
-/** A wrapped key is logged line by line, and some loggers split a line at its blanks. */
+/** A wrapped key is logged line by line, and some loggers split a line at spaces. */
 function keyParts(secret: string): string[] {
   if (!secret.includes('\n')) return [];
   const lines = secret.split(/\r?\n/).map((line) => line.trim());

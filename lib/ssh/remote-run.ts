@@ -9,7 +9,7 @@ import type { ExecOptions } from './types';
 import { type RemoteProcess, readAnnouncement, type WrapOptions } from './wrap';
 
 export interface FeedOptions extends ExecOptions {
-  /** Instead of `stdin`: called once the command runs and may be fed. */
+  /** Alternative to `stdin`: called once the command is running and ready for input. */
   feed?: (stdin: ClientChannel) => void;
 }
 
@@ -34,7 +34,7 @@ export class RemoteRun {
   };
   private settle: (ending: Ending) => void = () => {};
   private announced: () => void = () => {};
-  /** Settles when the command announced itself. */
+  /** Settles when the command prints its start marker. */
   readonly started = new Promise<void>((resolve) => {
     this.announced = resolve;
   });
@@ -68,7 +68,7 @@ export class RemoteRun {
     );
   }
 
-  /** Stops listening to a command whose end cannot be waited for any longer. */
+  /** Stops listening to a command that can no longer be waited for. */
   abandon(): void {
     this.channel.stream.close();
     this.finish();
@@ -133,13 +133,13 @@ export class RemoteRun {
     }
   }
 
-  /** sudo asked a second time, or said that the password was wrong. */
+  /** sudo prompted a second time, or reported a wrong password. */
   get isSudoRejected(): boolean {
     if (this.process) return false;
     return this.prompts > 1 || (this.prompts === 1 && /incorrect password/i.test(this.refusal || this.noise));
   }
 
-  /** sudo's own words when it refused: they stay in `pendingErr` because the command never began. */
+  /** sudo's message when it refused. It stays in `pendingErr` because the command never started. */
   get refusal(): string {
     return `${this.pendingErr}${this.err.text()}`.trim();
   }
@@ -155,7 +155,7 @@ export class RemoteRun {
     if (this.options.onLine) this.lines[stream].push(chunk);
   }
 
-  /** Reads no faster than the other side takes it. */
+  /** Applies backpressure: reads no faster than `into` accepts. */
   private pour(chunk: Buffer, into: Writable): void {
     if (into.write(chunk)) return;
     this.isHeld = true;
@@ -166,7 +166,7 @@ export class RemoteRun {
     });
   }
 
-  /** A child in the background that kept our stdout holds the channel open after the command's end; its output is not waited for. */
+  /** A background child that inherited stdout keeps the channel open after the command exits. Its output is not awaited. */
   private async leaveBackgroundChildren(): Promise<void> {
     while (!this.closed) {
       const seen = this.bytes;
@@ -177,7 +177,7 @@ export class RemoteRun {
     }
   }
 
-  /** After another channel's answer, all output that was under way before it has arrived. */
+  /** Once another channel has responded, all output sent before that has arrived. */
   private async roundTrip(): Promise<void> {
     const channel = await this.link.openExec('exit 0');
     channel.stream.resume();

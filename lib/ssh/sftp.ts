@@ -18,7 +18,7 @@ export class SftpSessions {
 
   constructor(private readonly link: Link) {}
 
-  /** Returns the session to `work`; throws NoSftp where the host has none. */
+  /** Runs `work` with the session. Throws NoSftp if the host has no SFTP. */
   async use<T>(stop: Stop, work: (sftp: SFTPWrapper) => Promise<T>): Promise<T> {
     if (this.missing) throw new NoSftp();
     clearTimeout(this.idle);

@@ -1,11 +1,14 @@
-/** A queue for at most `limit` channels at once; sshd allows 10 per connection by default (MaxSessions), and two are kept for ending commands. */
+/**
+ * A queue for at most `limit` channels at once; sshd allows 10 per connection by default (MaxSessions), and two are
+ * reserved for killing commands.
+ */
 export class Slots {
   private used = 0;
   private readonly waiting: (() => void)[] = [];
 
   constructor(private limit = 8) {}
 
-  /** Waits for a free channel and gives the function that frees it; rejects with the signal's reason when aborted. */
+  /** Waits for a free channel and returns the function that frees it. Rejects with the signal's reason when aborted. */
   async acquire(signal: AbortSignal): Promise<() => void> {
     signal.throwIfAborted();
     if (this.used < this.limit) this.used++;
@@ -19,7 +22,7 @@ export class Slots {
     };
   }
 
-  /** The host opened no further channel while others were open: it allows fewer. Returns false when ours was the only one. */
+  /** Lowers the limit after the host refused a channel while others were open. Returns false if ours was the only one. */
   shrink(): boolean {
     const others = this.used - 1;
     if (others < 1) return false;

@@ -30,7 +30,7 @@ export async function startRun(
   }
 }
 
-/** Waits for sudo's answer to a password that it already has. Leaving earlier would hide a failed attempt. */
+/** Waits for sudo's response to a password that it already has. Leaving earlier would hide a failed attempt. */
 export async function awaitSudo(run: RemoteRun): Promise<void> {
   if (run.prompts > 0) await Promise.race([run.sudoAnswered, sleep(VERDICT_MS, undefined, { ref: false })]);
 }

@@ -1,6 +1,6 @@
 export type StopReason = 'timedOut' | 'cancelled';
 
-/** Joins a deadline and a caller's signal into one signal, whose reason says which of them came first. */
+/** Combines a deadline and a caller's signal into one signal, whose reason shows which came first. */
 export class Stop {
   private readonly controller = new AbortController();
   private readonly timer: NodeJS.Timeout;

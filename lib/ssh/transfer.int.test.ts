@@ -24,7 +24,7 @@ afterAll(async () => {
   await onHost(0, 'rm -rf /srv/deck /srv/rootonly');
 });
 
-/** Returns a local file of random bytes and what `upload` wants to know of it. */
+/** Returns a local file of random bytes and its `upload` options. */
 function localFile(sizeBytes: number): { file: string; content: Buffer; options: UploadOptions } {
   const content = randomBytes(sizeBytes);
   const file = path.join(folder, `file-${sizeBytes}`);
@@ -177,7 +177,7 @@ describe('large files', () => {
     await faultInTest(0, 'smalldisk', '32m', '/srv/full');
     const { file, options } = localFile(30 * MB);
     let filled: Promise<void> | undefined;
-    // so slow that the disk is full long before the file is there, however busy the machine is
+    // Slow enough that the disk fills long before the file arrives, however busy the machine is.
     await faultInTest(0, 'slow', '5mbit');
     const fill = async () => {
       await onHost(0, 'head -c 32M /dev/zero > /srv/full/other 2>/dev/null || true');

@@ -1,9 +1,9 @@
 import type { Client } from 'ssh2';
 import type { ConnectOptions, SshTarget } from './types';
 
-/** How long a connection is kept that carries nothing. */
+/** How long an idle connection is kept. */
 const IDLE_MS = 30_000;
-/** A host has so long to let Deck in, however little time the first has who asks. */
+/** Minimum login timeout, however short the first caller's own timeout is. */
 const LEAST_MS = 15_000;
 
 /** sshd reads its forwarding rules at login, so a denial is rechecked on a new connection at this interval. */
@@ -17,13 +17,13 @@ interface Carrier {
   timer?: NodeJS.Timeout;
 }
 
-/** Signed-in connections that carry others: one a host, shared by everything that goes through it, closed soon after the last of these. */
+/** Pool of authenticated tunnel connections: one per host, shared by all traffic through it, and closed soon after its last use. */
 export class Carriers {
   private readonly all = new Map<string, Carrier>();
 
   constructor(private readonly open: (host: SshTarget, options: ConnectOptions) => Promise<Client>) {}
 
-  /** Returns the connection to a host, the function that gives it back, and the one that says that it may carry nothing. */
+  /** Returns the connection to a host, a function that releases it, and one that reports that the host denied forwarding. */
   lend(host: SshTarget, timeoutMs: number) {
     const key = JSON.stringify(host);
     const carrier = this.all.get(key) ?? this.start(key, host, timeoutMs);

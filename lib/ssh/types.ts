@@ -11,9 +11,12 @@ export interface SshTarget {
   /** How to become root: not at all, without a password, or with this password (given on stdin, never in argv). */
   sudo: 'none' | 'nopasswd' | 'password';
   sudoPassword?: string;
-  /** Whose commands and files all are but those of root, by sudo or by the rights of root; absent: the user who signs in. */
+  /** The user for all commands and files except root's, reached through sudo or root's privileges. Defaults to the login user. */
   workAs?: string;
-  /** Pinned SHA-256 fingerprint (`SHA256:base64`); without it `connectHost` stops before any password is sent and names the one it saw. */
+  /**
+   * Pinned SHA-256 fingerprint (`SHA256:base64`). Without it, `connectHost` stops before any password is sent and
+   * reports the fingerprint it saw.
+   */
   hostKey?: string;
   /** The jump host, if any. It sees neither the credentials nor the traffic. */
   via?: SshTarget;
@@ -31,7 +34,7 @@ export interface ExecOptions {
   signal?: AbortSignal;
   /** Given to the command's standard input, then closed. */
   stdin?: string | Buffer | Readable;
-  /** Takes the command's standard output as it comes, instead of the result. */
+  /** Receives the command's standard output as a stream, instead of the result. */
   into?: Writable;
   /** Runs the command in a 200-column terminal, for programs that prompt only there. Called with each chunk of output (both streams, `\r\n` newlines, input echoed) and a function that types. Not for commands as root, or with `stdin`. */
   terminal?: (text: string, type: (keys: string) => void) => void;
@@ -53,7 +56,7 @@ export interface ExecResult {
 }
 
 export interface FileOptions extends ConnectOptions {
-  /** As root, for a place that is closed to the user. */
+  /** As root, for a path that the user cannot access. */
   root?: boolean;
 }
 
@@ -77,7 +80,7 @@ export interface HostConnection {
   readonly address: string;
   /** False once the connection was closed or lost. */
   readonly alive: boolean;
-  /** Runs `sh -c command` in its own process group; cancelling or a passed deadline ends the whole group. */
+  /** Runs `sh -c command` in its own process group. A cancel or timeout kills the whole group. */
   exec(command: string, options: ExecOptions): Promise<ExecResult>;
   /** Writes a small file: temporary name, fsync, content compared, renamed; keeps the mode given. */
   writeFile(path: string, content: string | Buffer, options: WriteFileOptions): Promise<void>;
@@ -85,6 +88,6 @@ export interface HostConnection {
   readFile(path: string, options: ReadFileOptions): Promise<Buffer | undefined>;
   /** Sends a large local file: space checked before, temporary name, hash compared, renamed. */
   upload(localPath: string, remotePath: string, options: UploadOptions): Promise<void>;
-  /** Ends the connection and what still runs in it; of a pooled connection, only gives back this use of it. */
+  /** Closes the connection and stops what still runs on it. For a pooled connection, only releases this use. */
   close(): void;
 }

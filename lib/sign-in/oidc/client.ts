@@ -130,7 +130,7 @@ type Authentication = {
 };
 type Build = (how: Authentication) => Promise<{ body: URLSearchParams; headers: Record<string, string> }>;
 
-/** A client is registered for one of the two ways to send its secret, and discovery does not say which. */
+/** A client is registered for one of the two ways to send its secret, and discovery does not report which. */
 async function requestTokens({ config, metadata }: Provider, build: Build): Promise<Tokens | undefined> {
   const options = { clientId: config.clientId, clientSecret: config.secret };
   const send = async (authentication: Authentication['authentication']) =>
