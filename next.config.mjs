@@ -1,4 +1,4 @@
-// The policy for scripts has a nonce of its own in every answer: scripts/front.mjs.
+// The script policy needs a new nonce for every response, so it is set in scripts/front.mjs.
 const headers = [
   { key: 'X-Content-Type-Options', value: 'nosniff' },
   { key: 'X-Frame-Options', value: 'DENY' },
@@ -10,10 +10,10 @@ const config = {
   poweredByHeader: false,
   headers: async () => [{ source: '/:path*', headers }],
   distDir: process.env.DECK_DIST ?? '.next',
-  // Copying the server's files apart takes seconds that only `npm run dist` needs.
+  // The standalone copy of the server takes seconds, and only `npm run dist` needs it.
   ...(process.env.DECK_STANDALONE === '1' && { output: 'standalone' }),
   outputFileTracingIncludes: { '/manual': ['./docs/*.md', './docs/screenshots/*'] },
-  // Deck has no pictures to resize; the optimizer would bring a native library and a cache inside the installation.
+  // Deck has no images to resize. The optimizer would add a native library and a cache inside the installation.
   images: { unoptimized: true },
   redirects: async () => [
     {
@@ -41,12 +41,12 @@ const config = {
     // Deck never writes into its installation.
     isrFlushToDisk: false,
     optimizePackageImports: ['lucide-react'],
-    // Deck is built once for each version, by whoever starts it: a cache would be written and never read.
+    // Each version of Deck is built only once, by the user who starts it, so a cache would never be read.
     turbopackFileSystemCacheForBuild: false,
-    // Server code that is not minified needs no maps to be read in a stack trace.
+    // Unminified server code gives readable stack traces without source maps.
     turbopackMinify: { server: false },
     turbopackSourceMaps: false,
-    // Loading every page at the start takes seconds in which Deck should be resuming its watch.
+    // Preloading every page takes seconds in which Deck should be resuming its monitoring.
     preloadEntriesOnStart: false,
   },
 };

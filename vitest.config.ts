@@ -13,7 +13,7 @@ const shared = {
     ],
   },
 };
-/** No test may break on them: they only end what hangs, however busy the machine is. */
+/** These timeouts only catch hangs. They must never fail a test, however busy the machine is. */
 const bounds = { testTimeout: 15 * 60_000, hookTimeout: 15 * 60_000, expect: { poll: { timeout: 120_000 } } };
 const setupFiles = ['scripts/between-files.ts'];
 const exclude = ['**/node_modules/**', '**/.next/**', 'data/**', 'dist/**', 'release/**'];
@@ -27,7 +27,7 @@ export default defineConfig({
           name: 'unit',
           setupFiles,
           ...bounds,
-          // A process for each file costs as much again as the tests in it.
+          // A process per file would double the time that the tests take.
           pool: 'threads',
           include: ['lib/**/*.test.ts', 'e2e/**/*.test.ts', 'scripts/**/*.test.ts'],
           exclude: [...exclude, '**/*.int.test.ts'],

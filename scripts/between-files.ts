@@ -1,4 +1,5 @@
-// Test files that mock no module share a process, and so load Deck once (ADR 023). What one of them has set up ends with it.
+// Test files that mock no module share a process, so Deck loads only once (ADR 023). This resets each file's state
+// when it finishes.
 import { afterAll, vi } from 'vitest';
 import { closeAll } from '@/lib/shutdown';
 

@@ -1,4 +1,5 @@
-// After `next build`: how much JavaScript a page's first load fetches, and that no console page was frozen at build time.
+// Runs after `next build`. Checks how much JavaScript a page's first load fetches, and that no console page was
+// prerendered at build time.
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -25,7 +26,7 @@ function readBuild(name) {
   return JSON.parse(readFileSync(file, 'utf8'));
 }
 
-/** Bytes on the wire of the chunks that Next names for the route's first load. */
+/** Returns the bytes on the wire of the chunks that Next lists for the route's first load. */
 function firstLoad(route, stats) {
   const entry = stats.find((one) => one.route === route);
   if (!entry) return undefined;
@@ -60,7 +61,7 @@ function checkDynamic() {
   };
 }
 
-/** Prints the table and gives one result a check; `error` is missing where all is well. */
+/** Prints the table and returns one result per check. `error` is absent if the check passed. */
 function checkBuild() {
   const stats = readBuild('diagnostics/route-bundle-stats.json');
   console.log('JavaScript of the first load, gzip:');

@@ -1,4 +1,5 @@
-// Child processes of a check. Each has its own process group, and is stopped when it falls silent or the check ends.
+// Child processes of a check. Each has its own process group, and is stopped when it stops printing or the check
+// finishes.
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
@@ -6,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { root } from './prepare.mjs';
 
 const GRACE_MS = 15_000;
-/** However busy the machine is, a program that says nothing for so long hangs. */
+/** A program that prints nothing for this long is hung, however busy the machine is. */
 const SILENCE_MINUTES = 20;
 const running = new Map();
 let stopped = false;
@@ -14,7 +15,7 @@ let stopped = false;
 /** The kernel signals the child when its parent dies, so a killed check leaves nothing behind. */
 const guard = existsSync('/usr/bin/setpriv') ? ['/usr/bin/setpriv', '--pdeathsig', 'TERM', '--'] : [];
 
-/** Passes output on line by line, each after the name of who wrote it. */
+/** Forwards output line by line, prefixed with the writer's label. */
 function passOn(stream, label, to, heard) {
   createInterface({ input: stream }).on('line', (line) => {
     heard();
@@ -23,7 +24,8 @@ function passOn(stream, label, to, heard) {
 }
 
 /**
- * Runs a program to its end, output passed on with `label` before each line, standard input closed; never throws. `problem` says why it did not end with 0.
+ * Runs a program to completion with standard input closed, and forwards its output with `label` before each line.
+ * Never throws. `problem` explains why it did not exit with 0.
  */
 export async function runChild(args, { env = {}, label }) {
   if (stopped) return { problem: 'interrupted' };
@@ -56,7 +58,7 @@ export async function runChild(args, { env = {}, label }) {
   return stopped ? { problem: 'interrupted' } : result;
 }
 
-/** Stops all children, with SIGTERM first, and lets no more start. */
+/** Stops all children, with SIGTERM first, and prevents new ones from starting. */
 export async function stopAll() {
   stopped = true;
   await Promise.all([...running].map(([child, ended]) => end(child, ended)));

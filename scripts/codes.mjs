@@ -1,11 +1,11 @@
-// Finds the error and finding codes of the product, each with the sentences that it shows.
+// Finds the product's error and finding codes, each with its messages.
 import { parseSync } from 'oxc-parser';
 
 const CODE = /^[A-Z][A-Z0-9]*(-[A-Z0-9]+)+$/;
 /** Names of encodings and algorithms look like codes. */
 const NOT_A_CODE = /^(UTF|SHA|ISO|AES|DES|X|RSA|EC|SSH2)-/;
 const CODE_KEYS = new Set(['code', 'rule']);
-/** Properties of a finding or an error whose sentences are not its message. */
+/** Properties of a finding or an error that hold text other than its message. */
 const ASIDES = new Set(['remedy', 'why', 'fields', 'title']);
 
 const children = (node) =>
@@ -44,7 +44,7 @@ function textOf(node) {
 
 const isReadable = (text) => /[\p{L}]{2}/u.test(text);
 
-/** Returns the entry that `table.name` means, if the same file declares the table. */
+/** Returns the entry that `table.name` refers to, if the same file declares the table. */
 function memberOf(node, scopes) {
   if (node.type !== 'MemberExpression' || node.computed || node.object.type !== 'Identifier')
     return undefined;

@@ -1,4 +1,4 @@
-// Debian packages that checks need: installed when root, otherwise named with the exact command.
+// Debian packages that checks need. As root they are installed. Otherwise the exact install command is printed.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
@@ -30,7 +30,7 @@ function present({ command, file }) {
   return file ? existsSync(file) : folders.some((folder) => existsSync(path.join(folder, command)));
 }
 
-/** Installs the packages whose command or file is missing; ends with the command to run when that cannot be done. */
+/** Installs the packages whose command or file is missing. If it cannot, it exits and prints the command to run. */
 export function installDebian(needs) {
   const missing = needs.filter((need) => !present(need)).map((need) => need.package);
   if (missing.length === 0) return;

@@ -9,7 +9,7 @@ if (!process.argv.includes('--no-install')) installPackages();
 generateClient();
 buildWhenStale({ standalone: true });
 
-// These import esbuild, which a fresh clone has only now.
+// Imported late, because these need esbuild, which a fresh clone has only just installed.
 const { bundleCommandLine } = await import('./release/bundle.mjs');
 const { copyServer } = await import('./release/server.mjs');
 const { npmLicences } = await import('./release/licences.mjs');

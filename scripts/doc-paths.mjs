@@ -1,4 +1,4 @@
-// Paths that the documents name must exist: a page that points nowhere is worse than none.
+// Checks that the paths named in the docs exist.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { textOf } from './own-files.mjs';
@@ -8,7 +8,7 @@ const LINK = /\]\(([^)\s]+)\)/g;
 const CODE = /`([^`\n]+)`/g;
 const OWN_PATH = /^(?:app|components|lib|prisma|public|e2e|docs|scripts|bench|\.ci)\/[^\s<>…$]*$/;
 
-/** Of a pattern only the folder before the first wildcard can be looked for. */
+/** For a pattern, only the folder before the first wildcard can be checked. */
 function fixedPart(name) {
   const parts = name.split('/');
   const wild = parts.findIndex((part) => /[*{}?]/.test(part));
@@ -20,7 +20,7 @@ function exists(base, name) {
   return clean === '' || existsSync(path.resolve(root, base, decodeURI(clean)));
 }
 
-/** Paths named in the text of one document: links beside it, and code words that begin with one of our folders. */
+/** Returns the paths named in one document: relative links, and code spans that start with one of our folders. */
 export function namedPaths(file, text) {
   const links = [...text.matchAll(LINK)]
     .map(([, target]) => target)

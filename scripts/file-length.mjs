@@ -1,9 +1,9 @@
-// A long file holds more than one thing; it is to be cut between them.
+// Limits file length. A long file usually covers several concerns and should be split along them.
 import { textOf } from './own-files.mjs';
 
 const MOST_LINES = 300;
 
-/** Returns one line for each file of the product, tests included, that is too long; `read` gives the text of a file. */
+/** Returns one line for each product or test file that is too long. `read` returns the text of a file. */
 export function longFiles(files, read = textOf) {
   return files
     .filter((file) => /^(app|components|lib)\/.*\.tsx?$/.test(file))

@@ -1,10 +1,10 @@
-// What every request passes before Next sees it, whatever it asks for: pages, actions and routes alike, so that none can forget it.
+// Checks that run on every request before it reaches Next, so that no page, action or route can omit them.
 import { randomBytes } from 'node:crypto';
 
 const WHOLE_MS = 60_000;
 const UPLOAD = '/api/packages/upload';
 
-/** The same name by plain HTTP is another origin where Deck is reached by HTTPS. */
+/** If Deck is served over HTTPS, the same host over plain HTTP is a different origin. */
 function isOwn(origin, headers, deckUrl) {
   // Sandboxed pages and files send `null`.
   if (!URL.canParse(origin)) return false;
@@ -13,11 +13,14 @@ function isOwn(origin, headers, deckUrl) {
   return given.host !== deck.host || given.protocol === deck.protocol || deck.protocol === 'http:';
 }
 
-/** Returns whether a request comes from a page of Deck or from no page at all. Every browser names the origin of what could change something. */
+/**
+ * Returns whether a request comes from one of Deck's pages or from no page at all. Every browser sends the origin
+ * with requests that could change something.
+ */
 export function isFromDeck({ method, headers }, deckUrl) {
   if (headers.origin !== undefined) return isOwn(headers.origin, headers, deckUrl);
   const near = ['same-origin', 'none', undefined].includes(headers['sec-fetch-site']);
-  // A link from elsewhere may lead to Deck.
+  // Links from other sites to Deck are allowed.
   return near || (method === 'GET' && headers['sec-fetch-mode'] === 'navigate');
 }
 
@@ -42,7 +45,7 @@ function refuse({ headers }, response) {
   response.end(JSON.stringify({ error }));
 }
 
-/** An upload may take hours while it makes progress. Any other incomplete request is ended soon. */
+/** An upload may take hours as long as it makes progress. Any other incomplete request is aborted soon. */
 function endHalfSent(request, response, wholeMs) {
   let before = 0;
   const inspect = setInterval(() => {
@@ -55,7 +58,10 @@ function endHalfSent(request, response, wholeMs) {
   request.once('close', () => clearInterval(inspect));
 }
 
-/** Next gives its scripts the nonce that it finds in the request's policy. A `proxy.ts` could set it as well, but has Next keep a copy of every body. */
+/**
+ * Next gives its scripts the nonce that it finds in the request's policy. A `proxy.ts` could set it too, but would
+ * make Next keep a copy of every body.
+ */
 function allowScripts(request, response) {
   const nonce = randomBytes(16).toString('base64');
   const development = process.env.NODE_ENV === 'development' ? " 'unsafe-eval'" : '';
@@ -66,8 +72,9 @@ function allowScripts(request, response) {
 }
 
 /**
- * Returns a request listener that refuses pages of other origins, ends requests that do not become whole, and says which scripts may run, before `listener` is asked.
- * X-Forwarded-For counts only behind a proxy that the administrator has declared: a client must not choose the address that Deck notes for it.
+ * Wraps `listener` so that it rejects cross-origin pages, aborts incomplete requests and sets the script policy.
+ * X-Forwarded-For is trusted only behind a proxy that the administrator has declared, so that a client cannot
+ * choose the address that Deck records for it.
  */
 export function guarded(listener, { deckUrl, behindProxy = false, wholeMs = WHOLE_MS }) {
   return (request, response) => {

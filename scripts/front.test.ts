@@ -34,7 +34,7 @@ test('a page from elsewhere may link to Deck, and neither embed nor call it', ()
     expect(from('GET', 'no-cors')).toBe(false);
     expect(from('POST', 'navigate')).toBe(false);
   }
-  // Supervisors, Prometheus and scripts are no pages.
+  // Supervisors, Prometheus and scripts are not browser pages.
   expect(isFromDeck({ method: 'POST', headers: here }, deckUrl)).toBe(true);
 });
 
@@ -49,7 +49,7 @@ async function listen(listener: RequestListener, wholeMs: number): Promise<numbe
   return (made.address() as AddressInfo).port;
 }
 
-/** Sends the beginning of a request and gives what came back when the connection has ended. */
+/** Sends a partial request. Returns what was received once the connection closes. */
 function halfSent(port: number, path: string): Promise<string> {
   return new Promise((resolve, reject) => {
     const socket = connect(port, '127.0.0.1', () =>

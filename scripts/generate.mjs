@@ -1,4 +1,4 @@
-// Makes the Prisma client, for SQLite and for PostgreSQL.
+// Generates the Prisma client for SQLite and for PostgreSQL.
 import { execFile } from 'node:child_process';
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
@@ -9,7 +9,7 @@ const SCRATCH = 'node_modules/.cache/prisma-postgresql';
 /** @param {string} schema */
 async function generate(schema) {
   const args = ['node_modules/prisma/build/index.js', 'generate', '--schema', schema];
-  // The CLI would download an engine that generating does not need; any executable stands in for it.
+  // The CLI would download an engine that generation does not need. Any executable works as a substitute.
   const env = {
     PRISMA_SCHEMA_ENGINE_BINARY: '/bin/true',
     PRISMA_HIDE_UPDATE_MESSAGE: '1',

@@ -1,4 +1,4 @@
-// Which files may import which: folders know only those below them, and no files import each other in a circle.
+// Import rules: a folder may import only from folders below it, and import cycles are forbidden.
 import path from 'node:path';
 import { isSource, textOf } from './own-files.mjs';
 
@@ -57,7 +57,7 @@ const ORDER = {
 };
 const IMPORT = /(?:\bfrom\s+|\bimport\s*\(\s*|\bimport\s+)'([^']+)'/g;
 
-/** Returns what each file imports, as `{ file: [file, …] }`; `read` gives the text of a file. */
+/** Returns what each file imports, as `{ file: [file, …] }`. `read` returns the text of a file. */
 export function importsOf(files, read) {
   const known = new Set(files);
   const found = (base) =>
@@ -83,7 +83,7 @@ function upwards(from, to) {
   return order.indexOf(other) < order.indexOf(folder);
 }
 
-/** Returns one circle of files that lead back to `file`, or nothing. */
+/** Returns one import cycle that leads back to `file`, if there is one. */
 function circle(file, imports) {
   const before = new Map([[file, undefined]]);
   for (const name of before.keys()) {
@@ -99,7 +99,7 @@ function circle(file, imports) {
   return undefined;
 }
 
-/** Returns one line for each import that goes up, each folder without a place, and each circle. */
+/** Returns one line for each upward import, each folder missing from `ORDER`, and each cycle. */
 export function orderFaults(imports) {
   const pairs = Object.entries(imports).flatMap(([from, all]) => all.map((to) => [from, to]));
   const up = pairs
@@ -119,7 +119,7 @@ export function orderFaults(imports) {
   return [...up, ...unplaced, ...circles];
 }
 
-/** Returns the faults of these files of the project; tests may look at whatever they like. */
+/** Returns the import violations in these files. Tests may import anything. */
 export function importFaults(files) {
   return orderFaults(importsOf(files.filter(isSource), textOf));
 }

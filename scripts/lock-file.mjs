@@ -1,11 +1,11 @@
-// package-lock.json must do for every machine: any registry, any system.
+// package-lock.json must work on every machine, with any registry and any system.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './prepare.mjs';
 
 const ADDRESS = /^https?:\/\/[^/]+/;
 
-/** Says what keeps `npm ci` from working elsewhere: registries that are named, optional packages of other systems that are missing. */
+/** Returns what would break `npm ci` on other machines: hard-coded registries, and missing optional packages for other systems. */
 export function lockFaults({ packages }) {
   const entries = Object.entries(packages);
   const hosts = new Set(entries.flatMap(([, { resolved }]) => ADDRESS.exec(resolved ?? '')?.[0] ?? []));

@@ -1,7 +1,7 @@
 // Nothing in the repository may depend on the machine it was written on.
 import { textOf } from './own-files.mjs';
 
-// put together here, or this file would be the first to hold one
+// Assembled from parts, so that this file does not fail its own check.
 const FOLDERS = [['work'], ['tmp', 'deck']].map((parts) => ['', ...parts, ''].join('/'));
 const PATTERN = new RegExp(`(?:^|[\\s"'\`(=:,])(?:${FOLDERS.join('|')})`);
 const BINARY = /\.(png|jpe?g|ico|woff2?|zip|gz)$/;

@@ -1,4 +1,4 @@
-// What the manual and the comments must hold to: both languages, anchors that exist, no citations of missing files.
+// Checks the manual and comments: both languages are present, anchors exist, and no missing file is cited.
 import path from 'node:path';
 import GithubSlugger from 'github-slugger';
 import { marked } from 'marked';

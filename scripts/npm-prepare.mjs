@@ -15,7 +15,7 @@ const isShipping =
   !isFirstPass && (!isCalledHere || isGlobal || ['pack', 'publish', 'link'].includes(command));
 
 function build() {
-  // Where the outer npm installs to must not apply to the build's own packages.
+  // The outer npm's install location must not apply to the build's own packages.
   const outer = /^npm_config_(global|location|prefix|local_prefix|omit|dry_run)$/i;
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !outer.test(name)));
   const hasTools = existsSync(path.join(root, 'node_modules/esbuild'));

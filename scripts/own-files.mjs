@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './prepare.mjs';
 
-/** All files of the repository, also those not yet committed; throws outside of one. */
+/** Returns all files of the repository, including uncommitted ones. Throws outside a repository. */
 export function ownFiles() {
   const { stdout, status } = spawnSync(
     'git',
@@ -18,7 +18,7 @@ export function ownFiles() {
   return stdout.split('\0').filter((file) => file && existsSync(path.join(root, file)));
 }
 
-/** Returns whether this is the source of the product, not of its tests. */
+/** Returns whether a file is product source rather than test code. */
 export const isSource = (file) =>
   /^(app|components|lib)\/.*\.tsx?$/.test(file) && !/\.test\.tsx?$|\/(testing|fixtures)\//.test(file);
 

@@ -14,7 +14,7 @@ const vitest = (project, files) => [
   ...[node, 'node_modules/vitest/vitest.mjs', 'run', '--project', project],
   ...(files.some(mocks) ? [] : ['--no-isolate']),
   '--maxWorkers=1',
-  // the order of files would follow the times of earlier runs
+  // With the cache, file order would depend on the timings of earlier runs.
   ...['--no-cache', '--reporter=default', `--reporter=${reporter}`, ...files],
 ];
 
@@ -22,10 +22,10 @@ const browser = (files, output) => [
   ...[node, 'node_modules/@playwright/test/cli.js', 'test'],
   ...[`--reporter=list,${reporter}`, `--output=${output}`, ...files],
 ];
-/** One host is enough for them; its engine starts with it. */
+/** Container tests need only one host, which starts with its container engine. */
 const containers = ['env', 'SANDBOX_ENGINE=docker', ...hosts(1)];
 
-/** Kinds of tests: which files are theirs, what they need, and how some of them are run. Those with hosts have hosts of their own. */
+/** Test suites: their files, their prerequisites and the command that runs some of their files. Each suite that needs hosts gets its own. */
 const SUITES = [
   {
     suite: 'integration',
@@ -68,13 +68,13 @@ const SUITES = [
   },
 ];
 
-/** Seconds that files take beside the other workers, where it is twenty or more; the reports of every check have them. */
+/** Durations of the files that take 20 seconds or more while other workers run. Every check's reports contain these timings. */
 const SECONDS = JSON.parse(readFileSync(new URL('test-seconds.json', import.meta.url), 'utf8'));
 const USUAL = { unit: 0.6, integration: 5, postgresql: 5, containers: 20, e2e: 20, 'e2e containers': 20 };
-/** Every part with hosts boots its own. */
+/** Target duration of a part. Every part that needs hosts boots its own. */
 const PART_SECONDS = 420;
 
-/** Fills parts of about the same length, the longest files first, so that all workers end at about the same time. */
+/** Splits files into parts of similar duration, longest first, so that all workers finish at about the same time. */
 function partsOf({ suite, has, part = suite, ...rest }, all) {
   const secondsOf = (file) => SECONDS[file] ?? USUAL[suite];
   const parts = [];
@@ -96,8 +96,10 @@ function partsOf({ suite, has, part = suite, ...rest }, all) {
 }
 
 /**
- * Returns the phases that run these test files, in order. `only`: which `--only` ask for it; `needs`: phases without which it cannot run; `files`: the tests
- * that it must report on.
+ * Returns the phases that run these test files, in order.
+ * - `only`: the `--only` values that select the phase.
+ * - `needs`: the phases that it depends on.
+ * - `files`: the tests that it must report on.
  */
 export function phases(files) {
   const tests = SUITES.flatMap((suite) => partsOf(suite, files)).sort((a, b) => b.seconds - a.seconds);

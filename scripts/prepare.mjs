@@ -21,7 +21,7 @@ const sources = [
   'instrumentation.node.ts',
 ];
 
-/** Ends with a clear sentence instead of a stack. */
+/** Exits with a clear message instead of a stack trace. */
 export function fail(message) {
   console.error(`deck: ${message}`);
   process.exit(1);

@@ -27,7 +27,7 @@ export default class Reporter {
     appendFileSync(process.env.DECK_REPORT, `${JSON.stringify(line)}\n`);
   }
 
-  /** vitest: a file is done. Errors of its own are those of imports and of hooks around all tests. */
+  /** vitest: a file is done. File-level errors come from imports and from hooks around all tests. */
   onTestModuleEnd(module) {
     const file = new File();
     for (const test of module.children.allTests()) {

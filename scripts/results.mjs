@@ -1,4 +1,4 @@
-// What the parts of a check report, and what follows from it.
+// Reads and evaluates the reports from the parts of a check.
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 
 const NOTHING = { passed: 0, failed: 0, skipped: 0 };
@@ -10,7 +10,7 @@ export function sum(all) {
   return total;
 }
 
-/** Reports the checks of one script, each with what is wrong as `error`, when `npm test` has started it. */
+/** Reports one script's checks, if `npm test` started it. A failed check has its problem in `error`. */
 export function reportChecks(file, checks) {
   if (!process.env.DECK_REPORT) return;
   const failures = checks.flatMap(({ name, error }) => (error ? [`${name}\n${error}`] : []));
@@ -24,7 +24,7 @@ export function reportChecks(file, checks) {
   appendFileSync(process.env.DECK_REPORT, `${JSON.stringify(line)}\n`);
 }
 
-/** Returns what a report says of each file. The last line may be half written, and a file may have several. */
+/** Returns each file's results from a report. The last line may be incomplete, and a file may have several lines. */
 export function readReport(path) {
   const files = new Map();
   for (const text of existsSync(path) ? readFileSync(path, 'utf8').split('\n') : []) {
@@ -54,12 +54,12 @@ export function judge(files, report, problem) {
     return seen.failed > 0 ? { ...seen, failure: seen.failures[0] } : [];
   });
   const counts = sum(report.filter(({ file }) => !doubtful.some((each) => each.file === file)));
-  // a program that fails without a failing test is a failure all the same
+  // A program that fails without a failing test still counts as a failure.
   if (problem && counts.failed + doubtful.length === 0) counts.failed++;
   return { counts, doubtful };
 }
 
-/** `N passed, N failed`, and what was skipped when anything was. */
+/** Returns `N passed, N failed`, plus the skipped count if there is one. */
 export function summary({ passed, failed, skipped }) {
   return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
 }

@@ -1,5 +1,6 @@
-// Loaded before Next. Node ends any request that is not complete after five minutes, which would cut the upload of a large package
-// over a slow line; front.mjs ends what is half sent instead. Headers must still arrive within a minute.
+// Loaded before Next. Node aborts any request that is incomplete after five minutes, which would break a large
+// package upload over a slow link. front.mjs aborts incomplete requests instead. Headers must still arrive within a
+// minute.
 import http from 'node:http';
 import { setFlagsFromString } from 'node:v8';
 import { guarded } from './front.mjs';
@@ -12,7 +13,7 @@ const options = {
   deckUrl: process.env.DECK_URL ?? 'http://localhost:3000',
   behindProxy: process.env.DECK_TRUST_PROXY === '1',
 };
-/** A Deck that is not the active one answers by itself (lib/standby/notice.ts). */
+/** A Deck that is not the active one responds without Next (lib/standby/notice.ts). */
 const unlessNotice = (listener) => (request, response) =>
   (globalThis.deckNotice ?? listener)(request, response);
 const create = http.createServer;
@@ -32,12 +33,12 @@ http.createServer = (...args) => {
   return server;
 };
 if (process.env.DECK_SUPERVISED === '1') {
-  // Not for the processes that this one starts.
+  // Child processes must not inherit this.
   process.env.DECK_SUPERVISED = '';
   process.stdin
     .on('end', () => process.kill(process.pid, 'SIGTERM'))
     .resume()
     .unref();
 }
-// Deck does not start without it (instrumentation.node.ts).
+// Deck does not start without this flag (instrumentation.node.ts).
 globalThis.deckFront = true;

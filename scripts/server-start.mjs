@@ -23,7 +23,7 @@ const listenUrl = ({ HOST, PORT, DECK_TLS_CERT }) =>
   `${DECK_TLS_CERT ? 'https' : 'http'}://${HOST.includes(':') ? `[${HOST}]` : HOST}:${PORT}`;
 
 /**
- * Returns the server's environment with its defaults; throws a sentence when a setting cannot work.
+ * Returns the server's environment with its defaults. Throws a readable message if a setting is invalid.
  * @param {Environment} given
  * @param {string} base directory that relative paths start from
  * @returns {Settings}
@@ -54,7 +54,8 @@ export function serverSettings(given, base) {
     ...env,
     DECK_URL: url,
     NEXT_TELEMETRY_DISABLED: '1',
-    // Next's own handler would exit before runs are marked and streams closed; Deck's handler ends the process.
+    // Next's own handler would exit before runs are marked and streams closed. Deck's handler exits the process
+    // instead.
     NEXT_MANUAL_SIG_HANDLE: 'true',
   };
 }
@@ -67,7 +68,8 @@ export const startMessage = (version, settings) =>
   `deck: serving on ${listenUrl(settings)} (data in ${settings.DECK_DATA}), version ${version}`;
 
 /**
- * Locks, checks and migrates the data directory in a process of its own. Returns false when that has printed why Deck cannot use it.
+ * Locks, checks and migrates the data directory in a separate process. Returns false if Deck cannot use it, after
+ * that process has printed why.
  * @param {string} root the checkout, or the built `dist`
  * @param {Environment} env
  */

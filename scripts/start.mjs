@@ -22,7 +22,7 @@ const settings = readSettings();
 installPackages();
 generateClient();
 if (!dev) buildWhenStale();
-// The database and its side files are for this user alone.
+// Only this user may access the database and its side files.
 process.umask(0o077);
 if (!migrate(root, settings)) process.exit(1);
 

@@ -12,7 +12,7 @@ import { judge, readReport, sum, summary } from './results.mjs';
 const PARTS = ['verify', 'unit', 'integration', 'e2e'];
 /** Tests wait for hosts and browsers half of the time. */
 const WORKERS = availableParallelism() + 1;
-/** More files than these do not fail by chance. */
+/** If more files than this fail, it is not flakiness. */
 const MOST_REPEATED = 12;
 const SLOWEST_SHOWN = 15;
 const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --require ${JSON.stringify(path.join(root, 'scripts/short-lived.cjs'))}`;
@@ -34,13 +34,13 @@ function chosenPart() {
   return found[2];
 }
 
-/** Runs the phase, or some of its files, and judges what it reports; the report stays in the folder of this run. */
+/** Runs the phase, or some of its files, and evaluates its report. The report is kept in this run's folder. */
 async function run(phase, files, name) {
   const location = path.join(folder, name.replace(/[^\w.]+/g, '-'));
   const start = Date.now();
   const report = `${location}.jsonl`;
   const { problem } = await runChild(phase.command(files, location), {
-    // Tests talk to no foreign server, and every start of Node would read these certificates.
+    // Tests contact no external server, and every Node process would load these certificates at startup.
     env: { DECK_REPORT: report, NODE_OPTIONS, ...(files.length > 0 && { NODE_EXTRA_CA_CERTS: undefined }) },
     label: name,
   });
@@ -66,7 +66,7 @@ async function runPhase(phase) {
   done.add(phase.name);
 }
 
-/** Takes one phase after another off the list, each when those that it needs are done. */
+/** Takes phases off the list one at a time, each once its prerequisites are done. */
 async function work(waiting, running) {
   while (waiting.length > 0 && !interrupted) {
     const next = waiting.findIndex(({ needs }) => needs.every((name) => done.has(name)));
@@ -96,7 +96,7 @@ function slowest() {
   return files.map(({ file, seconds }) => `  ${seconds.toFixed(0).padStart(5)} s  ${file}`);
 }
 
-/** However this ends, the last line says how it went. */
+/** However the process exits, the last line reports the result. */
 process.on('exit', (code) => {
   if (code !== 0 && total.failed === 0) total.failed = 1;
   if (told.length > 0) {
@@ -120,10 +120,10 @@ function interrupt() {
   void stopAll();
 }
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, interrupt);
-// npm passes a signal on to its shell, which dies without a word to us.
+// npm forwards a signal to its shell, which dies without signalling this process.
 const parent = process.ppid;
 const watch = setInterval(() => process.ppid !== parent && interrupt(), 500).unref();
-// Whoever read our output may be gone too.
+// The reader of our output may be gone too.
 for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
 try {
   const waiting = phases(ownFiles()).filter((phase) => !part || phase.only.includes(part));

@@ -26,7 +26,7 @@ function orSay(problem, read) {
 }
 
 /**
- * Reads and checks certificate and key; throws a sentence that names the file at fault.
+ * Reads and checks the certificate and key. Throws a message that names the faulty file.
  * @param {Files} files
  */
 export function readCertificate(files) {

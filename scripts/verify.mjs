@@ -1,4 +1,4 @@
-// npm run verify: format, lint, types, dead code, and what prose and files may say. Changes nothing.
+// npm run verify: checks formatting, lint, types, dead code, and the rules for docs and files. Changes nothing.
 import { spawn } from 'node:child_process';
 import { codeReferenceFaults } from './code-reference.mjs';
 import { missingPaths } from './doc-paths.mjs';
@@ -25,7 +25,7 @@ function tool(...args) {
 }
 
 async function types() {
-  // route types of pages that are gone would be errors
+  // Stale route types of deleted pages would cause errors.
   return (
     (await tool('node_modules/next/dist/bin/next', 'typegen')) ||
     tool('node_modules/typescript/bin/tsc', '--noEmit', '-p', '.')

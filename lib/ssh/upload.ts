@@ -10,7 +10,7 @@ import type { UploadOptions } from './types';
 
 const CHUNK_BYTES = 1024 * 1024;
 
-/** Sends a local file as `HostConnection.upload` says; one command on the host checks the space, writes, hashes while it writes, and renames. */
+/** Implements `HostConnection.upload`. A single command on the host checks disk space, hashes the file while writing it, and renames it. */
 export async function uploadFile(
   link: Link,
   localPath: string,
@@ -52,7 +52,7 @@ export async function uploadFile(
   throw fileFailed(link.address, remotePath, result.stderr.trim() || `exit ${result.exitCode}`);
 }
 
-/** Reads the next piece while the one before is being sent. */
+/** Reads the next chunk while the previous one is being sent. */
 async function sendFile(
   localPath: string,
   stdin: ClientChannel,

@@ -10,15 +10,15 @@ export interface RemoteProcess {
 }
 
 export interface WrapOptions {
-  /** First word of the line by which the command announces itself. */
+  /** First word of the line in which the command reports its process. */
   nonce: string;
   /** `plain` = as the user; otherwise through sudo, which may ask for the password with `nonce` as its prompt. */
   as: 'plain' | 'sudo' | 'sudo-password';
-  /** Another user than root to become; `plain` = by the rights of root, who has signed in. */
+  /** A non-root user to run as. With `plain`, the login user must be root. */
   user?: string;
-  /** End the group when the SSH session behind it is gone: for commands that run longer than a moment. */
+  /** Kill the process group when its SSH session closes. For long-running commands. */
   watch: boolean;
-  /** Given when a standby may take over. */
+  /** Set when a standby may take over. */
   lease?: Lease | undefined;
 }
 
@@ -38,11 +38,14 @@ const WATCH = [
   '/bin/sh -c "$_c"; _r=$?; [ -z "$_w" ] || kill "$_w" 2>/dev/null; exit "$_r"',
 ];
 
-/** What csh and fish read differently within quotes, in a form that all of them leave alone and `printf %b` reads. */
+/** Escapes the characters that csh and fish treat differently inside quotes. `printf %b` decodes the result. */
 const portable = (text: string) =>
   quote(text.replace(/[\n!'\\]/g, (char) => `\\0${char.charCodeAt(0).toString(8).padStart(3, '0')}`));
 
-/** How another user's shell is started; empty for who signed in. Small systems have no sudo, and root needs none. */
+/**
+ * Returns the command prefix that switches user, or '' for the login user. Minimal systems lack sudo, and root does
+ * not need it.
+ */
 function becoming({ as, user, nonce }: Pick<WrapOptions, 'as' | 'user' | 'nonce'>): string {
   if (as === 'plain')
     return user
@@ -53,14 +56,14 @@ function becoming({ as, user, nonce }: Pick<WrapOptions, 'as' | 'user' | 'nonce'
 }
 
 /**
- * Returns the line to be executed over SSH for `command`: it announces its process on the first line of output (what a login
- * shell prints before is noise), then runs the command by /bin/sh. sshd makes each session leader of a new process group, and has
- * the line read by the user's login shell, which may be csh or fish.
+ * Returns the SSH command line for `command`. It prints its process details first (earlier login shell output is
+ * noise), then runs the command with /bin/sh. sshd makes each session the leader of a new process group and passes
+ * the line to the user's login shell, which may be csh or fish.
  */
 export function wrap(command: string, { nonce, as, user, watch, lease }: WrapOptions): string {
   const announce = `printf '%s %s %s %s\\n' ${quote(nonce)} "$$" "\${_g:-$$}" "\${_s:-0}"`;
   const run = watch ? WATCH : ['shift "$#"; eval "$_c"'];
-  // The directory of who signed in may be closed to the other one, which `find` does not like.
+  // The target user may have no access to the login user's directory, which makes `find` fail.
   const home = user ? ['cd "$HOME" 2>/dev/null || cd /'] : [];
   const fence = lease ? fenceLines(lease, READ_STAT) : [];
   const script = [`_c=${quote(command)}`, ...home, ...ANNOUNCE, announce, ...fence, ...run].join('\n');
@@ -72,14 +75,14 @@ export function wrap(command: string, { nonce, as, user, watch, lease }: WrapOpt
   return `exec /bin/sh -c '${start}' deck ${portable(script)}`;
 }
 
-/** Reads the announcing line; undefined when the line is something else. */
+/** Parses the line with the process details. Returns undefined for any other line. */
 export function readAnnouncement(line: string, nonce: string): RemoteProcess | undefined {
   const [word, pid, group, startedAt] = line.trim().split(' ');
   if (word !== nonce || !pid || !group || !startedAt) return undefined;
   return { pid: Number(pid), group: Number(group), startedAt };
 }
 
-/** Returns the command that ends a process group: TERM, up to 3 s of patience, then KILL; a group of a reused pid is left alone. */
+/** Returns the command that kills a process group: TERM, then KILL after up to 3 s. It does nothing if the pid was reused. */
 export function killGroup({ pid, group, startedAt }: RemoteProcess): string {
   return [
     `if [ -r /proc/${pid}/stat ]; then _s=; ${READ_STAT} </proc/${pid}/stat; [ "$_s" = ${startedAt} ] || exit 0; fi`,

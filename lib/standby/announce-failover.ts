@@ -4,7 +4,7 @@ import { about, writeAudit } from '@/lib/audit/write';
 import { db } from '@/lib/db/client';
 import type { Term } from './election';
 
-/** Writes the failover to the audit log and the alert channels. A restart of the same Deck is none. */
+/** Writes the failover to the audit log and the alert channels. A restart of the same Deck is not a failover. */
 export async function announceFailover({ self, previous }: Term, interrupted: number): Promise<void> {
   if (!previous || (previous.name === self.name && previous.url === self.url)) return;
   const runs = {

@@ -19,7 +19,7 @@ export interface Term {
   previous?: Instance;
   /** The database's time, which all Decks share. */
   now(): Promise<number>;
-  /** Begins to serve the console. */
+  /** Starts serving the console. */
   open(): void;
   /** Lets a standby take over at once. Call it last before exiting. */
   release(): Promise<void>;
@@ -72,7 +72,7 @@ async function awaitLease(store: LeaseStore, self: Instance) {
   }
 }
 
-/** Renews the lease until `stop` is called. The process ends if the lease runs out. */
+/** Renews the lease until `stop` is called. The process exits if the lease expires. */
 function keepLease(
   store: LeaseStore,
   lease: Lease,

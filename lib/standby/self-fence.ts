@@ -9,7 +9,7 @@ export const elapsedMs = (): number => uptime() * 1000;
 export interface SelfFence {
   /** Lets the process work until this time on `elapsedMs`. */
   allowUntil(ms: number): void;
-  /** Ends the process now. Its launcher starts it again as a standby. */
+  /** Exits the process now. Its launcher restarts it as a standby. */
   trip(reason: string): never;
 }
 
@@ -18,8 +18,9 @@ const CHECK_MS = 250;
 const FRESH_MS = 20;
 
 /**
- * Ends the process when its time is up, before it sends another byte (ADR 048). A timer is not enough: after a pause, other callbacks may run first.
- * The check sits in the socket, because SSH, DolphinDB, mail, webhooks and S3 each use a different library.
+ * Exits the process when its time is up, before it sends another byte (ADR 048). A timer is not enough: after a
+ * pause, other callbacks may run first. The check is in the socket, because SSH, DolphinDB, mail, webhooks and S3
+ * each use a different library.
  */
 export function installSelfFence(untilMs: number): SelfFence {
   let until = untilMs;

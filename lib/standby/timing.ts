@@ -4,5 +4,5 @@ export const RENEW_MS = 2000;
 export const WORK_MS = 15_000;
 /** How long the database keeps the lease after a renewal. The margin lets commands that were just sent arrive first. */
 export const LEASE_MS = 20_000;
-/** How often a standby looks at the lease. */
+/** How often a standby checks the lease. */
 export const POLL_MS = 1000;

@@ -8,18 +8,18 @@ import type { NamedAddress } from './ports';
 
 const CALL_MS = 1500;
 const PARALLEL = 8;
-/** A halted process keeps its port, so it is asked again until it answers. */
+/** A halted process keeps its port, so it is called again until it responds. */
 const SILENT_AGAIN_MS = 2000;
 const AGAIN_MS = 5000;
 const VALID_MS = 12_000;
-/** Nodes that are asked in turns without a suspicion, each round. */
+/** How many non-suspect nodes are called per round, in rotation. */
 const IN_TURNS = 2;
-/** DolphinDB logs every new connection, so a node without a suspicion is asked no more often than this. */
+/** DolphinDB logs every new connection, so a non-suspect node is called no more often than this. */
 const TURN_MS = 30_000;
 /** In a larger cluster, a call to every node in every round would cost too much. */
 const MOST_HELD = 64;
 
-/** What one call has shown. */
+/** The result of one call. */
 export type Answer = Pick<CallSeen, 'result' | 'who'>;
 
 export const ANSWERS: Answer = { result: 'answers' };
@@ -40,10 +40,10 @@ export class CallWatch {
   private busy = false;
   private closed = false;
 
-  /** `open` has the node prove that it is the one. */
+  /** `open` verifies the node's identity. */
   constructor(private readonly open: OpenSite) {}
 
-  /** Notes what another way of asking has shown. */
+  /** Records a call result, which may come from another source. */
   note(alias: string, answer: Answer, at = Date.now()): void {
     const before = this.seen.get(alias);
     this.seen.set(alias, { ...answer, at, times: before?.result === answer.result ? before.times + 1 : 1 });
@@ -75,8 +75,9 @@ export class CallWatch {
   }
 
   /**
-   * Asks those of `nodes` whose turn it is; `suspect` says whom the leader does not count as online. While the cluster is `watched`,
-   * a node that has answered is asked in every round, on the same session. Never throws for what the network does.
+   * Calls the nodes that are due. `suspect` is true for nodes that the leader does not report online. While the
+   * cluster is `watched`, a node that has responded is called in every round, on the same session. Never throws on
+   * network errors.
    */
   async round(
     nodes: NamedAddress[],

@@ -6,11 +6,11 @@ import type { DriftItem } from '@/lib/revisions/types';
 
 /** Header data besides the live status. */
 export interface ClusterAttention {
-  /** Findings on the configuration and its hosts; `onHosts`: on these alone. */
+  /** Findings about the configuration and its hosts. `onHosts` means that they concern only the hosts. */
   findings: { errors: number; warnings: number; onHosts: boolean };
   /** Entries that differ between inventory, group and files; absent before the first comparison. */
   drift?: { count: number; checkedAt: string };
-  /** An upgrade that holds the cluster: `waiting` to be finalized or rolled back, or neither complete nor rolled back. */
+  /** An upgrade that locks the cluster. It is either `waiting` to be finalized or rolled back, or unfinished. */
   upgrade?: { to: string; waiting: boolean };
 }
 

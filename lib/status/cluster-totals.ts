@@ -20,7 +20,7 @@ export function wholeOf(nodes: NodeStatus[]): Pick<NodeStatus, 'alias' | 'figure
   const figures: NodeStatus['figures'] = {};
   for (const [metric, way] of Object.entries(ways) as [NodeMetric, (values: number[]) => number][]) {
     const values = nodes.flatMap(({ role, figures: own }) => {
-      // Nodes without volumes say that 0 of 0 is free.
+      // Nodes without volumes report 0 of 0 bytes free.
       const hasNone = metric === 'diskFreeSpaceRatio' && !Number(own.diskCapacity);
       const figure = working.includes(role) && !hasNone ? own[metric] : null;
       return figure === null || figure === undefined ? [] : [Number(figure)];

@@ -1,19 +1,19 @@
 import type { Text } from '@/lib/text';
 import type { NodeHealth } from './types';
 
-/** What the last connections to a node's port showed. */
+/** The result of the latest connections to a node's port. */
 export interface PortSeen {
   result: 'accepts' | 'refuses' | 'silent';
-  /** What kept Deck from the port, where that is known. */
+  /** Why Deck could not reach the port, if known. */
   why?: Text;
-  /** It is reached through the host's SSH service. */
+  /** The port is reached through an SSH tunnel. */
   throughSsh?: true;
   at: number;
-  /** When the result became what it is. */
+  /** When the result last changed. */
   since: number;
-  /** Times in a row that it was seen. */
+  /** How many times in a row this result occurred. */
   times: number;
-  /** When the port last accepted; absent when Deck has never seen it accept. */
+  /** When the port last accepted a connection. Absent if Deck has never seen it accept one. */
   acceptedAt?: number;
 }
 
@@ -22,11 +22,11 @@ export interface CallSeen {
   result: 'answers' | 'silent' | 'other';
   who?: Text;
   at: number;
-  /** Times in a row that it came out so. */
+  /** How many times in a row this result occurred. */
   times: number;
 }
 
-/** What the host says of the node's process. */
+/** The state of the node's process, as reported by the host. */
 export interface ProcessSeen {
   state: 'running' | 'frozen' | 'none';
   /** As `performance.now()`. */
@@ -36,14 +36,14 @@ export interface ProcessSeen {
 /** The current evidence about one node. Expired items are absent. */
 export interface Evidence {
   now: number;
-  /** `state` of the node's row in a table; a follower's word counts only when it says that the node is there. */
+  /** `state` of the node's row in a controller's table. A follower is trusted only when it reports the node as up. */
   row?: { state: number; from: 'leader' | 'controller' };
   port?: PortSeen;
   call?: CallSeen;
   process?: ProcessSeen;
-  /** A port of the same host answered in the last round, be it with a refusal, or its SSH did. */
+  /** In the last round, the host responded over SSH or on some port (a refusal counts). */
   hostAnswers: boolean;
-  /** What Deck said last. */
+  /** The health that Deck last reported. */
   before?: NodeHealth;
 }
 
@@ -53,11 +53,11 @@ export interface Decision {
 }
 
 /**
- * How long Deck's own connections count for more than the leader's word, in ms; after that something
- * between Deck and the node is the likelier cause.
+ * How long Deck's own probes override the leader's report, in ms. After that, a problem between Deck and the node
+ * is the likelier cause.
  */
 export const OWN_EYES_MS = 15_000;
-/** One lost packet is no reason to call a host gone, nor one slow answer to call a node dead that the leader trusts. */
+/** One lost packet must not mark a host as down, nor one slow response a node that the leader reports online. */
 const SILENT_TIMES = 2;
 
 const because = (health: NodeHealth, en: string, zh: string): Decision => ({ health, evidence: { en, zh } });
@@ -112,13 +112,13 @@ function refusedPort(row: Evidence['row']): Decision {
   return because('stopped', `The node’s port refuses connections.${en}`, `端口拒绝连接。${zh}`);
 }
 
-/** Nothing of what a stranger at the node's address says is taken for the node's. */
+/** A foreign node responds at this node's address, so its responses are not attributed to this node. */
 function takenBy(who: Text | undefined, { process }: Evidence): Decision {
   const health = process?.state === 'running' ? 'unresponsive' : 'stopped';
   return { health, ...(who && { evidence: who }) };
 }
 
-/** The leader says that the node is online: believed, unless Deck has just seen otherwise with its own eyes. */
+/** The leader reports the node as online. Trust that unless a recent probe contradicts it. */
 function online(all: Evidence): Decision {
   const { port, call, process, now } = all;
   if (port?.result === 'accepts' || !port) {
@@ -133,7 +133,7 @@ function online(all: Evidence): Decision {
   return mayBeRecent ? silentPort(all) : contradicted('gets no response', '没有应答');
 }
 
-/** The port accepts, but no table says that the node is in service. */
+/** The port accepts connections, but no table reports the node as in service. */
 function accepting(all: Evidence): Decision {
   const { call, process, row, before } = all;
   if (process?.state === 'frozen') return frozen;
@@ -148,7 +148,7 @@ function accepting(all: Evidence): Decision {
     if (call) return notListed;
     return before === 'running' || before === 'unresponsive' ? { health: before } : notListed;
   }
-  // An open port alone does not say whose it is.
+  // An open port alone does not identify the process behind it.
   return { health: call || process?.state === 'running' ? 'running' : (before ?? 'unknown') };
 }
 
@@ -158,7 +158,7 @@ const noProcess = because(
   '主机上没有该节点的进程。',
 );
 
-/** No table says that the node is online. */
+/** No table reports the node as online. */
 function notOnline(all: Evidence): Decision {
   const { port, process, row } = all;
   if (port?.result === 'accepts') return accepting(all);

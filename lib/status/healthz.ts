@@ -11,7 +11,7 @@ export interface Healthz {
   ok: boolean;
   /** The database responds within two seconds and has disk space. */
   database: boolean;
-  /** Runs are taken. */
+  /** The engine accepts runs. */
   engine: boolean;
   /** Clusters are being polled. */
   status: boolean;
@@ -24,7 +24,7 @@ async function databaseAnswers(): Promise<boolean> {
   );
 }
 
-/** Returns whether this process does its work; nothing about clusters, so that anybody may see it. */
+/** Returns this process's health. It includes no cluster data, so it is safe to expose publicly. */
 export async function healthz(): Promise<Healthz> {
   const parts = {
     database: hasDiskSpace() && (await databaseAnswers()),

@@ -34,7 +34,7 @@ export class HeldSessions {
     return this.sessions.has(alias);
   }
 
-  /** Makes a small call on each idle session and reports whether it was answered in time. A lost connection is not reported. */
+  /** Makes a small call on each idle session and reports whether it responded in time. A lost connection is not reported. */
   async ping(timeoutMs: number, report: (alias: string, answered: boolean) => void): Promise<void> {
     const idle = [...this.sessions].filter(([alias]) => !this.asking.has(alias));
     await Promise.all(

@@ -23,7 +23,7 @@ const PAUSE_FROM = 8;
 const PAUSE_MS = 200;
 const SPREAD_MS = 20_000;
 const MOST_POINTS = 400;
-/** Slots that are thinned out in one go, so that the database is not held for long after a standstill. */
+/** Maximum slots downsampled per pass, so that catching up after downtime does not block the database for long. */
 const MOST_SLOTS = 288;
 
 const memory = () =>
@@ -41,7 +41,7 @@ async function inTurn<T>(clusters: T[], work: (cluster: T) => Promise<void>): Pr
   }
 }
 
-/** Stores the means of every minute that is over. */
+/** Stores the means of every completed minute. */
 export async function keepMinutes(): Promise<void> {
   const { means } = memory();
   await inTurn(means.clusterIds(), async (clusterId) => {
@@ -53,7 +53,7 @@ export async function keepMinutes(): Promise<void> {
   });
 }
 
-/** Replaces the means per minute of one ten-minute slot by one mean, for some nodes of a cluster. */
+/** Replaces the per-minute means of one ten-minute slot with a single mean, for some nodes of a cluster. */
 async function thinNodes(clusterId: string, aliases: string[], start: number): Promise<void> {
   const where = {
     clusterId,
@@ -72,7 +72,7 @@ async function thinNodes(clusterId: string, aliases: string[], start: number): P
   });
 }
 
-/** Thins the nodes that have a mean for the minute `at`. */
+/** Downsamples the nodes that have a mean for the minute `at`. */
 async function thinSlot(at: number): Promise<void> {
   const nodes = await db().nodeSample.findMany({
     where: { resolutionS: MINUTE_S, at },
@@ -94,7 +94,7 @@ const firstBefore = (resolutionS: number, lt: number) =>
     select: { at: true },
   });
 
-/** Deletes one point in time after the other. After a long stop, a single statement would block a fleet's Deck for minutes. */
+/** Deletes one timestamp at a time. After long downtime, a single statement would block Deck for minutes on a large fleet. */
 async function deleteBefore(oldest: number): Promise<void> {
   for (const resolutionS of RESOLUTIONS.in)
     for (
@@ -157,7 +157,7 @@ export function startHistory(): () => void {
 
 export interface HistoryQuery {
   clusterId: string;
-  /** Of a node, or `WHOLE`. */
+  /** A node's alias, or `WHOLE`. */
   alias: string;
   metrics: NodeMetric[];
   /** Milliseconds since 1970. */

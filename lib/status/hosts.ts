@@ -4,7 +4,7 @@ import { getHost, listHosts } from '@/lib/hosts/queries';
 import type { HostRow } from '@/lib/hosts/schemas';
 import { statusHub } from './hub';
 
-/** Addresses of hosts whose nodes cannot be reached, none of them. */
+/** Returns the addresses of hosts whose nodes are all unreachable. */
 function silentHosts(): Set<string> {
   const silent = new Map<string, boolean>();
   for (const { status } of statusHub().pollers.values())
@@ -16,13 +16,13 @@ function silentHosts(): Set<string> {
 const now = (host: HostRow, silent: Set<string>): HostRow =>
   silent.has(host.nodeAddress ?? host.address) ? { ...host, silent: true } : host;
 
-/** Returns the inventory with what the live status knows of each host. */
+/** Returns the inventory's hosts with their live status. */
 export async function hostsNow(access: Access): Promise<HostRow[]> {
   const silent = silentHosts();
   return (await listHosts(access)).map((host) => now(host, silent));
 }
 
-/** Returns one host the same way, or undefined. */
+/** Returns one host with its live status, or undefined. */
 export async function hostNow(id: string, access: Access): Promise<HostRow | undefined> {
   const host = await getHost(id, access);
   return host && now(host, silentHosts());

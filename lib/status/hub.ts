@@ -10,14 +10,14 @@ export type AlertCounts = LiveEvents['alerts'];
 interface HubEvents {
   /** A cluster's status changed. */
   status: [status: ClusterStatus, before: ClusterStatus | undefined];
-  /** A controller answered, whether anything changed or not. */
+  /** A controller responded, whether or not anything changed. */
   confirmed: [status: ClusterStatus];
   glances: [changed: ClusterGlance[], gone: string[]];
   alerts: [counts: AlertCounts];
   run: [nudge: LiveEvents['run']];
 }
 
-/** The one place of this process where the live state of all clusters is. */
+/** Holds the live state of all clusters. There is one per process. */
 export interface StatusHub {
   pollers: Map<string, ClusterPoller>;
   glances: Map<string, ClusterGlance>;
@@ -25,12 +25,11 @@ export interface StatusHub {
   activeRuns: Map<string, NonNullable<ClusterGlance['activeRun']>>;
   /** The pollers are running. */
   started: boolean;
-  /** Live streams that are open. */
+  /** Number of open live streams. */
   streams: number;
   events: EventEmitter<HubEvents>;
 }
 
-/** Returns the hub. */
 export function statusHub(): StatusHub {
   return singleton<StatusHub>('status-hub', () => ({
     pollers: new Map(),
@@ -43,7 +42,7 @@ export function statusHub(): StatusHub {
   }));
 }
 
-/** Listens to one kind of event; returns the function that ends it. */
+/** Subscribes to one kind of event. Returns a function that unsubscribes. */
 export function onHub<K extends keyof HubEvents>(
   kind: K,
   listener: (...args: HubEvents[K]) => void,

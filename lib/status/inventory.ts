@@ -7,14 +7,14 @@ import { logger } from '@/lib/logger';
 import { singleton } from '@/lib/singleton';
 import { ClusterSpec, type NodeSpec } from '@/lib/topology/spec';
 
-/** What Deck's inventory says of a deployed cluster. */
+/** A deployed cluster as recorded in Deck's inventory. */
 export interface WatchedCluster {
   id: string;
   name: string;
   nodes: NodeSpec[];
   /** Controllers form a Raft group. */
   ha: boolean;
-  /** Every node with its installation, by alias: what it has to prove before it is believed. */
+  /** Each node and its installation, by alias. Used to verify a node's identity before trusting it. */
   places: Map<string, NodeArgs>;
   /** Configuration revision that a node still has to be restarted for, by alias. */
   restartFor: Map<string, number>;

@@ -15,17 +15,20 @@ export interface Inspection {
   source: 'leader' | 'controller' | 'none';
   leader: Site | null;
   nodes: ClusterNode[];
-  /** Controllers that were asked themselves, by `host:port`: whether a call was answered; those that refused or could not be reached are absent. */
+  /**
+   * Call results of the controllers that were queried directly, by `host:port`. Those that refused the connection
+   * or were unreachable are absent.
+   */
   asked: Map<string, Answer>;
 }
 
-/** What the leader runs, asked for rarely. */
+/** The leader's version and licence, queried rarely. */
 export interface LeaderFacts {
   version?: string;
   licenceExpires?: string;
 }
 
-/** Deadline of one question, in ms. */
+/** Timeout of one query, in ms. */
 const ASK_MS = 2500;
 const DISCOVER_MS = 1500;
 const FACTS_MS = 5000;
@@ -43,7 +46,7 @@ function unmarked(nodes: ClusterNode[]): boolean {
   return controllersIn(nodes).every(({ isLeader }) => isLeader === null);
 }
 
-/** Keeps one session with the leader open, which has proven that it belongs to the cluster, and finds the new one when it changes. */
+/** Keeps one session open with the leader, after verifying that it belongs to the cluster. Follows leader changes. */
 export class LeaderLink {
   private session: DdbSession | undefined;
   private site: Site | undefined;
@@ -51,12 +54,12 @@ export class LeaderLink {
 
   constructor(private readonly controllers: NodeArgs[]) {}
 
-  /** False when the session was lost: look again at once. */
+  /** False when the session was lost, in which case the caller should poll again at once. */
   get alive(): boolean {
     return this.session === undefined || this.session.open;
   }
 
-  /** Asks the leader for its table; never throws, and gives an answer within five seconds. */
+  /** Queries the leader's table. Never throws, and returns within five seconds. */
   async look(): Promise<Inspection> {
     return (await this.askLeader()) ?? (await this.discover());
   }

@@ -12,7 +12,7 @@ import type { LiveEvents } from './wire';
 import { WireSender } from './wire-sender';
 
 const BEAT_MS = 1000;
-/** Most bytes a second that a tab gets on average, as they travel. */
+/** Limit on the average bytes per second sent to a tab, as measured on the wire. */
 const BYTES_PER_S = 16_000;
 const BUFFER_BYTES = 256 * 1024;
 const MAX_VISIBLE = 200;
@@ -20,24 +20,27 @@ const MAX_VISIBLE = 200;
 export interface LiveStreamOptions {
   /** The cluster whose status is sent. Without it, only global events are sent. */
   clusterId?: string;
-  /** The reader's access. The stream carries nothing of other clusters. */
+  /** The client's access. The stream carries no data about other clusters. */
   access?: Access;
-  /** The browser takes gzip. */
+  /** The browser accepts gzip. */
   gzip: boolean;
-  /** Aborted when the reader leaves. */
+  /** Aborted when the client disconnects. */
   signal: AbortSignal;
 }
 
 const streams = () => singleton('live-streams', () => new Map<string, LiveStream>());
 
-/** Says which rows of a stream's cluster are on screen; false when there is no such stream. */
+/** Sets which rows of a stream's cluster are on screen. Returns false if there is no such stream. */
 export function setVisible(stream: string, aliases: string[]): boolean {
   const found = streams().get(stream);
   found?.show(aliases.slice(0, MAX_VISIBLE));
   return found !== undefined;
 }
 
-/** Returns the server-sent events of one tab (`LiveEvents`); it ends after ten minutes, at shutdown and when the reader leaves. */
+/**
+ * Returns the server-sent events of one tab (`LiveEvents`). The stream closes after ten minutes, at shutdown or
+ * when the client disconnects.
+ */
 export function liveEventStream(options: LiveStreamOptions): ReadableStream<Uint8Array> {
   const { clusterId, access = fullAccess, ...rest } = options;
   const allowed = { ...rest, access, ...(can(access, 'viewer', clusterId) && { clusterId }) };
@@ -123,7 +126,7 @@ class LiveStream {
     this.send('beat', { now: Date.now(), ...picture, ...(!hasDiskSpace() && { diskFull: true }) });
   }
 
-  /** Sends what changed; a reader that does not keep up gets the sum of it later. */
+  /** Sends what changed. A client that falls behind gets the accumulated changes later. */
   private push(clusterId: string): void {
     if (clusterId !== this.options.clusterId || this.out.signal.aborted || this.out.isFull) return;
     const status = statusOf(clusterId);

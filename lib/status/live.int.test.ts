@@ -16,7 +16,7 @@ import { applyDelta, type LiveEvents, readSnapshot } from './wire';
 let clusterId = '';
 const controllers = new FakeControllers(true);
 
-/** A reader of the stream as a browser's page is. */
+/** Reads the stream the way a browser page does. */
 class Reader {
   events: [name: string, data: unknown][] = [];
   picture: ClusterStatus | undefined;

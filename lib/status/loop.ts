@@ -1,12 +1,12 @@
 import 'server-only';
 import { logger } from '@/lib/logger';
 
-/** Does some work again and again, each time `intervalMs` after it last began, but never twice at once; an error is logged and does not end it. */
+/** Repeats a task `intervalMs` after it last started, never concurrently. Errors are logged and do not stop the loop. */
 export class Loop {
   private stopped = false;
   private again = false;
   private running = false;
-  /** Shortens the first wait, so that many loops that start together do not keep working at the same moment. */
+  /** Shortens the first wait, so that loops started together do not stay in lockstep. */
   private share = 0.1 + 0.9 * Math.random();
   private timer: NodeJS.Timeout | undefined;
 
@@ -17,7 +17,7 @@ export class Loop {
     this.timer = setTimeout(() => this.turn(), 0);
   }
 
-  /** Begins at once, or as soon as the present turn has ended. */
+  /** Runs the task now, or as soon as the current iteration finishes. */
   wake(): void {
     if (this.running) this.again = true;
     else this.turn();

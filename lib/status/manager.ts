@@ -20,9 +20,9 @@ import { glanceOf, isNews } from './summary';
 /** Picks up changes that raised no event, such as those of another process. */
 const REFRESH_MS = 10_000;
 const NUDGE_MS = 200;
-/** From this many clusters on, background polls take turns. */
+/** With this many clusters or more, background polls take turns. */
 const FLEET = 8;
-/** Each so many clusters add one interval between two refreshes. */
+/** Every this many clusters lengthen the time between cluster refreshes by one interval. */
 const CLUSTERS_PER_REFRESH = 20;
 
 const hub = () => statusHub();
@@ -105,7 +105,7 @@ export function showAlerts(counts: AlertCounts): void {
   for (const id of hub().pollers.keys()) glance(id);
 }
 
-/** Logs what a reading of the database throws: the next one comes soon. */
+/** Logs errors from a database read instead of throwing, because the next read follows soon. */
 function quietly(work: () => Promise<void>): Promise<void> {
   return work().catch((err: unknown) => logger().error({ err }, 'reading for the live status failed'));
 }

@@ -15,7 +15,7 @@ export interface Observed {
   ha: boolean;
   nodes: NodeSpec[];
   restartFor: ReadonlyMap<string, number>;
-  /** The last table of a controller. */
+  /** The latest table from a controller. */
   table?: { at: number; from: 'leader' | 'controller'; rows: ClusterNode[]; leader: Site | null };
   ports: ReadonlyMap<string, PortSeen>;
   calls: ReadonlyMap<string, CallSeen>;
@@ -106,7 +106,7 @@ function answeringHosts(nodes: Node[], { ports, processes }: Observed): Set<stri
   return new Set(nodes.filter(answers).map(({ host }) => host));
 }
 
-/** Rows of the table without the data nodes that Deck has removed: the leader lists them, offline, until the controllers have restarted. */
+/** Returns the table's rows without the data nodes that Deck has removed. The leader lists those as offline until the controllers restart. */
 function presentRows({ nodes, restartFor, table }: Observed): ClusterNode[] {
   const rows = table?.rows ?? [];
   if (!nodes.some(({ role, alias }) => role === 'controller' && restartFor.has(alias))) return rows;
@@ -116,7 +116,7 @@ function presentRows({ nodes, restartFor, table }: Observed): ClusterNode[] {
 
 const listed = (aliases: string[]) => aliases.slice(0, 5).join(', ') + (aliases.length > 5 ? ' …' : '');
 
-/** Nodes that inventory and cluster do not both know. */
+/** Reports nodes that are only in the inventory or only in the cluster. */
 function strangers(nodes: Node[], { table, ha, nodes: known }: Observed): Text[] {
   if (table?.from !== 'leader') return [];
   const foreign = nodes.filter(({ spec }) => !spec).map(({ alias }) => alias);

@@ -5,7 +5,7 @@ import type { NodeStatus } from './types';
 
 const MINUTE_S = 60;
 const DIGITS = 4;
-/** Limits from the configuration are no history. */
+/** Configured limits are not recorded in the history. */
 const limits = new Set(['maxConnections', 'maxMemSize', 'workerNum']);
 const kept = metricNames.filter((name) => !limits.has(name));
 
@@ -46,7 +46,7 @@ export class MinuteMeans {
     }
   }
 
-  /** Returns a cluster's means of the minutes that ended before `now` (seconds since 1970) and forgets them; nodes of which nothing was known are left out. */
+  /** Removes and returns a cluster's means for the minutes that ended before `now` (epoch seconds). Nodes without data are omitted. */
   take(clusterId: string, now: number): NodeMean[] {
     const means: NodeMean[] = [];
     const own = this.open.get(clusterId) ?? new Map<string, Sums>();

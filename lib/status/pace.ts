@@ -24,8 +24,8 @@ async function release(): Promise<void> {
 }
 
 /**
- * Resolves when Deck has time for another background poll, one caller after the other. An overloaded Deck would take late answers for failures, and
- * respond with even more probes.
+ * Resolves when Deck has time for another background poll, one caller at a time. An overloaded Deck would mistake
+ * late responses for failures and send even more probes.
  */
 export function whenIdle(): Promise<void> {
   return new Promise((resolve) => {

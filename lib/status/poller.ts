@@ -12,12 +12,12 @@ import { ProcessWatch } from './processes';
 import type { ClusterStatus } from './types';
 
 export interface PollerHooks {
-  /** Milliseconds between two looks, watched or not. */
+  /** Milliseconds between polls, depending on whether the cluster is watched. */
   intervalMs: (watched: boolean) => number;
   /** Resolves when a background poll may start. Undefined means at once. */
   nextTurn?: () => Promise<void> | undefined;
   changed: (status: ClusterStatus, before: ClusterStatus | undefined) => void;
-  /** After every answer of a controller, changed or not. */
+  /** Called after every response from a controller, even if nothing changed. */
   confirmed: (status: ClusterStatus) => void;
 }
 
@@ -44,7 +44,7 @@ export class ClusterPoller {
   private watchers = 0;
   private hasLooked = false;
   private isStopped = false;
-  /** Ends the waits of `paced`. */
+  /** Callbacks that cut short the waits in `paced`. */
   private readonly waits = new Set<() => void>();
   private merging: NodeJS.Immediate | undefined;
   private readonly loops: Loop[];
@@ -58,7 +58,7 @@ export class ClusterPoller {
     const interval = () => hooks.intervalMs(this.watchers > 0);
     this.loops = [
       new Loop(() => this.paced(() => this.look()), interval),
-      // Until the leader has answered, every node is a suspect and gets a connection that is not kept.
+      // Wait for the first poll. Before it, every node would be a suspect and get a throwaway connection.
       new Loop(() => (this.hasLooked ? this.paced(() => this.probe()) : Promise.resolve()), interval),
     ];
     this.guard = setInterval(() => {
@@ -66,12 +66,11 @@ export class ClusterPoller {
     }, GUARD_MS).unref();
   }
 
-  /** Name of the cluster. */
   get name(): string {
     return this.cluster.name;
   }
 
-  /** Takes over what the inventory says now. */
+  /** Applies the current inventory data. */
   update(cluster: WatchedCluster): void {
     if (cluster === this.cluster) return;
     const moved = JSON.stringify(controllersOf(cluster)) !== JSON.stringify(controllersOf(this.cluster));
@@ -95,13 +94,13 @@ export class ClusterPoller {
     };
   }
 
-  /** Has version and licence asked for with the next look, which is at once. */
+  /** Triggers a poll now that also queries the version and licence again. */
   forgetFacts(): void {
     this.factsOf = { site: '', at: 0 };
     this.wake();
   }
 
-  /** Looks again at once. */
+  /** Polls again now. */
   wake(): void {
     for (const loop of this.loops) loop.wake();
   }
@@ -116,7 +115,7 @@ export class ClusterPoller {
     this.link.close();
   }
 
-  /** Polls of a cluster that nobody watches wait for their turn. A viewer ends the wait. */
+  /** Polls of an unwatched cluster wait for their turn. A new viewer cuts the wait short. */
   private async paced(work: () => Promise<void>): Promise<void> {
     const turn = this.watchers === 0 && this.hooks.nextTurn?.();
     if (turn)
@@ -154,7 +153,7 @@ export class ClusterPoller {
     this.merge();
   }
 
-  /** Version and licence change seldom; what changes them calls `forgetFacts`. */
+  /** Version and licence rarely change. Code that changes them calls `forgetFacts`. */
   private async askFacts(site: string): Promise<void> {
     if (this.factsOf.site === site && performance.now() - this.factsOf.at < FACTS_EVERY_MS) return;
     this.factsOf = { site, at: performance.now() };
@@ -166,7 +165,7 @@ export class ClusterPoller {
     const nodes: NamedAddress[] = allNodes(this.cluster.nodes, this.table?.rows ?? []);
     const suspect = (alias: string) => !this.online.has(alias);
     const unlisted = unlistedControllers(this.cluster.nodes, this.table?.rows ?? []);
-    // An open probe stays open when the network is cut, so an unanswered call asks for a new one.
+    // An open probe stays open when the network is cut, so a call without a response triggers a new probe.
     const reprobe = (alias: string) =>
       this.calls.seen.get(alias)?.result === 'silent' || (suspect(alias) && !unlisted.includes(alias));
     await this.ports.round(nodes, reprobe, () => this.soon());
@@ -174,7 +173,7 @@ export class ClusterPoller {
     const open = nodes.filter(({ alias }) => this.ports.seen.get(alias)?.result === 'accepts');
     const asked = this.watchers > 0 ? open : open.filter(({ alias }) => suspect(alias));
     void this.calls.round(asked, suspect, () => this.soon(), this.watchers > 0);
-    // While a controller answers, its next poll rebuilds the status anyway. Changes were reported above.
+    // While a controller responds, its next poll rebuilds the status anyway. Changes were reported above.
     if (!this.table) this.soon();
   }
 

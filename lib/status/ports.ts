@@ -5,7 +5,7 @@ import type { PortSeen } from './decide';
 import { type Address, type Inspection, portSeen, probePort } from './probe';
 
 const PROBE_MS = 800;
-/** Connections that are being made at one time; a silent host holds its places for at most PROBE_MS. */
+/** Maximum concurrent connection attempts. An unresponsive host holds its slots for at most PROBE_MS. */
 const PARALLEL = 128;
 
 /** Probes are renewed at random times within this range, so that a fleet's are not all due at once. */
@@ -36,8 +36,8 @@ export class PortWatch {
   roundAt: number | undefined;
 
   /**
-   * Probes each once; calls `changed` as soon as a result differs from the one before or is confirmed by a
-   * second. Takes at most a few times PROBE_MS.
+   * Probes each node once. Calls `changed` as soon as a result differs from the previous one or is confirmed by a
+   * second probe. Takes at most a few times PROBE_MS.
    */
   async round(
     nodes: NamedAddress[],

@@ -12,7 +12,7 @@ export interface Address {
 /** These errors mean that nothing is listening. Any other counts as no response. */
 const REFUSALS = new Set(['ECONNREFUSED', 'ECONNRESET']);
 
-/** SSH connections that have to be made first take longer than a port. */
+/** A probe through a tunnel may need a new SSH connection first, so it gets more time. */
 const DETOUR_MS = 4000;
 const KEEP_ALIVE_MS = 10_000;
 
@@ -20,8 +20,8 @@ const KEEP_ALIVE_MS = 10_000;
 export type Inspection = Pick<PortSeen, 'result' | 'why' | 'throughSsh'>;
 
 /**
- * Opens a connection and hands it to `keep`; never throws and never takes longer than the deadline in ms,
- * or four seconds where SSH leads to the port.
+ * Opens a connection and passes it to `keep`. Never throws. Returns within the timeout in ms, or four seconds
+ * through an SSH tunnel.
  */
 export async function probePort(
   address: Address,
@@ -57,7 +57,8 @@ function straight(
       else socket.destroy();
       resolve(result);
     };
-    // When Deck is busy, timers run before the network is read. The second look keeps that from counting as silence.
+    // When Deck is busy, timers run before the network is read. The second check keeps that from counting as a
+    // timeout.
     const timer = setTimeout(() => setImmediate(() => socket.connecting && end('silent')), timeoutMs);
     socket.once('connect', () => end('accepts'));
     socket.on('error', (error: NodeJS.ErrnoException) =>

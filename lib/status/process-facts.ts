@@ -13,7 +13,7 @@ const SCAN_MS = 4000;
 /** SSH connections for host checks outside runs. */
 export const pool = () => singleton('status-ssh', () => new SshPool({ idleMs: 60_000 }));
 
-/** Returns the state of the processes of some nodes on one host, by alias; throws what connecting and running a command throw, within eight seconds. */
+/** Returns the process state of some nodes on one host, by alias. Throws connection and command errors. Takes at most eight seconds. */
 export async function processesOn(host: SshTarget, nodes: NodeArgs[]): Promise<Map<string, ProcessSeen>> {
   const connection = await pool().get(host, { timeoutMs: CONNECT_MS });
   const seen = new Map<string, ProcessSeen>();
@@ -33,7 +33,7 @@ export async function processesOn(host: SshTarget, nodes: NodeArgs[]): Promise<M
   return seen;
 }
 
-/** Closes the connections that are kept for it. */
+/** Closes the pooled connections used for process checks. */
 export function closeProcessConnections(): void {
   pool().closeAll();
 }

@@ -14,7 +14,7 @@ const bytes = ['_bytes', 1] as const;
 const bytesPerSecond = ['_bytes_per_second', 1] as const;
 const seconds = ['_seconds', 1e-9] as const;
 
-/** Suffix and factor that turn DolphinDB's units into Prometheus' base units; other figures are plain numbers. */
+/** Suffix and factor that convert DolphinDB's units to Prometheus base units. Other metrics are plain numbers. */
 const units: Partial<Record<NodeMetric, readonly [suffix: string, factor: number]>> = {
   maxMemSize: ['_bytes', 2 ** 30],
   memoryUsed: bytes,

@@ -4,7 +4,7 @@ import type { NodeStatus } from './types';
 
 /** How long raw samples are kept, in seconds. */
 export const RECENT_S = 600;
-/** Most memory that they take for one cluster, in bytes. */
+/** Memory limit for one cluster's raw samples, in bytes. */
 const MOST_BYTES = 24 * 2 ** 20;
 const WIDTH = metricNames.length;
 const LEAST_POINTS = 60;

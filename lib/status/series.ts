@@ -17,7 +17,7 @@ export interface Series {
 
 const DIGITS = 4;
 
-/** Returns the mean of several samples, four significant digits each, under the time given. */
+/** Returns the mean of several samples, to four significant digits, with the timestamp `at`. */
 export function meanOf(samples: Sample[], at: number): Sample {
   const figures: Sample['figures'] = {};
   for (const name of metricNames) {
@@ -44,7 +44,7 @@ function usualDistance(samples: Sample[], at: number): number {
   return distances.sort((a, b) => a - b)[distances.length >> 1] ?? 0;
 }
 
-/** Returns at most `most` points from samples in order of time; a null point stands in each gap, so that a chart does not draw a line across it. */
+/** Returns at most `most` points from samples sorted by time. Each gap gets a null point, so that a chart does not draw a line across it. */
 export function seriesOf(samples: Sample[], metrics: NodeMetric[], most: number): Series {
   const first = samples[0]?.at ?? 0;
   const span = (samples.at(-1)?.at ?? 0) - first;

@@ -6,7 +6,7 @@ import type { ClusterGlance, ClusterStatus } from './types';
 import { visibleCounts } from './visible';
 import type { LiveNow } from './wire';
 
-/** Longer than such a tab waits between two questions. */
+/** Longer than the interval between requests from a tab that polls `liveNow`. */
 const ASKED_MS = 15_000;
 
 /** Returns a cluster's latest status. Undefined for a draft and just after startup. */
@@ -14,7 +14,7 @@ export function statusOf(clusterId: string): ClusterStatus | undefined {
   return statusHub().pollers.get(clusterId)?.status;
 }
 
-/** Returns the line of every deployed cluster for the clusters page. */
+/** Returns the summary of every deployed cluster for the clusters page. */
 export function glances(access: Access = fullAccess): ClusterGlance[] {
   return [...statusHub().glances].flatMap(([id, glance]) => (can(access, 'viewer', id) ? [glance] : []));
 }

@@ -1,7 +1,7 @@
 import { dequal } from 'dequal/lite';
 import type { ClusterGlance, ClusterStatus } from './types';
 
-/** How old the time in a glance may get before it is sent again though nothing else changed, in ms. */
+/** An otherwise unchanged summary is sent again once its timestamp is this old, in ms. */
 const AGE_MS = 10_000;
 
 /** Returns a cluster's summary for the clusters page. */

@@ -4,8 +4,14 @@ import type { Text } from '@/lib/text';
 export type { DdbRole, Figure, NodeMetric };
 
 /**
- * What Deck knows of a node: `running` answers; `starting` has a process but is not in service yet; `unresponsive` holds its port but does not answer;
- * `stopped` has no process; `unreachable` means that its host does not answer; `paused` is state 2 of the server; `unknown` until first seen.
+ * A node's health:
+ * - `running`: it responds.
+ * - `starting`: it has a process but is not in service yet.
+ * - `unresponsive`: it holds its port but does not respond.
+ * - `stopped`: it has no process.
+ * - `unreachable`: its host does not respond.
+ * - `paused`: the server reports state 2.
+ * - `unknown`: it has not been observed yet.
  */
 export type NodeHealth =
   | 'running'
@@ -21,14 +27,14 @@ export interface NodeStatus {
   role: DdbRole;
   host: string;
   port: number;
-  /** Deck reaches its port through SSH only, and browsers most likely not at all. */
+  /** Deck reaches its port only through SSH, so browsers probably cannot reach it. */
   throughSsh?: true;
   health: NodeHealth;
-  /** Milliseconds since 1970 at which `health` became what it is. */
+  /** When `health` last changed, in epoch ms. */
   since: number;
-  /** Deck saw it become so; else `since` is only when Deck first looked. */
+  /** Deck observed the change. Otherwise `since` is only the time of Deck's first check. */
   witnessed?: true;
-  /** What Deck saw that led to `health`, when it is not simply running. */
+  /** The evidence for `health`, unless the node is simply running. */
   evidence?: Text;
   /** null when unknown and where the cluster has no Raft group. */
   isLeader: boolean | null;
@@ -37,7 +43,7 @@ export interface NodeStatus {
   zone: string;
   computeGroup: string;
   publicNames: string[];
-  /** Units as in `ClusterNode`; columns that the server's version lacks are absent, and all are null for a node without process. */
+  /** Units as in `ClusterNode`. Columns that the server's version lacks are absent. All are null for a node without a process. */
   figures: Partial<Record<NodeMetric, Figure>>;
   /** Number of the configuration revision for which it has to be restarted. */
   restartFor?: number;
@@ -56,25 +62,25 @@ export interface ClusterStatus {
   intervalMs: number;
   source: StatusSource;
   leader: { alias: string; host: string; port: number } | null;
-  /** Raft members that answer, of all; absent without a Raft group. */
+  /** Responding and total Raft members. Absent without a Raft group. */
   quorum?: { alive: number; total: number };
-  /** Milliseconds since 1970 of the last change of the leader seen by Deck. */
+  /** When Deck last saw the leader change, in epoch ms. */
   leaderSince?: number;
   /** Version that the leader runs. */
   version?: string;
   /** Last day of the licence that the leader has loaded, `YYYY-MM-DD`. */
   licenceExpires?: string;
   nodes: NodeStatus[];
-  /** What kept Deck from seeing more. */
+  /** Problems that kept Deck from getting a complete status. */
   problems: Text[];
 }
 
-/** One line of the clusters page. */
+/** One row of the clusters page. */
 export interface ClusterGlance {
   clusterId: string;
   at: number;
   source: StatusSource;
-  /** Nodes that run and nodes in all, by role. */
+  /** Running and total nodes, by role. */
   counts: Partial<Record<DdbRole, { running: number; total: number }>>;
   leader: string | null;
   quorum?: { alive: number; total: number };
@@ -85,7 +91,7 @@ export interface ClusterGlance {
     id: string;
     title: Text;
     by: string;
-    /** Aliases of the nodes that it keeps out of service now. */
+    /** Aliases of the nodes that the run currently keeps out of service. */
     away: string[];
     /** Nodes can be started while it runs. */
     background?: true;

@@ -32,7 +32,7 @@ export function reachableHost(node: Pick<NodeStatus, 'host' | 'publicNames'>, vi
   return candidates.find((name) => longestCommonPart(name, own) === best) ?? node.host;
 }
 
-/** Returns the address of a node's own console for this viewer. */
+/** Returns the URL of a node's own console for this viewer. */
 export function vendorConsoleUrl(
   node: Pick<NodeStatus, 'host' | 'port' | 'publicNames'>,
   viewer: { host: string; https?: boolean },

@@ -44,7 +44,10 @@ function difference<T extends object>(before: T, after: T, keys: (keyof T)[]): o
   return Object.fromEntries(differing.map((key) => [key, after[key] ?? null]));
 }
 
-/** What one browser has been sent of one cluster; returns what it lacks. Pure but for its own memory. */
+/**
+ * Tracks what one browser has been sent about one cluster and computes what it still needs. Has no other side
+ * effects.
+ */
 export class WireSender {
   private picture: ClusterStatus | undefined;
   private nodes: SentNode[] = [];
@@ -91,7 +94,7 @@ export class WireSender {
     return { event: 'delta', data };
   }
 
-  /** Nodes are named by position and columns do not come and go within a delta. */
+  /** A delta identifies nodes by position and cannot add or remove columns. */
   private fits(status: ClusterStatus): boolean {
     return (
       this.picture?.clusterId === status.clusterId &&

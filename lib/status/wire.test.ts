@@ -79,7 +79,7 @@ function step(picture: ClusterStatus, change: Change): ClusterStatus {
   };
 }
 
-/** What the browser does with an event, the way over JSON included. */
+/** Handles an event as the browser does, including the JSON round trip. */
 function receive(picture: ClusterStatus | undefined, sent: Sent | undefined): ClusterStatus | undefined {
   if (!sent) return picture;
   const event = JSON.parse(JSON.stringify(sent)) as Sent;

@@ -4,7 +4,7 @@ import type { ClusterGlance, ClusterStatus, Figure, NodeStatus } from './types';
 
 export { metricNames };
 
-/** What `GET /api/live` sends: the name of the event and what its data, as JSON, is. */
+/** The events of `GET /api/live`: each event's name and the type of its JSON data. */
 export interface LiveEvents {
   /** First event: the name of this stream, for `POST /api/live/view`. */
   hello: { stream: string };
@@ -15,13 +15,13 @@ export interface LiveEvents {
   delta: StatusDelta;
   /** Open alerts of all clusters together, and by cluster. */
   alerts: { open: number; byCluster: Record<string, number> };
-  /** A run changed; only a nudge to read it again. */
+  /** A run changed. This is only a hint to fetch it again. */
   run: { clusterId: string; runId: string; status: string };
   /** Sent every second. `now` is the server's clock, and `at` is when the status was last confirmed. `diskFull` refers to Deck's own disk. */
   beat: { now: number; at?: number; intervalMs?: number; diskFull?: boolean };
 }
 
-/** What `GET /api/live/now` answers. */
+/** The response of `GET /api/live/now`. */
 export interface LiveNow {
   /** The server's clock. */
   now: number;
@@ -48,7 +48,7 @@ export interface WireSnapshot extends Omit<ClusterStatus, 'nodes'> {
   figures: FigureRow[];
 }
 
-/** What changed between two pictures of one cluster; nodes are named by position. */
+/** The changes between two status snapshots of one cluster. Nodes are identified by position. */
 export interface StatusDelta {
   clusterId: string;
   /** The `seq` of the status it applies to. */
@@ -90,7 +90,7 @@ export const nodeKeys: (keyof Plain)[] = [
 ];
 
 const DIGITS = 3;
-/** Counts are shown as they are. */
+/** Counts are not rounded. */
 const counts = new Set<NodeMetric>([
   'maxConnections',
   'maxMemSize',
@@ -102,7 +102,7 @@ const counts = new Set<NodeMetric>([
   'queuedTasks',
 ]);
 
-/** Returns a figure as it travels for a row off screen: counts exactly, everything else with three significant digits, as a number. */
+/** Returns a metric as sent for an off-screen row: counts exactly, everything else as a number with three significant digits. */
 export function quantise(metric: NodeMetric, figure: Figure): Figure {
   if (figure === null || counts.has(metric)) return figure;
   return significant(Number(figure), DIGITS);
@@ -120,7 +120,7 @@ export function readSnapshot({ nodes, figures, ...head }: WireSnapshot): Cluster
   return { ...head, nodes: nodes.map((node, at) => ({ ...node, figures: byNode.get(at) ?? {} })) };
 }
 
-/** Fields that may be null themselves; every other null says that the field is gone. */
+/** Fields for which null is a valid value. For all others, null means that the field was removed. */
 const nullable = new Set(['leader', 'isLeader']);
 
 function changed<T extends object>(before: T, change: object): T {

@@ -2,7 +2,7 @@ import 'server-only';
 import { type ResolvedNode, resolveNodes } from '@/lib/logs/nodes';
 import { statusOf } from './status';
 
-/** Returns the running nodes with which users work: no agents, and of the controllers only the leader. Throws NOT-FOUND. */
+/** Returns the running nodes that users work with. Excludes agents and all controllers but the leader. Throws NOT-FOUND. */
 export async function workingNodes(clusterId: string): Promise<ResolvedNode[]> {
   const status = new Map(statusOf(clusterId)?.nodes.map((node) => [node.alias, node]));
   return (await resolveNodes(clusterId)).filter(({ alias, role }) => {

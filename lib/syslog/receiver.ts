@@ -82,7 +82,7 @@ export async function saveReceiver(input: ReceiverInput, actor: Actor): Promise<
     });
     return tx.auditEntry.findUniqueOrThrow({ where: { id: entryId } });
   });
-  // Otherwise the present server would never learn who turned it off or replaced it.
+  // Otherwise the current server would never learn who turned it off or replaced it.
   if (before?.enabled && (!enabled || before.host !== input.host || before.port !== input.port))
     await Promise.resolve()
       .then(() => sendFrames(receiverOf(before), [syslogFrame(entry)], 3000))

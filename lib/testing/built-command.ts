@@ -3,7 +3,7 @@ import path from 'node:path';
 import { afterAll } from 'vitest';
 import { bundleCommandLine } from '@/scripts/release/bundle.mjs';
 
-/** Bundles the `deck` command as it is shipped and returns its entry file; for the top of a test file. */
+/** Bundles the `deck` command as it is shipped and returns its entry file. Call it at the top of a test file. */
 export async function builtCommand(): Promise<string> {
   // Below node_modules, where the bundle finds libsql as it does when installed.
   mkdirSync('node_modules/.cache', { recursive: true });

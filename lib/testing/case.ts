@@ -14,11 +14,11 @@ interface Known {
   hosts: ResolvedCluster['hosts'];
 }
 
-/** Returns what the steps on a cluster share. */
+/** Returns the context shared by a cluster's steps. */
 export const clusterContext = ({ cluster, hosts }: Known): ClusterContext =>
   contextOf(resolveLayout(cluster, hosts));
 
-/** Returns the case of a cluster that no database knows. */
+/** Returns the case for a cluster that is not in any database. */
 export const caseOf = <I extends object, F>(
   { cluster, hosts }: Known,
   input: I,

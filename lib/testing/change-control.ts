@@ -46,7 +46,7 @@ interface Scene {
   olga: Actor;
   otto: Actor;
   ada: Actor;
-  /** What the stubbed `restart` operation plans and finds. */
+  /** The step arguments and findings of the stubbed `restart` operation. */
   stub: { args: Record<string, unknown>; findings: Finding[] };
 }
 
@@ -97,7 +97,7 @@ export function withStubbedRestart() {
         },
         scene.ada,
       ),
-    /** Asks for a restart that has to wait. */
+    /** Requests a restart that has to wait. */
     async request(actor: Actor, options?: StartOptions): Promise<RequestRef> {
       const outcome = await restart(actor, options);
       if (outcome.state !== 'waiting') throw new Error('the run did not wait');

@@ -39,7 +39,7 @@ export async function leader(): Promise<{ host: string; at: number }> {
   return { host: found, at: addresses.indexOf(found) };
 }
 
-/** What the leader says through the official client. */
+/** Returns the leader's node configuration lines, read through the official client. */
 export async function groupLines(): Promise<string[]> {
   const client = await Client.connect(`${(await leader()).host}:8800`);
   try {
@@ -55,7 +55,7 @@ export const reviewChange = async (change: ConfigChange) => {
   const { findings: against, shown } = await review(configure, change);
   return { against, ...(shown ?? expect.unreachable('nothing is shown')) };
 };
-/** Begins a change that asks for no consent. */
+/** Starts a change that needs no confirmation. */
 export const applyChange = (change: ConfigChange, actor: typeof anna) =>
   begin(configure, change, { accepted: [] }, actor);
 export const newest = async () => (await listRevisions(id))[0]?.number;

@@ -4,7 +4,7 @@ import { scalar } from '@/lib/dolphindb/values';
 import { until } from '@/lib/testing/ssh/sandbox';
 import { addresses, consoleAccount } from './sandbox';
 
-/** Signs in to the node at a port of a host, by default the first; returns what `use` gives. */
+/** Signs in to the node at a port of a host (the first host by default). Returns the result of `use`. */
 export async function withNode<T>(
   port: number,
   use: (session: DdbSession) => Promise<T>,
@@ -31,17 +31,17 @@ export async function script(source: string): Promise<unknown> {
   return value.form === 'scalar' ? value.value : undefined;
 }
 
-/** Waits until that data node answers. */
+/** Waits until that data node responds. */
 export const untilAnswering = () => until(() => script('1').catch(() => false), 'a data node that answers');
 
-/** Makes the table `t` of a new database: twelve rows in as many partitions, whose values add up to 78. */
+/** Creates table `t` in a new database: twelve rows in twelve partitions, whose values add up to 78. */
 export async function createTable(database: string): Promise<void> {
   await script(`db = database("${database}", VALUE, 1..12)
 t = table(1..12 as k, 1..12 as v)
 db.createPartitionedTable(t, "t", "k").append!(t)`);
 }
 
-/** Writes the same rows once more. */
+/** Writes the same rows again. */
 export async function appendRows(database: string): Promise<void> {
   await script(`t = table(1..12 as k, 1..12 as v)\nloadTable("${database}", "t").append!(t)`);
 }
@@ -51,10 +51,10 @@ export const rowsIn = async (database: string) =>
 
 export const dropTable = (database: string) => script(`dropDatabase("${database}")`);
 
-/** Between two writes; each rewrites files of the Raft group, which a real one does far less often. */
+/** Delay between writes. Each one rewrites the Raft group's files, which a real cluster does far less often. */
 const WRITE_EVERY_MS = 200;
 
-/** Writes the rows again and again until it is ended. */
+/** Writes the rows repeatedly until `end` is called. */
 export function steadyWrites(database: string): { readonly writes: number; end(): Promise<void> } {
   let running = true;
   let writes = 0;

@@ -10,18 +10,18 @@ const remedies = {
   smalldisk: ([, dir = '']) => ['bigdisk', dir],
 } satisfies Record<string, (args: string[]) => [string, ...string[]]>;
 
-/** Makes something go wrong on a host until the test has ended. */
+/** Injects a fault on a host until the test finishes. */
 export async function faultInTest(host: number, kind: keyof typeof remedies, ...args: string[]) {
   await fault(host, kind, ...args);
   const [remedy, ...where] = remedies[kind](args);
   onTestFinished(() => fault(host, remedy, ...where));
 }
 
-/** Runs a shell line on a host when the test has ended, however that was, and after `afterEach`. */
+/** Runs a shell command on a host after the test and its `afterEach`, whether it passed or failed. */
 export const afterTest = (host: number, line: string) =>
   onTestFinished(async () => void (await onHost(host, line)));
 
-/** Has an HTTP server hold a port of a host. */
+/** Occupies a port on a host with an HTTP server. */
 export const takePort = (host: number, port: number, options = '') =>
   onHost(
     host,
@@ -30,7 +30,7 @@ export const takePort = (host: number, port: number, options = '') =>
 
 export const killController = (host: number) => onHost(host, crash("pgrep -f 'mode [c]ontroller'"));
 
-/** Starts the controller of a host as somebody does by hand, without waiting for it. */
+/** Starts a host's controller as a user would by hand, without waiting for it. */
 export const startController = (host: number) =>
   onHost(
     host,

@@ -1,4 +1,7 @@
-/** Projects for Docker Compose as others publish them, faults included: paths that only containers have, single files mounted, a private network with fixed addresses. */
+/**
+ * Docker Compose projects as third parties publish them, flaws included: container-only paths, single-file mounts
+ * and a private network with fixed addresses.
+ */
 
 const HOME = '/data/ddb/server';
 const DEMO = `${HOME}/clusterDemo`;
@@ -44,7 +47,7 @@ networks:
   dev_ddb: {driver: bridge, ipam: {config: [{subnet: 10.5.0.0/16}]}}
 `;
 
-/** One controller, one agent and one data node on one server, with addresses that only the containers have. */
+/** One controller, one agent and one data node on one server, with container-only addresses. */
 export function quickProject(image: string): Record<string, string> {
   return {
     'docker-compose.yml': project([
@@ -66,7 +69,10 @@ export function quickProject(image: string): Record<string, string> {
 
 const SERVERS = [0, 1, 2];
 
-/** Three controllers, agents and data nodes on one server, each container with an address that only it has; controllers share their folders, and so do agents. */
+/**
+ * Three controllers, agents and data nodes on one server, each with a container-only address. Controllers share
+ * their folders, and so do agents.
+ */
 export function localHaProject(image: string): Record<string, string> {
   const controllers = ['10.5.0.5:8901', '10.5.0.2:8902', '10.5.0.3:8903'].map(
     (at, n) => `${at}:controller${n + 1}`,
@@ -107,7 +113,10 @@ export function localHaProject(image: string): Record<string, string> {
   };
 }
 
-/** One of three servers, each with a controller, an agent and a data node of one Raft group; the licence lies beside. */
+/**
+ * One of three servers, each with a controller, an agent and a data node of one Raft group. The licence is mounted
+ * from the project directory.
+ */
 export function haProject(image: string, addresses: string[], at: number): Record<string, string> {
   const [own = '', number] = [addresses[at], `${at + 1}`];
   const [controller, agent, node] = [8901 + at, 8904 + 2 * at, 8905 + 2 * at];
@@ -125,7 +134,7 @@ export function haProject(image: string, addresses: string[], at: number): Recor
       },
       {
         ...{ role: 'agent', number, licence: true, address: '10.5.0.2' },
-        // Nobody listens on 8910: the agent of the third server cannot be reached.
+        // Nothing listens on 8910, so the third server's agent is unreachable.
         ports: [at === 2 ? '8908:8910' : `${agent}:${agent}`, `${node}:${node}`],
       },
     ]),

@@ -7,17 +7,17 @@ import { sha256 } from '@/lib/sha256';
 import { onHost, sandboxEnv } from '@/lib/testing/ssh/sandbox';
 import { keepPackage } from './packages';
 
-/** Returns whether the sandbox's hosts have an engine for containers. */
+/** Returns whether the sandbox's hosts have a container engine. */
 export const hasEngine = (): boolean => sandboxEnv('SANDBOX_CAPABILITIES').split(',').includes('docker');
 
-/** Removes all containers of the first host, and what clusters have left there; containers would start nodes again that somebody ends. */
+/** Removes all containers and cluster leftovers from the first host. Containers would otherwise restart killed nodes. */
 export async function emptyEngine(): Promise<void> {
   if (!hasEngine()) return;
   await onHost(0, 'while ! docker info >/dev/null 2>&1; do sleep 0.2; done');
   await onHost(0, 'docker ps -aq | xargs -r docker rm -f; rm -rf /opt/dolphindb*');
 }
 
-/** Has the sandbox build the image of a version; returns it as planners take it, for hosts to pull. */
+/** Builds a version's image in the sandbox, for hosts to pull. Returns it in the form that planners take. */
 export function imageOf(version: string): PlannedPackage {
   execFileSync('bash', [sandboxEnv('SANDBOX_SH'), 'image', version]);
   const fileName = `dolphindb/dolphindb:v${version}`;
@@ -29,7 +29,7 @@ interface Blob {
   digest: string;
 }
 
-/** Returns the image of a version as a file that `docker save` has written, for Deck to send; its path is that of the package with its id. */
+/** Returns a version's image as a `docker save` file for Deck to upload. The file is at the package path for its id. */
 export function savedImageOf(version: string): PlannedPackage & { path: string } {
   const pulled = imageOf(version);
   const images = join(sandboxEnv('SANDBOX_DIR'), 'images');

@@ -2,7 +2,7 @@ import { highAvailability } from '@/e2e/support/by-hand';
 import { commandOf, DEMO, file, unit } from './launchers';
 import { addresses } from './sandbox';
 
-/** Shell lines that start the controller and agent of one host, each in another way. */
+/** Shell lines that start the controller and agent of one host, each in a different way. */
 
 export const tutorial = highAvailability(addresses.slice(0, 3), { units: true })
   .rounds.slice(1)

@@ -6,7 +6,7 @@ import type { HostContext } from '@/lib/runs/action';
 import { BoundedOutput, LineSplitter } from '@/lib/ssh/output';
 import type { ExecOptions, HostConnection } from '@/lib/ssh/types';
 
-/** What a connection keeps of an output, which it also gives line by line. */
+/** Returns the bounded output that a connection would keep, and passes each line to `onLine`. */
 function kept(output: Buffer, onLine: (line: string) => void): string {
   const [bounded, lines] = [new BoundedOutput(), new LineSplitter(onLine)];
   for (let at = 0; at < output.length; at += 32_768) {
@@ -18,7 +18,7 @@ function kept(output: Buffer, onLine: (line: string) => void): string {
   return bounded.text();
 }
 
-/** A connection to this very machine, for commands that only need files and a shell. */
+/** Returns a connection to the local machine, for commands that only need files and a shell. */
 export function localHost(): HostConnection {
   const exec = async (command: string, options: ExecOptions) => {
     const { stdin = '', into } = options;

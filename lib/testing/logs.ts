@@ -1,6 +1,6 @@
 import type { LogChunk, LogReader } from '@/lib/logs/reader';
 
-/** A log in memory, read as the server's functions read it (without names of files) or as the host does. */
+/** An in-memory log that can be read like the server's functions do (without file names) or like the host does. */
 export class MemoryLog implements LogReader {
   reads = 0;
   bytesRead = 0;

@@ -11,7 +11,10 @@ import { caseOf } from './case';
 
 type Known = Pick<DeployInput, 'cluster' | 'hosts'> & Partial<DeployInput>;
 
-/** Judges and plans a change of nodes of a cluster that no database knows; `hosts` are its own and those that could join. */
+/**
+ * Validates and plans a node change for a cluster that is not in any database. `hosts` are its own hosts and those
+ * that could join.
+ */
 export function decideNodes(
   { cluster, hosts, package: pkg, licence }: Known,
   changed: Partial<NodeChange>,

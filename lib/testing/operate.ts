@@ -14,7 +14,7 @@ export interface Wish {
   startAgents?: boolean;
 }
 
-/** Judges and plans an operation on the sandbox's cluster by what its nodes say now. */
+/** Validates and plans an operation on the sandbox's cluster, based on its nodes' current state. */
 export async function decided({ operation, ...input }: Wish) {
   const it = caseOf(deployInput(), input, undefined);
   const known = { controllers: controllersOf(it.cluster), account: consoleAccount };
@@ -22,7 +22,7 @@ export async function decided({ operation, ...input }: Wish) {
   return decide(operate(operation), { ...it, facts });
 }
 
-/** Returns the plan of an operation that nothing forbids; throws the rules of what does. */
+/** Returns an operation's plan, or throws with the rules that block it. */
 export async function allowedOperation(request: Wish): Promise<Plan> {
   const { findings, plan } = await decided(request);
   const against = findings.filter(forbids);

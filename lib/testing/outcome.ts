@@ -1,6 +1,6 @@
 import type { AppError } from '@/lib/errors';
 
-/** Returns `done`, or the code of the error in which some work has ended. */
+/** Returns `done`, or the error code if the work fails. */
 export function outcome(work: Promise<unknown>): Promise<string> {
   return work.then(
     () => 'done',

@@ -12,17 +12,17 @@ export const sandboxVersion = process.env.SANDBOX_VERSION ?? '';
 
 const built = new Map<string, string>();
 
-/** Has a file be found as the package with this id. */
+/** Registers a file as the package with this id. */
 export const keepPackage = (id: string, path: string) => built.set(id, path);
 
-/** Has the sandbox build the package of another version. */
+/** Builds the package of another version in the sandbox. */
 export function buildPackage(version: string, ...how: string[]): void {
   const words = [sandboxEnv('SANDBOX_SH'), 'package', version, ...how];
   const lines = execFileSync('bash', words, { encoding: 'utf8' }).trim().split('\n');
   keepPackage(version, lines.at(-1) ?? '');
 }
 
-/** Returns where the zip of a version lies: the sandbox's own, or one that was built. */
+/** Returns the path of a version's zip: the sandbox's own, or one that was built. */
 export function zipOf(version: string): string {
   const zip = built.get(version);
   if (zip) return zip;

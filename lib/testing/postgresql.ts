@@ -29,7 +29,7 @@ async function freePort(): Promise<number> {
   return port;
 }
 
-/** Returns the words that run a program of this machine on the network of a sandbox host. */
+/** Returns the command prefix that runs a local program on a sandbox host's network. */
 export const onNetworkOf = (address: string, ...options: string[]): string[] =>
   address === '127.0.0.1'
     ? []

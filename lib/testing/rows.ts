@@ -2,7 +2,7 @@ import { storeLayout } from '@/lib/clusters/resolve-cluster';
 import { db } from '@/lib/db/client';
 import { json } from '@/lib/runs/store';
 
-/** Stores the cluster "demo" with its hosts, their credential and its places; returns their ids. */
+/** Stores the cluster "demo" with its hosts, their credential and its layout. Returns their ids. */
 export async function storeCluster(
   spec: { hosts: { address: string }[] },
   more: { name?: string; installDir?: string; packageId?: string; deployedAt?: Date } = {},

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { freePort } from '@/e2e/support/free-port';
 import { untilListening } from './loopback';
 
-/** Returns a real rsyslog on a loopback port. With `tls` it accepts only clients that show its own certificate. */
+/** Returns a real rsyslog on a loopback port. With `tls` it accepts only clients that present its own certificate. */
 export async function rsyslog({ tls = false } = {}) {
   const dir = mkdtempSync(path.join(tmpdir(), 'deck-rsyslog-'));
   const [config, log, cert, key] = [`${dir}/conf`, `${dir}/log`, `${dir}/cert.pem`, `${dir}/key.pem`];

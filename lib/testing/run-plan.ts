@@ -6,20 +6,20 @@ import type { Plan, PlanStep } from '@/lib/runs/plan';
 import type { HostConnection } from '@/lib/ssh/types';
 
 export interface Outcome {
-  /** `skipped`, `applied` or an error's code, by step key, in the order of their ends. */
+  /** `skipped`, `applied` or an error code, by step key, in completion order. */
   steps: Map<string, string>;
-  /** `late`: only after the deadline of the step. */
+  /** `late` means that the error came only after the step's deadline. */
   errors: { key: string; code: string; text: string; seen: string; remedy: string; late: boolean }[];
   log: string[];
 }
 
 export interface RunOptions {
   connect(hostId: string): Promise<HostConnection>;
-  /** Called before a stage begins; false ends the run there. */
+  /** Called before a stage starts. Return false to stop the run there. */
   beforeStage?(key: string): boolean | Promise<boolean>;
-  /** Called before a step begins. */
+  /** Called before a step starts. */
   beforeStep?(key: string): Promise<void>;
-  /** Hear what steps say while they work. */
+  /** Callbacks for what steps report while they run. */
   onLog?(line: string): void;
   onProgress?: ActionContext['progress'];
 }
@@ -78,7 +78,10 @@ async function runStep(step: PlanStep, options: RunOptions, outcome: Outcome): P
   }
 }
 
-/** Runs a plan stage by stage as the engine does, without a database: the steps of a stage together unless its parallelism is 1, nothing further after an error. */
+/**
+ * Runs a plan stage by stage like the engine, but without a database. A stage's steps run concurrently unless its
+ * parallelism is 1. Stops after an error.
+ */
 export async function runPlan(plan: Plan, options: RunOptions): Promise<Outcome> {
   setLaunchStore(launchesInMemory());
   const outcome: Outcome = { steps: new Map(), errors: [], log: [] };
@@ -92,7 +95,7 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<Outcome>
   return outcome;
 }
 
-/** Runs a plan that arranges a test; throws when it does not go through. */
+/** Runs a plan as test setup. Throws if it fails. */
 export async function mustRun(plan: Plan, options: RunOptions): Promise<void> {
   const { errors } = await runPlan(plan, options);
   if (errors.length > 0) throw new Error(JSON.stringify(errors));
@@ -101,7 +104,7 @@ export async function mustRun(plan: Plan, options: RunOptions): Promise<void> {
 const withoutRecord = (step: PlanStep): PlanStep =>
   step.action === 'probe-data' ? { ...step, args: { ...step.args, upgradeId: undefined } } : step;
 
-/** Returns a plan of an upgrade or its rollback without what needs Deck's database. */
+/** Returns an upgrade or rollback plan without the parts that need Deck's database. */
 export function outsideDeck(plan: Plan): Plan {
   const inDeck = /^(note-|begin-rollback$|record-upgrade$)/;
   const stages = plan.stages.filter(({ key }) => !inDeck.test(key));

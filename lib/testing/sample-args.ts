@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { Action } from '@/lib/runs/action';
 
 export type Schema = Record<string, unknown> & { type?: string };
-/** Returns the value wanted for a field, or nothing where any will do. */
+/** Returns the value to use for a field, or undefined if any value will do. */
 type Own = (name: string, schema: Schema) => unknown;
 
 const ONE = { numRuns: 1, seed: 1 };

@@ -34,7 +34,7 @@ export function deployInput(
   };
 }
 
-/** Has the actions look things up in the sandbox. */
+/** Points the actions' sources, such as package files, at the sandbox. */
 export function useSandboxSources(): void {
   setSources({
     async packageFile(id) {
@@ -46,7 +46,7 @@ export function useSandboxSources(): void {
   });
 }
 
-/** Has backups be listed nowhere, but for what a test does itself. */
+/** Installs a backup store that records nothing. `own` overrides its methods. */
 export function useSandboxBackups(own: Partial<BackupStore> = {}): void {
   setBackupStore({
     isRecorded: async () => false,
@@ -63,7 +63,7 @@ export const everywhere = (line: string) => Promise.all(addresses.map((_, host) 
 const killNodes =
   'kill -9 $(pgrep -f "[d]olphindb.*-mode ") 2>/dev/null; while pgrep -f "[d]olphindb.*-mode " >/dev/null; do sleep 0.1; done';
 
-/** Ends what a test has started on all hosts and removes what it has unpacked. */
+/** Stops what a test started on all hosts and removes what it unpacked. */
 export async function emptyHosts(): Promise<void> {
   await everywhere(`${killNodes}; rm -rf /opt/dolphindb*`);
 }
@@ -75,14 +75,14 @@ export async function forgetStarts(): Promise<void> {
   );
 }
 
-/** What plans reach the sandbox's hosts by. */
+/** Connects plans to the sandbox's hosts. */
 interface Connect {
   (hostId: string): Promise<HostConnection>;
-  /** Connects to a host that was gone. */
+  /** Reconnects to a host that was down. */
   again(address: string): Promise<void>;
 }
 
-/** Connects to the sandbox's hosts, at least so many, and empties them before and after the tests and later hooks of a file. */
+/** Connects to the sandbox's hosts, requiring at least `least`. Empties them before and after a file's tests and later hooks. */
 export function sandboxHosts(least: number): Connect {
   const connections = new Map<string, HostConnection>();
   const again = async (address: string) => {

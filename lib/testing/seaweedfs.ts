@@ -8,7 +8,7 @@ import { AwsClient } from 'aws4fetch';
 import { freePort } from '@/e2e/support/free-port';
 import { findWeed } from '@/scripts/seaweedfs.mjs';
 
-/** Starts a real S3 server on loopback, with one bucket and keys that it checks. `readOnly` are keys that may only list and read. */
+/** Starts a real S3 server on loopback, with one bucket and enforced access keys. The `readOnly` keys may only list and read. */
 export async function seaweedFs() {
   const program = findWeed();
   if (!program) throw new Error('SeaweedFS is missing. Run: node scripts/step.mjs seaweedfs');

@@ -58,7 +58,7 @@ export function host(
 const folder = (dir: string, files: Record<string, string>) =>
   Object.fromEntries(Object.entries(files).map(([name, text]) => [`${dir}/${name}`, text]));
 
-/** One controller alone, agents elsewhere, `server/config`, a nodes file without the controller. */
+/** A controller on its own host, agents on others, `server/config`, and a nodes file without the controller. */
 export function severalServers(change: { dir?: string; master?: string } = {}) {
   const { dir = '/DolphinDB', master = '10.0.0.2' } = change;
   const server = `${dir}/server`;

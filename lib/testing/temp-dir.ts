@@ -9,8 +9,8 @@ function tempDir(prefix: string, atEnd: (remove: () => void) => void): string {
   return dir;
 }
 
-/** Returns an empty directory that goes after the last test; for the top of a test file. */
+/** Returns an empty directory that is removed after the last test. Call it at the top of a test file. */
 export const dirForFile = (prefix: string) => tempDir(prefix, afterAll);
 
-/** Returns an empty directory that goes after the running test; for a test or its `beforeEach`. */
+/** Returns an empty directory that is removed after the current test. Call it in a test or its `beforeEach`. */
 export const dirForTest = (prefix: string) => tempDir(prefix, onTestFinished);

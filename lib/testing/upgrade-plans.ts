@@ -13,7 +13,7 @@ type Asked = Partial<UpgradeInput> &
 export const settings = { ha: true, documents: [] };
 const title = { en: 'Upgrade', zh: '升级' };
 
-/** Plans an upgrade of a cluster of which nothing else was seen. */
+/** Plans an upgrade of a cluster with no other observed facts. */
 export function planUpgrade(
   { cluster, hosts }: Known,
   { from = '2.00.11.3', leader = null, ...asked }: Asked,

@@ -6,11 +6,11 @@ import { defaultHaSpec } from '@/lib/topology/defaults';
 import { storeCluster } from './rows';
 import { planUpgrade, settings } from './upgrade-plans';
 
-/** Nothing listens there. */
+/** Nothing listens on these addresses. */
 export const addresses = ['127.0.0.5', '127.0.0.6', '127.0.0.7'];
 const spec = defaultHaSpec(addresses.map((address, at) => ({ name: `P${at + 1}`, address })));
 
-/** A cluster in a fresh database whose upgrades are rows alone: no run is executed. */
+/** A cluster in a fresh database whose upgrades exist only as rows. No run is executed. */
 export type UpgradeWorld = Awaited<ReturnType<typeof upgradeWorld>>;
 
 async function addPackage(version: string): Promise<string> {
@@ -22,7 +22,10 @@ async function addPackage(version: string): Promise<string> {
   return made.id;
 }
 
-/** Makes such a world, with all actions registered; `packages` are the ids of the old and the new one, `planned` is the cluster as planners take it. */
+/**
+ * Creates an `UpgradeWorld` with all actions registered. `packages` holds the ids of the old and new package.
+ * `planned` is the cluster in the form that planners take.
+ */
 export async function upgradeWorld() {
   const remove = await freshDatabase();
   registerOperations();
@@ -35,7 +38,7 @@ export async function upgradeWorld() {
   return { clusterId, packages, planned, remove };
 }
 
-/** Adds an upgrade whose run has ended in this way, with the steps of these stages done. */
+/** Adds an upgrade whose run finished with the given outcome, with the steps of these stages done. */
 export async function addUpgrade(
   { clusterId, packages, planned }: UpgradeWorld,
   id: string,
@@ -88,7 +91,7 @@ export async function addUpgrade(
   });
 }
 
-/** Lists the backup of such an upgrade. */
+/** Records the backup of such an upgrade. */
 export const addBackup = ({ clusterId }: UpgradeWorld, id: string) =>
   db().backup.create({
     data: {

@@ -85,7 +85,7 @@ export async function deployCluster(
   return id;
 }
 
-/** Returns a deployed cluster the package and the licence that it was deployed with, so that hosts can join it. */
+/** Gives a deployed cluster the package and licence that it was deployed with, so that hosts can join it. */
 export async function giveProgram(clusterId: string, pkg = deployInput().package): Promise<void> {
   const { licence } = deployInput();
   const { id: packageId, fileName, version, sha256 = null } = pkg;
@@ -109,7 +109,7 @@ export async function giveProgram(clusterId: string, pkg = deployInput().package
   await db().cluster.update({ where: { id: clusterId }, data: { packageId, licenceId: licence.id } });
 }
 
-/** Brings up Deck's database and engine over the sandbox's hosts; returns the function that ends both. */
+/** Starts Deck's database and engine for the sandbox's hosts. Returns a function that stops both. */
 export async function openWorld(): Promise<() => Promise<void>> {
   if (addresses.length < 3) throw new Error('needs the sandbox with 3 hosts');
   const close = await freshDatabase();
@@ -123,7 +123,10 @@ export async function openWorld(): Promise<() => Promise<void>> {
   };
 }
 
-/** Returns a test file that world over empty hosts, there before its later hooks; `tidy` comes between its end and the emptying. */
+/**
+ * Runs `openWorld` on empty hosts for a test file, before its later hooks. `tidy` runs after the world closes and
+ * before the hosts are emptied.
+ */
 export function withWorld(tidy?: () => Promise<unknown>): void {
   let close = async () => {};
   beforeAll(async () => {
@@ -137,7 +140,7 @@ export function withWorld(tidy?: () => Promise<unknown>): void {
   });
 }
 
-/** The same for changes of nodes, which are recorded; their backups are listed nowhere. */
+/** Like `withWorld`, for node changes. The changes are recorded, but their backups are not. */
 export function withNodesWorld(tidy?: () => Promise<unknown>): void {
   withWorld(tidy);
   beforeAll(() => {
@@ -146,7 +149,7 @@ export function withNodesWorld(tidy?: () => Promise<unknown>): void {
   });
 }
 
-/** Has runs be cancelled when they come to an action, until that is registered again. */
+/** Cancels runs when they reach this action, until the action is registered again. */
 export function cancelAt<A>(action: Action<A>): void {
   registerAction({
     ...action,

@@ -4,7 +4,7 @@ const LONGEST = 253;
 const LABEL = /^\w([\w-]{0,61}\w)?$/;
 const isNumber = (part: string): boolean => /^\d+$/.test(part);
 
-/** Tells whether a text is an IPv6 address, without brackets or zone. */
+/** Returns whether a text is an IPv6 address, without brackets or zone. */
 export function isIpv6(text: string): boolean {
   return /^[0-9a-f:.]+$/i.test(text) && text.includes(':') && URL.canParse(`http://[${text}]`);
 }

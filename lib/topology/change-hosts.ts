@@ -15,7 +15,7 @@ function addNode(spec: ClusterSpec, role: Role, host: string): ClusterSpec {
   return { ...spec, nodes: [...spec.nodes, node] };
 }
 
-/** What a host that joins carries: an agent, a data and a compute node, and a controller while an HA group has fewer than three. */
+/** A new host gets an agent, a data node and a compute node, plus a controller if the HA group has fewer than three. */
 function addHost(spec: ClusterSpec, address: string): ClusterSpec {
   const roles: Role[] = ['agent', 'datanode', 'computenode'];
   if (spec.ha && nodesOf(spec, 'controller').length < 3) roles.unshift('controller');

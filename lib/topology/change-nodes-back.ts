@@ -10,7 +10,7 @@ import { changedDocuments, nodeLine } from './change-nodes-files';
 import { rowNode } from './parse';
 import type { ClusterSpec, HostSpec, NodeSetting } from './spec';
 
-/** What brings the nodes of an earlier revision back, and what of that revision it leaves as it is now. */
+/** The change that restores an earlier revision's nodes, and the parts of that revision that it does not restore. */
 export interface NodesBack {
   nodeChange: NodeChange;
   /** Settings that will still differ from the revision, by config file. */
@@ -18,7 +18,7 @@ export interface NodesBack {
 }
 
 interface Sides {
-  /** The documents of the revision. */
+  /** The revision's config files. */
   earlier: readonly ConfigDocument[];
   present: readonly ConfigDocument[];
   /** The cluster's nodes now. */
@@ -31,7 +31,7 @@ const PUBLIC_NAME = 'publicName';
 const textOf = (documents: readonly ConfigDocument[], key: string) =>
   documents.find((document) => document.key === key)?.text;
 
-/** Returns whether two lists of nodes have other rows; order and comments do not count. */
+/** Returns whether two node lists differ, ignoring order and comments. */
 export function otherNodes(earlier: string, present: string): boolean {
   return entryChanges('cluster.nodes', earlier, present).some(({ name }) => name !== 'localSite');
 }
@@ -43,7 +43,7 @@ function nodesThen(text: string, spec: ClusterSpec): NewNode[] {
   return spec.ha || rows.some(({ role }) => role === 'controller') ? rows : [...controllers, ...rows];
 }
 
-/** The lines of cluster.cfg that name one of these data and compute nodes, as the revision has them. */
+/** Returns the revision's cluster.cfg lines that name one of these data and compute nodes. */
 function ownLines(text: string, nodes: NewNode[]): (NodeSetting & { qualifier: string })[] {
   const workers = nodes.filter(isWorker);
   const aliases = new Set(workers.map(({ alias }) => alias));
@@ -78,9 +78,11 @@ function leftOf({ earlier, present, spec }: Sides, nodeChange: NodeChange): Node
 }
 
 /**
- * Returns the change of nodes that brings the nodes of an earlier revision back, with their own lines of cluster.cfg; all else stays as it is now and is named
- * in `left`. Throws CONFIG-OTHER-NODES when Deck's nodes are those of the revision already and only the leader's list differs, SETUP-BACK-MOVED when a node
- * stands at another place now, SETUP-BACK-HOST when a host is not in the inventory any more.
+ * Returns the node change that restores an earlier revision's nodes and their own cluster.cfg lines. Everything
+ * else stays as it is and is listed in `left`. Throws:
+ * - CONFIG-OTHER-NODES if Deck's nodes already match the revision and only the leader's list differs.
+ * - SETUP-BACK-MOVED if a node has moved since.
+ * - SETUP-BACK-HOST if a host is no longer in the inventory.
  */
 export function nodesBack(sides: Sides): NodesBack {
   const { earlier, spec, inventory } = sides;

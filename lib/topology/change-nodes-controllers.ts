@@ -4,7 +4,7 @@ import { movedNodes, type NodeChange, removedNodes } from './change-nodes';
 import { nodesOf } from './nodes';
 import type { ClusterSpec } from './spec';
 
-/** Returns what speaks against the controllers that a change would leave; `after` is the cluster as it is to be. */
+/** Returns findings about the controllers that remain after a change. `after` is the resulting cluster. */
 export function* controllerFindings(
   spec: ClusterSpec,
   after: ClusterSpec,
@@ -45,7 +45,10 @@ export function* controllerFindings(
   if (!nodeChange.ha) yield* metadataFindings(spec, after);
 }
 
-/** A new controller begins empty, and Raft lets those elect a leader who know equally little: as a majority they would have the others forget everything. */
+/**
+ * New controllers start without metadata. If they formed a majority, Raft would let them elect a leader, which
+ * would erase the others' metadata.
+ */
 function* metadataFindings(spec: ClusterSpec, after: ClusterSpec): Iterable<Finding> {
   const all = nodesOf(after, 'controller');
   const known = new Set(nodesOf(spec, 'controller').map(({ alias }) => alias));

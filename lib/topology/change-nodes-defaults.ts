@@ -4,13 +4,16 @@ import { mostFrequent } from './common';
 import { isWorker, nextFreePort, nodesOf, nodesOn } from './nodes';
 import type { ClusterSpec, HostSpec, Role } from './spec';
 
-/** Where the tutorial has the port of a role, counted from the controllers'. */
+/** Each role's port in the tutorial, as an offset from the controller port. */
 const OFFSETS: Record<Role, number> = { controller: 0, agent: 1, datanode: 2, computenode: 3 };
 const TUTORIAL_PORT = 8800;
 
 const parts = (alias: string) => /^(.*?)(\d+)$/.exec(alias);
 
-/** Returns an alias like those of the cluster's nodes of this role, with a number that none of its nodes has had: the traces of a removed node must not become another's. */
+/**
+ * Returns an alias that follows the pattern of the cluster's nodes of this role. Numbers are never reused, so that
+ * a new node does not inherit a removed node's leftovers.
+ */
 export function nextAlias(spec: ClusterSpec, role: Role, computeGroup?: string): string {
   const alike = nodesOf(spec, role).filter((node) => node.computeGroup === computeGroup);
   const prefix = mostFrequent(alike.flatMap(({ alias }) => parts(alias)?.[1] ?? [])) ?? computeGroup ?? role;
@@ -35,7 +38,7 @@ interface More {
   avoid?: (port: number) => boolean;
 }
 
-/** Returns a node with alias and port filled in: the port that its like have, or the next free one of the host. */
+/** Returns a node with alias and port filled in. The port is the role's usual one, or the host's next free one. */
 export function suggestNode(spec: ClusterSpec, role: Role, host: string, more: More = {}): NewNode {
   const { computeGroup, zone, avoid } = more;
   return {
@@ -48,7 +51,10 @@ export function suggestNode(spec: ClusterSpec, role: Role, host: string, more: M
   };
 }
 
-/** Returns as many nodes as asked on each of these hosts of the cluster: on the port that their like have where it is free, else on one that is free on all of them. */
+/**
+ * Returns the requested number of nodes on each of these cluster hosts. They use the role's usual port if it is
+ * free, otherwise one that is free on all the hosts.
+ */
 export function suggestNodes(
   spec: ClusterSpec,
   nodeChange: { role: Role; hosts: readonly string[]; each: number } & Omit<More, 'avoid'>,
@@ -68,7 +74,7 @@ export function suggestNodes(
   return added;
 }
 
-/** Returns what a joining host carries: one agent, and as many other nodes as asked. */
+/** Returns the nodes for a new host: one agent and the requested number of other nodes. */
 export function suggestHostNodes(
   spec: ClusterSpec,
   host: string,

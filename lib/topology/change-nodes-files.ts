@@ -12,7 +12,7 @@ type OwnKind = 'controller.cfg' | 'agent.cfg';
 const entryValue = ({ kind, text }: ConfigDocument, key: string) =>
   entriesIn(kind, text).findLast((entry) => entry.key === key)?.value;
 
-/** Returns the row of cluster.nodes behind `host:port:alias,`. */
+/** Returns the part of a cluster.nodes row after `host:port:alias,`. */
 function rowTail({ role, computeGroup, zone }: NewNode): string {
   if (zone) return `${role},${computeGroup ?? ''},${zone}`;
   return computeGroup ? `${role},${computeGroup}` : role;
@@ -41,7 +41,7 @@ function afterMoves(
   };
 }
 
-/** Returns a document with other sites (`host:port:alias`) wherever it names them; every other character stays. */
+/** Returns a config file with each site (`host:port:alias`) mapped through `changed`. Everything else is preserved. */
 export function withSites(kind: DocumentKind, text: string, changed: (site: string) => string): string {
   if (kind === 'cluster.nodes')
     return entriesIn(kind, text).reduce(
@@ -62,7 +62,7 @@ export function withSites(kind: DocumentKind, text: string, changed: (site: stri
     );
 }
 
-/** The text with the new addresses of nodes that move, wherever the document names them. */
+/** Returns the config file with the addresses of moved nodes updated. */
 function withMoves(document: ConfigDocument, spec: ClusterSpec, nodeChange: NodeChange): ConfigDocument {
   const { kind } = document;
   const to = new Map(movedNodes(spec, nodeChange).map((move) => [siteOf(move.from), siteOf(move.to)]));
@@ -139,7 +139,7 @@ function changedClusterFile(
   return { ...document, text };
 }
 
-/** Keeps what an agent's `sites` has and only takes out and adds controllers (V-AGT-03 and 04). */
+/** Only adds and removes controllers in an agent's `sites`, and keeps the rest (V-AGT-03 and 04). */
 function changedSites(text: string, spec: ClusterSpec, nodeChange: NodeChange): string {
   const gone = new Set(removedNodes(spec, nodeChange).map(siteOf));
   const kept = text
@@ -172,7 +172,7 @@ function changedAgentFile(
   return { ...document, text };
 }
 
-/** The document of a like node that has no settings of its own, else of any. */
+/** Returns a config file of this kind to use as a template, preferably from a node without its own settings. */
 function model(documents: ConfigDocument[], spec: ClusterSpec, kind: OwnKind): ConfigDocument | undefined {
   const own = new Set(spec.nodes.filter(({ settings }) => settings).map(({ alias }) => alias));
   const alike = documents.filter((document) => document.kind === kind);
@@ -220,8 +220,8 @@ function changedDocument(
 }
 
 /**
- * Returns the documents after the change: rows of cluster.nodes, `sites` of the agents, files of new nodes made from those of their like, and every other line
- * as it was. The documents of removed nodes are left out.
+ * Returns the config files after the change. Updates the rows of cluster.nodes and the agents' `sites`, derives new
+ * nodes' files from those of similar nodes, and omits removed nodes' files. All other lines are preserved.
  */
 export function changedDocuments(
   documents: ConfigDocument[],
@@ -239,7 +239,7 @@ export function changedDocuments(
   const has = new Set(kept.map(({ key }) => key));
   const added = nodeChange.add
     .filter(({ role }) => role === 'controller' || role === 'agent')
-    // Those of a Raft group that is new are made from the file of the single controller, which leaves.
+    // The files of a new Raft group are derived from that of the single controller that it replaces.
     .map((node) => newOwnFile(nodeChange.ha ? moved : changed, spec, nodeChange, node))
     .filter(({ key }) => !has.has(key));
   return [...changed, ...added];

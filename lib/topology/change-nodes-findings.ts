@@ -12,7 +12,7 @@ import type { ClusterSpec, NodeSpec } from './spec';
 export interface ChangeFacts {
   /** Nodes that the licence allows. */
   maxNodes?: number;
-  /** What others have on the hosts. */
+  /** Ports and directories that others use on the hosts. */
   claims?: Claims;
 }
 
@@ -34,7 +34,7 @@ export const CHANGE_RULES = new Set([
   'V-REP-01',
 ]);
 
-/** Returns what speaks against a change of nodes; quick enough to be asked at every key stroke. */
+/** Returns the findings for a node change. Fast enough to call on every keystroke. */
 export function changeFindings(
   spec: ClusterSpec,
   nodeChange: NodeChange,
@@ -197,7 +197,7 @@ function* removalFindings(spec: ClusterSpec, after: ClusterSpec, nodeChange: Nod
   yield* replicationFindings(spec, after);
 }
 
-/** The factor of the cluster, and those of zones (`<zone>.dfsReplicationFactor`), each against the data nodes that hold the copies. */
+/** Checks the cluster's replication factor and each zone's (`<zone>.dfsReplicationFactor`) against the data nodes that hold the replicas. */
 function* replicationFindings(spec: ClusterSpec, after: ClusterSpec): Iterable<Finding> {
   const name = 'dfsReplicationFactor';
   const zones = Object.keys(spec.controllerSettings).filter((key) => key.endsWith(`.${name}`));
@@ -232,10 +232,10 @@ function* licenceFindings(
   });
 }
 
-/** What only the change as a whole decides, because the next nodes may mend it. */
+/** Rules that apply only to the complete change, because nodes added later may satisfy them. */
 const OF_THE_WHOLE = new Set(['V-TOP-11', 'V-TOP-12']);
 
-/** Returns whether nodes cannot be put into a change that is still growing. */
+/** Returns whether the findings block adding nodes to a change that is still being edited. */
 export function forbidsPart(findings: readonly Finding[]): boolean {
   return findings.some(({ severity, rule }) => severity === 'error' && !OF_THE_WHOLE.has(rule));
 }

@@ -4,8 +4,8 @@ import { isWorker, nextFreePort, nodesOn } from './nodes';
 import type { ClusterSpec, HostSpec } from './spec';
 
 /**
- * Returns a change in which these nodes go to other hosts, of each role one after the other to the next host; a host without an agent gets one. They keep
- * their ports where these are free.
+ * Returns a change that moves these nodes to other hosts, round-robin within each role. A host without an agent
+ * gets one. Nodes keep their ports if those are free.
  */
 export function withMoves(
   spec: ClusterSpec,
@@ -38,7 +38,7 @@ function missingAgents(spec: ClusterSpec, nodeChange: NodeChange): NodeChange['a
   for (const { address } of after.hosts) {
     const nodes = nodesOn(after, address);
     if (!nodes.some(isWorker) || nodes.some(({ role }) => role === 'agent')) continue;
-    // A name that a node of the present cluster has is not given again.
+    // Do not reuse the alias of a node in the current cluster.
     const all = { ...after, nodes: [...spec.nodes, ...after.nodes, ...added] };
     added.push(suggestNode(all, 'agent', address));
   }

@@ -9,7 +9,10 @@ export function raftSettings(spec: ClusterSpec): Record<string, string> {
   return { dfsReplicationFactor: '2', dfsReplicaReliabilityLevel: hosts > 1 ? '1' : '2' };
 }
 
-/** Returns the controller.cfg of a single controller for one of the group that takes its place: with Raft, and with a metadata directory of its own. */
+/**
+ * Converts a single controller's controller.cfg for a member of the Raft group that replaces it. Enables Raft and
+ * gives the member its own metadata directory.
+ */
 export function withRaft(text: string, spec: ClusterSpec, alias: string): string {
   const kind = 'controller.cfg';
   const settings = Object.entries({ dfsHAMode: 'Raft', ...raftSettings(spec) });

@@ -3,19 +3,19 @@ import { raftSettings } from './change-nodes-raft';
 import { isWorker, namesOf, nodesOf, nodesOn } from './nodes';
 import type { ClusterSpec, HostSpec, NodeSetting, NodeSpec } from './spec';
 
-/** A node that is to join; its files follow those of its like. */
+/** A node to add. Its config files are modelled on those of nodes with the same role. */
 export type NewNode = Omit<NodeSpec, 'settings'>;
 
-/** How the nodes of a deployed cluster are to change; one that is removed and added again on another host moves there with what it keeps. */
+/** A change to the nodes of a deployed cluster. A node that is removed and added again on another host moves there with its data. */
 export interface NodeChange {
-  /** Hosts that join, with the nodes on them among `add`. */
+  /** New hosts. Their nodes are in `add`. */
   hosts: HostSpec[];
   add: NewNode[];
-  /** Aliases. */
+  /** Aliases of the nodes to remove. */
   remove: string[];
-  /** Own lines of cluster.cfg that come with nodes of `add`. */
+  /** Node-specific cluster.cfg lines for the nodes in `add`. */
   settings?: (NodeSetting & { qualifier: string })[];
-  /** Other controllers take the place of all there are: a Raft group that of the single one, or the single one that of the group again. */
+  /** All controllers are replaced: a single controller by a Raft group, or the reverse. */
   ha?: boolean;
 }
 
@@ -81,7 +81,7 @@ export function ledBy(spec: ClusterSpec, agent: NodeSpec): string[] {
     .map(({ alias }) => alias);
 }
 
-/** Returns how the change gets into force, with the reasons. */
+/** Returns how the change takes effect, with the reasons. */
 export function changeWay(spec: ClusterSpec, nodeChange: NodeChange): { way: ChangeWay; reasons: Text[] } {
   const removed = removedNodes(spec, nodeChange);
   const of = (nodes: readonly NodeSpec[], ...roles: string[]) =>
@@ -139,7 +139,7 @@ function fullStopReason(controllers: { alias: string }[]): Text {
   };
 }
 
-/** Returns the controllers that have to be restarted before a change of way `restart` is in force. */
+/** Returns the controllers that must restart before a `restart` change takes effect. */
 export function controllersToRestart(spec: ClusterSpec, nodeChange: NodeChange): string[] {
   if (changeWay(spec, nodeChange).way !== 'restart') return [];
   return nodesOf(changedSpec(spec, nodeChange), 'controller').map(({ alias }) => alias);

@@ -4,7 +4,7 @@ import { addressProblem } from './address';
 import { isAddress, isAlias, isHostName, isQualifier, isSettingName, isValue } from './names';
 import type { ClusterSpec, HostSpec, NodeSetting, NodeSpec } from './spec';
 
-/** One reason why a spec cannot be rendered, with the place in it (`nodes.3.alias`). */
+/** One reason why a spec cannot be rendered, with the field's path (`nodes.3.alias`). */
 export interface SpecProblem {
   path: string;
   text: Text;
@@ -19,7 +19,10 @@ const LIMITS = { hosts: 1000, nodes: 20_000, nodeSettings: 50_000 };
 
 const report = (path: string, text: Text): SpecProblem => ({ path, text });
 
-/** Returns everything that keeps a spec from being rendered safely: texts that would break a line, a path or a name. Rules of good topology are the linter's. */
+/**
+ * Returns the problems that prevent rendering a spec safely: values that would break a line, a path or a name. The
+ * linter checks topology rules.
+ */
 export const specProblems = (spec: ClusterSpec): SpecProblem[] => [...problemsOf(spec)];
 
 function* problemsOf(spec: ClusterSpec): Iterable<SpecProblem> {

@@ -3,28 +3,28 @@ import type { Text } from '@/lib/text';
 import { installationDir, installationsOn } from './nodes';
 import type { ClusterSpec, NodeSpec } from './spec';
 
-/** Who has a port or a directory of a host. */
+/** The owner of a port or directory on a host. */
 export interface Owner {
-  /** `cluster`: its nodes are on the host, or on their way; `draft`: nothing of it is there yet; `program`: seen on the host. */
+  /** `cluster`: its nodes are on the host or being deployed. `draft`: nothing is deployed yet. `program`: a process found on the host. */
   kind: 'cluster' | 'draft' | 'program';
-  /** Name of the cluster, or the program with its pid; empty if the reader or Deck may not know it. */
+  /** The cluster's name, or the program with its pid. Empty if it is hidden from the user or from Deck. */
   name: string;
-  /** The node that has the port. */
+  /** The node that uses the port. */
   alias?: string;
-  /** A draft that came later than the cluster that asks, and has to choose something else. */
+  /** A draft that is newer than the cluster being checked, so the draft has to choose something else. */
   yields?: boolean;
 }
 
-/** What others have on the hosts of the inventory, as one cluster has to see it. */
+/** Ports and directories that others use on the inventory's hosts, from one cluster's point of view. */
 export interface Claims {
-  /** One name for each server, by every address under which the inventory has it (lower case). */
+  /** Maps each inventory address (lower case) to one canonical name per server. */
   servers: Record<string, string>;
   ports: { server: string; port: number; owner: Owner }[];
   /** Installation directories. */
   directories: { server: string; dir: string; owner: Owner }[];
-  /** Directories outside them that hold the data of one node. */
+  /** Node data directories outside the installation directories. */
   data: { server: string; dir: string; owner: Owner }[];
-  /** The deployment of the cluster that asks has begun. */
+  /** Deployment of the cluster being checked has started. */
   begun: boolean;
 }
 
@@ -33,18 +33,18 @@ export const noClaims: Claims = { servers: {}, ports: [], directories: [], data:
 type NodeLocation = Pick<NodeSpec, 'host' | 'port'>;
 type Node = Pick<NodeSpec, 'host' | 'role'>;
 
-/** Ports above are given to outgoing connections by Linux. */
+/** Linux assigns higher ports to outgoing connections. */
 const HIGHEST = 32_767;
 /** Leaves a gap for more nodes in each cluster. */
 const STEP = 10;
 
-/** Returns the server that an address means; an address that the inventory does not have means itself. */
+/** Returns the server name for an address, or the address itself if it is not in the inventory. */
 export function serverOf({ servers }: Pick<Claims, 'servers'>, address: string): string {
   const name = address.toLowerCase();
   return Object.hasOwn(servers, name) ? (servers[name] ?? name) : name;
 }
 
-/** Returns what others have on these hosts only. */
+/** Returns only the claims on these hosts. */
 export function claimsOn(claims: Claims, addresses: readonly string[]): Claims {
   const own = new Set(addresses.map((address) => serverOf(claims, address)));
   const isThere = ({ server }: { server: string }) => own.has(server);
@@ -92,7 +92,7 @@ export function directoriesOf(nodes: readonly Node[], installDir: string): { hos
 
 const holds = (outer: string, inner: string) => inner === outer || inner.startsWith(`${outer}/`);
 
-/** Returns who else has a directory of a host, one above it or one within it. */
+/** Returns the claim on this directory of a host, or on one above or below it. */
 export function directoryOwner(
   claims: Claims,
   { host, dir }: { host: string; dir: string },
@@ -104,7 +104,10 @@ export function directoryOwner(
   return found.find(({ owner }) => !owner.yields) ?? found[0];
 }
 
-/** Returns by how much the ports of these nodes move together, in tens, until neither others nor the nodes that stay have one of them; 0 where there is no such place. */
+/**
+ * Returns the offset, a multiple of ten, that moves all these nodes' ports clear of other claims and of the nodes
+ * that stay. Returns 0 if there is none.
+ */
 export function freeShift(
   moving: readonly NodeLocation[],
   claims: Claims,
@@ -142,7 +145,10 @@ export function withoutClashes<N extends NodeLocation>(nodes: readonly N[], clai
   return nodes.map((node) => (moves(node) ? { ...node, port: node.port + shift } : node));
 }
 
-/** Returns an installation directory like this one that no other cluster has on any host of the spec, `/opt/dolphindb-2` after `/opt/dolphindb`; the same where there is none. */
+/**
+ * Returns an installation directory that no other cluster uses on any of the spec's hosts, e.g. `/opt/dolphindb-2`
+ * if `/opt/dolphindb` is taken. Falls back to `installDir` if none is free.
+ */
 export function freeDirectory(
   installDir: string,
   { nodes }: Pick<ClusterSpec, 'nodes'>,
@@ -208,7 +214,7 @@ export function portFinding({ host, port }: NodeLocation, owner: Owner, free: nu
   return { ...about, ...verdict(`${host}:${port}`, owner, choose) };
 }
 
-/** Returns the finding on a data directory that a node of another cluster has. */
+/** Returns the finding for a data directory that another cluster's node uses. */
 export function dataFinding({ host, dir }: { host: string; dir: string }, owner: Owner): Finding {
   const about = { rule: 'V-PTH-17', host, ...(owner.alias && { seen: owner.alias }) };
   const choose = {

@@ -6,7 +6,10 @@ export interface OwnFile {
   entries: Map<string, string>;
 }
 
-/** Returns the entries that all these files have, with the value that most of them have (the first of equals), and leaves what differs in the nodes' own settings. */
+/**
+ * Returns the keys that all these files share, each with its most common value (the first wins a tie). Stores
+ * whatever differs in the nodes' own settings.
+ */
 export function splitCommon(files: readonly OwnFile[]): Record<string, string> {
   const [first] = files;
   if (!first) return {};
@@ -21,7 +24,7 @@ export function splitCommon(files: readonly OwnFile[]): Record<string, string> {
   return Object.fromEntries(common);
 }
 
-/** Returns the value that occurs most often, the first of equals; undefined without values. */
+/** Returns the most frequent value (the first wins a tie), or undefined if there are no values. */
 export function mostFrequent<T>(values: readonly T[]): T | undefined {
   const counts = new Map<T, number>();
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);

@@ -27,9 +27,12 @@ export const isImage = (text: string): boolean => REFERENCE.test(text);
 
 type Named = { alias: string; port: number };
 
-/** One installation as containers run it: a container for its controller, and one for its agent and the nodes that this starts. */
+/** An installation run in containers: one for its controller, and one for its agent and the nodes that the agent starts. */
 export interface Contained {
-  /** Has `config`, `data`, `log` and perhaps `dolphindb.lic`; the same path on the host and in the containers. */
+  /**
+   * Contains `config`, `data`, `log` and optionally `dolphindb.lic`. The path is the same on the host and in the
+   * containers.
+   */
   dir: string;
   controller?: Named;
   agent?: Named;
@@ -46,8 +49,9 @@ const prepare = (dir: string) => [
 ];
 
 /**
- * Data nodes are children of the agent, and the kernel kills them the moment the first process of their container ends. So that process hands the order to stop on
- * to all of them and waits; and it starts an agent that has ended again, beside its nodes.
+ * Data nodes are children of the agent, and the kernel kills them as soon as the container's first process exits.
+ * So that process forwards the stop signal to all of them and waits. If the agent exits, it restarts the agent
+ * while the nodes keep running.
  */
 const agentScript = (dir: string) => [
   'trap "stopping=1; kill -TERM -1" TERM',
@@ -60,7 +64,7 @@ const agentScript = (dir: string) => [
   'while kill -0 -1 2>/dev/null; do sleep 0.2; done',
 ];
 
-/** Compose fills in what follows a single `$`. */
+/** Compose interpolates whatever follows a single `$`. */
 const literal = (text: string) => text.replaceAll('$', '$$$$');
 
 function service(at: Contained, role: 'controller' | 'agent', locations: string[], after?: string) {
@@ -83,7 +87,7 @@ function service(at: Contained, role: 'controller' | 'agent', locations: string[
     command: [...options, ...files, ...(role === 'controller' ? lists : [])].map(literal),
     volumes: [...locations.map(literal), ...system],
     ...(after && { depends_on: [after] }),
-    // Nodes write their caches to disk before they end.
+    // Nodes flush their caches to disk before they exit.
     stop_grace_period: '5m',
     ulimits: { nofile: 102_400 },
     healthcheck: {
@@ -94,7 +98,7 @@ function service(at: Contained, role: 'controller' | 'agent', locations: string[
   };
 }
 
-/** Returns the directories outside of the installation's own that its configuration has nodes write to. */
+/** Returns the directories outside the installation that its nodes are configured to write to. */
 export function addressesOutside(
   { dir, controller, agent, nodes, files }: Contained,
   clusterCfg: string,
@@ -126,8 +130,8 @@ const ABOUT = ` Start: docker compose up -d    Stop: docker compose down
  These files belong in DIR: nodes have the same paths here and in their containers.`;
 
 /**
- * Returns `compose.yaml` and `.env` of a host's project in `dir`: installations are there or in folders below. Nodes use the host's network, so that their addresses
- * and ports are those of the host.
+ * Returns `compose.yaml` and `.env` for a host's project in `dir`. Installations are in `dir` or its subfolders.
+ * Nodes use the host's network, so they have the host's addresses and ports.
  */
 export function composeProject(
   { dir, image, clusterCfg }: { dir: string; image: string; clusterCfg: string },
@@ -153,7 +157,7 @@ export function composeProject(
   return { 'compose.yaml': document.toString({ lineWidth: 120 }), '.env': `IMAGE=${image}\n` };
 }
 
-/** Returns the installations of a host as containers run them, each in the directory that `dirOf` gives for its number. */
+/** Returns a host's installations in container form, each in the directory that `dirOf` returns for its number. */
 const containedOn = (
   spec: ClusterSpec,
   { host, installations }: HostInstallations,
@@ -167,7 +171,7 @@ const containedOn = (
 const clusterCfgOf = (all: HostInstallations[]): string =>
   all.flatMap(({ installations }) => installations[0]?.files['cluster.cfg'] ?? [])[0] ?? '';
 
-/** Returns the projects that Deck writes on a host by the numbers of its installations: each has one of its own, below `installDir`. */
+/** Returns the Compose projects that Deck writes on a host, by installation number. Each installation has its own, under `installDir`. */
 export function projectsOn(
   spec: ClusterSpec,
   all: HostInstallations[],
@@ -184,7 +188,8 @@ export function projectsOn(
 }
 
 /**
- * Returns all files of a cluster in containers by path, `<host name>/compose.yaml` and so on; each host's folder belongs in `dir` there. Throws `SpecError`.
+ * Returns all files of a container cluster by path, such as `<host name>/compose.yaml`. Each host's folder belongs
+ * in `dir` on that host. Throws `SpecError`.
  */
 export function renderContainers(
   spec: ClusterSpec,

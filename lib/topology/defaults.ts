@@ -1,9 +1,9 @@
 import type { ClusterSpec, HostSpec, NodeSetting, NodeSpec, Role } from './spec';
 
 export interface LayoutOptions {
-  /** Default: true from three hosts on. */
+  /** Default: true with three or more hosts. */
   ha?: boolean;
-  /** Number of controllers of an HA cluster, one a host in host order; default 3. More than there are hosts makes a pseudo-HA cluster. */
+  /** Number of controllers in an HA cluster, one per host in host order. Default 3. More controllers than hosts makes a pseudo-HA cluster. */
   controllers?: number;
   /** Controller hosts run nothing else, not even an agent. */
   apart?: boolean;
@@ -49,7 +49,7 @@ function controllerSettings(factor: number, level: number): Record<string, strin
 
 const agentSettings = (): Record<string, string> => ({ workerNum: '4', maxMemSize: '4', lanCluster: '0' });
 
-/** Numbers nodes of a role through the cluster and ports on each host. */
+/** Numbers each role's nodes across the cluster, and ports per host. */
 function numbering(basePort: number) {
   const counts = new Map<Role, number>();
   const ports = new Map<string, number>();

@@ -4,10 +4,13 @@ import type { ConfigFile } from '@/lib/config/tree';
 import { isHostName } from './names';
 import type { HostSpec, NodeSpec } from './spec';
 
-/** Directory names that say nothing about a host. */
+/** Generic directory names that do not identify a host. */
 const PLAIN = new Set(['config', 'conf', 'cfg', 'clusterDemo', 'server', 'DolphinDB', 'dolphindb']);
 
-/** Returns the hosts of a tree in the order of its files, then of the nodes; named by the top directory where that holds the files of one host only. */
+/**
+ * Returns a tree's hosts, ordered by its files and then by the nodes. A host is named after its top directory if
+ * that holds only this host's files.
+ */
 export function hostsOf(tree: readonly ConfigFile[], nodes: readonly NodeSpec[]): HostSpec[] {
   const byTop = new Map<string, Set<string>>();
   const topsOf = new Map<string, Set<string>>();

@@ -6,7 +6,7 @@ import type { ClusterSpec } from './spec';
 interface Usual extends LayoutOptions {
   title: Text;
   about: Text;
-  /** For how many hosts, from and up to. */
+  /** Minimum and maximum number of hosts. */
   hosts: [number, number];
 }
 
@@ -57,7 +57,7 @@ const usual: Usual[] = [
 /** Settings that follow from the layout. */
 const COPIES = ['dfsReplicationFactor', 'dfsReplicaReliabilityLevel'];
 
-/** A layout with the spec that it makes of another one. */
+/** A layout and the spec that results from applying it. */
 interface Layout extends Pick<Usual, 'title' | 'about'> {
   spec: ClusterSpec;
 }

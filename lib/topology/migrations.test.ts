@@ -12,7 +12,7 @@ import type { ClusterSpec } from './spec';
 const three = defaultHaSpec(hosts(3));
 const fourth = { name: 'P4', address: '10.0.0.83' };
 
-/** The nodes of each host after a change against which nothing speaks. */
+/** Returns the nodes of each host after a valid change. */
 function after(spec: ClusterSpec, nodeChange: NodeChange): string[] {
   expect(changeFindings(spec, nodeChange)).toEqual([]);
   const changed = changedSpec(spec, nodeChange);

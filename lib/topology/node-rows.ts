@@ -6,7 +6,7 @@ import { otherCategory } from '@/lib/config/form-rows';
 import { isWorker } from './nodes';
 import type { NodeSpec } from './spec';
 
-/** One line of cluster.cfg with what it means for the nodes. */
+/** One line of cluster.cfg and its effect on the nodes. */
 export interface NodeRow {
   line: number;
   /** The whole left side. */
@@ -16,13 +16,13 @@ export interface NodeRow {
   value: string;
   category: string;
   parameter?: Parameter;
-  /** Aliases of the data and compute nodes that it is for. */
+  /** Aliases of the data and compute nodes that it applies to. */
   matches: string[];
-  /** Of these, the nodes that get the value of another line, with that line. */
+  /** The matched nodes for which another line wins, with that line's number. */
   shadowed: { alias: string; line: number }[];
 }
 
-/** Returns the aliases of the nodes that cluster.cfg is for. */
+/** Returns the aliases of the nodes that cluster.cfg applies to. */
 export function workersOf(nodes: readonly NodeSpec[]): string[] {
   return nodes.filter(isWorker).map((n) => n.alias);
 }
@@ -39,7 +39,7 @@ function linesOf(text: string): Line[] {
   });
 }
 
-/** Returns the lines of cluster.cfg with the nodes that each is for, and where a more specific or a later line wins. */
+/** Returns the lines of cluster.cfg with the nodes that each applies to, and where a more specific or later line wins. */
 export function nodeRows(text: string, aliases: readonly string[]): NodeRow[] {
   const lines = linesOf(text);
   const winners = new Map(aliases.map((alias) => [alias, expandForNode(lines, alias)]));
@@ -77,7 +77,7 @@ export interface EffectiveRow {
   value: string;
   line: number;
   key: string;
-  /** Other lines that are for this node and lose. */
+  /** Other lines that apply to this node but are overridden. */
   losers: { line: number; key: string; value: string }[];
 }
 

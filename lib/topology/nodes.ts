@@ -6,12 +6,12 @@ export function nodesOf(spec: ClusterSpec, role: Role): NodeSpec[] {
   return spec.nodes.filter((node) => node.role === role);
 }
 
-/** Returns the aliases of nodes as a list for people. */
+/** Returns the nodes' aliases as a human-readable list. */
 export function namesOf(nodes: readonly { alias: string }[]): string {
   return nodes.map(({ alias }) => alias).join(', ');
 }
 
-/** Returns whether a node works on data, as data nodes and compute nodes do. */
+/** Returns whether a node is a data node or a compute node. */
 export function isWorker({ role }: { role: Role }): boolean {
   return role === 'datanode' || role === 'computenode';
 }
@@ -21,7 +21,7 @@ export function nodesOn(spec: ClusterSpec, address: string): NodeSpec[] {
   return spec.nodes.filter((node) => node.host === address);
 }
 
-/** Returns how many installations a host needs: one, or one a controller where it has several. */
+/** Returns how many installations a host needs: one, or one per controller if it has several. */
 export function installationsOn(nodes: readonly Pick<NodeSpec, 'host' | 'role'>[], address: string): number {
   const count = (role: Role) => nodes.filter((node) => node.host === address && node.role === role).length;
   return Math.max(count('controller'), count('agent'));
@@ -32,7 +32,7 @@ export function installationDir(base: string, number: number, count: number): st
   return count > 1 ? `${base}_${number}` : base;
 }
 
-/** Returns the smallest port from `from` on that no node of the host uses and that is not to be avoided; throws when none is left. */
+/** Returns the lowest port at or above `from` that no node of the host uses and that `avoid` does not exclude. Throws if none is left. */
 export function nextFreePort(
   spec: ClusterSpec,
   address: string,

@@ -54,7 +54,7 @@ function rowNodes(file: ConfigFile | undefined, findings: Finding[]): NodeSpec[]
   });
 }
 
-/** Returns the node of a row of cluster.nodes; nothing when its site or mode cannot be read. */
+/** Returns the node for a cluster.nodes row, or undefined if its site or mode cannot be parsed. */
 export function rowNode({ site, mode, computeGroup, zone }: NodeRow): NodeSpec | undefined {
   const role = Role.safeParse(mode);
   if (!site || Number.isNaN(site.port) || !isAddress(site.host) || !role.success) return undefined;
@@ -96,7 +96,7 @@ function ownFiles(
     const entries = usable(file, findings).filter(({ key }) => !rendered.includes(key));
     return [{ node, entries: new Map(entries.map(({ key, value }) => [key, value])) }];
   });
-  // A cluster without HA need not list its controller; it stands first as it would in the file.
+  // A cluster without HA need not list its controller. Put it first, as it would be in the file.
   if (role === 'controller') nodes.unshift(...missing);
   else nodes.push(...missing);
   return inNodeOrder(own, nodes);

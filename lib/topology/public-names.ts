@@ -6,8 +6,8 @@ import type { HostSpec, NodeSetting, NodeSpec } from './spec';
 const KEY = 'publicName';
 
 /**
- * Sets the public name of each host whose controllers and data and compute nodes all carry the same one, takes it out of the controllers' entries and
- * gives the lines of cluster.cfg that are left. Anything less regular stays as plain settings.
+ * Sets a host's public name if all its controllers, data nodes and compute nodes share one, and removes it from the
+ * controllers' entries. Returns the remaining cluster.cfg lines. Less regular cases stay as plain settings.
  */
 export function takePublicNames(
   hosts: HostSpec[],

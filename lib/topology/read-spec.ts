@@ -28,8 +28,8 @@ const Short = z.strictObject({
 });
 
 /**
- * Returns the spec that a JSON document holds: the full form, or `{"hosts": […]}` with layout options for the default cluster (docs/cluster-spec.md).
- * Throws `SpecError` with a path and a reason for everything that is not right.
+ * Parses a spec from JSON: either the full form, or `{"hosts": […]}` with layout options for the default cluster
+ * (docs/cluster-spec.md). Throws `SpecError` with a path and a reason for every problem.
  */
 export function readSpec(json: unknown): ClusterSpec {
   const full = typeof json === 'object' && json !== null && Object.hasOwn(json, 'nodes');

@@ -23,7 +23,7 @@ export interface HostInstallations {
 
 const MOST_NAMED = 8;
 
-/** Thrown for a spec with texts that would break out of their line or path. */
+/** Thrown for a spec with values that would break out of their line or path. */
 export class SpecError extends AppError {
   constructor(readonly problems: ReturnType<typeof specProblems>) {
     super('SPEC-INVALID', {
@@ -60,7 +60,7 @@ function controllerCfg(spec: ClusterSpec, host: HostSpec, node: NodeSpec): strin
   ];
   const entries = merged(start, spec.controllerSettings, node.settings ?? {});
   if (spec.ha) {
-    // The tutorial's files have it before lanCluster.
+    // The tutorial's files put dfsHAMode before lanCluster.
     const at = entries.findIndex(([key]) => key === 'lanCluster');
     entries.splice(at === -1 ? entries.length : at, 0, ['dfsHAMode', 'Raft']);
   }
@@ -108,7 +108,10 @@ export function installationsOf(spec: ClusterSpec): HostInstallations[] {
   return uncheckedInstallations(spec);
 }
 
-/** As `installationsOf` for a spec whose problems are known: only the linter, which shows them, may call this. */
+/**
+ * Like `installationsOf`, but without validation. Only the linter may call this, because it reports the spec's
+ * problems itself.
+ */
 export function uncheckedInstallations(spec: ClusterSpec): HostInstallations[] {
   const shared = clusterFiles(spec);
   return spec.hosts.map((host) => {

@@ -5,7 +5,10 @@ import type { ClusterSpec } from './spec';
 const Holder = z.object({ alias: z.string(), host: z.string(), zone: z.string().optional() });
 type Holder = z.infer<typeof Holder>;
 
-/** Where replicas belong: every chunk in `copies` of the groups. The data nodes of a group fail together, so two replicas there count as one. */
+/**
+ * A replica placement rule: every chunk is stored in `copies` of the groups. A group's data nodes fail together, so
+ * two replicas in one group count as one.
+ */
 export const Placement = z.object({
   copies: z.number().int(),
   groups: z.array(z.array(Holder)),
@@ -13,7 +16,10 @@ export const Placement = z.object({
 });
 export type Placement = z.infer<typeof Placement>;
 
-/** Returns where replicas belong among the data nodes of a spec, but for those of `without`: zone by zone where zones have factors of their own. */
+/**
+ * Returns the replica placements for a spec's data nodes, excluding those in `without`. There is one per zone if
+ * zones have their own replication factors.
+ */
 export function placementsOf(spec: ClusterSpec, without: readonly string[] = []): Placement[] {
   const settings = spec.controllerSettings;
   const level = settings.dfsReplicaReliabilityLevel;

@@ -32,7 +32,7 @@ export const HostSpec = z.object({
 });
 export type HostSpec = z.infer<typeof HostSpec>;
 
-/** Everything that decides a cluster's four configuration files; what `deck render` reads and the wizard stores. */
+/** Everything that determines a cluster's four config files. `deck render` reads it and the wizard stores it. */
 export const ClusterSpec = z.object({
   ha: z.boolean(),
   hosts: z.array(HostSpec),

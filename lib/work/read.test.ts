@@ -111,7 +111,7 @@ test('what a node tells is read with its own clock and the users of Deck, withou
   expect(work.sessions).toMatchObject([
     { user: 'vera', by: 'anna', memoryBytes: 1024, activeAt: now - 30_000, own: false },
   ]);
-  // Its last run, and not the job whose name only begins the same.
+  // Expect the job's last run, not the job whose name merely has the same prefix.
   expect(work.scheduled).toMatchObject([
     { time: '12:00', last: { state: 'failed', error: 'no such table' } },
   ]);

@@ -5,7 +5,7 @@ type Row = NodeWork['console'][number];
 
 const text = (cell: Row[string] | undefined) => (cell === null || cell === undefined ? '' : String(cell));
 
-/** Wall-clock times of one place differ by what passed between them, whatever its zone. */
+/** Parses a wall-clock time as UTC. Differences between times on one clock are then correct in any time zone. */
 function wallClock(time: string): number | undefined {
   const ms = Date.parse(`${time.slice(0, 10).replaceAll('.', '-')}T${time.slice(11, 23)}Z`);
   return Number.isNaN(ms) ? undefined : ms;
@@ -23,7 +23,7 @@ function stateOf(row: Row): BatchJob['state'] {
   return row.startTime ? 'running' : 'queued';
 }
 
-/** The server names each run of a scheduled job after it, with digits behind (date, count). */
+/** The server names each run of a scheduled job after the job, followed by digits (date, count). */
 const isRunOf =
   ({ node, id, user }: ScheduledJob) =>
   (job: BatchJob) =>
@@ -34,9 +34,9 @@ interface Reader {
   now: number;
   /** Masks secrets. */
   clean: (text: string) => string;
-  /** The session that asked. */
+  /** The session that made this query. */
   ownSession: string;
-  /** Which sessions are those of Deck's users. */
+  /** The sessions that belong to Deck's users. */
   users: Map<string, string>;
 }
 

@@ -6,7 +6,7 @@ export interface RunningQuery {
   node: string;
   id: string;
   user: string;
-  /** Who runs it through Deck, which signs in as `user` for everybody. */
+  /** The Deck user who runs it. Deck signs in as `user` for all of its users. */
   by?: string;
   session: string;
   /** The script, with secrets masked. */
@@ -16,14 +16,14 @@ export interface RunningQuery {
   tasks: { done: number; total: number };
 }
 
-/** A query on stored tables that has ended within the last day. */
+/** A query on stored tables that finished within the last day. */
 export interface SlowQuery extends Omit<RunningQuery, 'tasks' | 'session'> {
   tookMs: number;
   /** Empty when it succeeded. */
   error: string;
 }
 
-/** A job that a node carries out in the background, on request or on schedule. */
+/** A job that a node runs in the background, on request or on a schedule. */
 export interface BatchJob {
   node: string;
   id: string;
@@ -60,15 +60,15 @@ export interface ServerSession {
   from: string;
   memoryBytes: number;
   activeAt?: number;
-  /** Deck's own, which asked for this list. */
+  /** Deck's own session, which requested this list. */
   own: boolean;
 }
 
-/** What a cluster is busy with. */
+/** A cluster's queries, jobs and sessions. */
 export interface Work {
-  /** The server's clock in ms: ages are counted against it. */
+  /** The server's clock in ms. Ages are relative to it. */
   now: number;
-  /** How many nodes were asked: those that run. */
+  /** How many nodes were queried. Only running nodes are. */
   nodes: number;
   running: RunningQuery[];
   slow: SlowQuery[];
@@ -81,7 +81,7 @@ export interface Work {
   missed: { node: string; why: Text }[];
 }
 
-/** What can be ended on a node: a query, a background job, or a session with all that it holds. */
+/** A request to cancel a query or background job on a node, or to close a session with everything it holds. */
 export const EndWorkInput = z.object({
   clusterId: z.string().max(100),
   node: z.string().min(1).max(200),

@@ -52,7 +52,10 @@ async function workOn(
   }
 }
 
-/** Returns what the running nodes of a cluster are busy with: the longest query, the newest job and the largest session first. Throws NOT-FOUND and as `consoleAccount`. */
+/**
+ * Returns the work on a cluster's running nodes, with the longest query, newest job and largest session first.
+ * Throws NOT-FOUND and the errors of `consoleAccount`.
+ */
 export async function workOf(clusterId: string): Promise<Work> {
   const asked = await workingNodes(clusterId);
   const account = await consoleAccount(clusterId, asked);
@@ -78,7 +81,10 @@ const verbs = { query: 'work.stop-query', job: 'work.stop-job', session: 'work.c
 const lists = { query: 'running', job: 'jobs', session: 'sessions' } as const;
 const keptChars = 200;
 
-/** Ends a query, a job or a session on its node; whose it was and what came of it is in the audit either way. Throws NOT-FOUND, as `consoleAccount`, and what the node answers. */
+/**
+ * Cancels a query or job, or closes a session, on its node. The audit log records the owner and the outcome, even
+ * on failure. Throws NOT-FOUND, the errors of `consoleAccount`, and the node's errors.
+ */
 export async function endWork(
   { clusterId, node: alias, kind, id }: EndWorkInput,
   actor: Actor,

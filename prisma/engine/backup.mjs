@@ -18,7 +18,7 @@ const DAY_MS = 86_400_000;
 
 /** @typedef {'daily' | 'before-migration' | 'before-rotate-key' | 'before-restore' | 'manual'} BackupKind */
 
-/** Without the marks, Next's build would take the whole project for files that the server reads. */
+/** Without the turbopackIgnore comments, Next's build would treat the whole project as files that the server reads. */
 const namesIn = (/** @type {string} */ directory) =>
   existsSync(/* turbopackIgnore: true */ directory) ? readdirSync(/* turbopackIgnore: true */ directory) : [];
 

@@ -4,7 +4,7 @@ import { constants, setPriority } from 'node:os';
 import { writeAutomaticBackup } from './backup.mjs';
 
 const [dataDir = '', time = ''] = process.argv.slice(2);
-// Standard input closes when Deck ends. A normal exit would wait for the running copy.
+// Standard input closes when Deck exits. A normal exit would wait for the running copy.
 process.stdin.on('end', () => process.kill(process.pid, 'SIGKILL')).resume();
 try {
   setPriority(constants.priority.PRIORITY_LOW);

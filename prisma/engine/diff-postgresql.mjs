@@ -1,5 +1,6 @@
-// Compares the migrations in prisma/postgresql with schema.prisma, in the empty database that DECK_DATABASE_URL names. It changes nothing.
-// Exit 2 and a list when they differ. With --from-empty it prints the SQL that schema.prisma asks for.
+// Compares the migrations in prisma/postgresql with schema.prisma, using the empty database at DECK_DATABASE_URL.
+// It changes nothing.
+// If they differ, it lists the differences and exits with 2. With --from-empty it prints the SQL for schema.prisma.
 import { PrismaPg } from '@prisma/adapter-pg';
 import { clientConfig, postgresqlUrl, withConnection } from './postgresql.mjs';
 import { migrationsIn } from './postgresql-migrate.mjs';
@@ -27,7 +28,7 @@ const shapeOf = (sql) =>
     return (await client.query(SHAPE)).rows.map(({ line }) => line);
   });
 
-// Prisma cannot express partial indexes. Those that the SQLite migrations leave apply here too.
+// Prisma cannot express partial indexes. Those that exist after the SQLite migrations apply here too.
 const partial = new Map();
 for (const { sql } of migrationsIn('prisma/migrations'))
   for (const [statement, name] of sql.matchAll(

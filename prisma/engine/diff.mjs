@@ -1,5 +1,6 @@
-// Compares the committed migrations with schema.prisma: builds one database from each and compares tables, columns, keys and
-// indexes. Exit 2 and a list when they differ. With --from-empty it prints the SQL that schema.prisma asks for.
+// Compares the committed migrations with schema.prisma: builds one database from each and compares tables, columns,
+// keys and indexes. If they differ, it lists the differences and exits with 2. With --from-empty it prints the SQL
+// for schema.prisma.
 // (The engine's own comparison cannot read a database through libSQL's adapter.)
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

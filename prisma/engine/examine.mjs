@@ -6,10 +6,13 @@ import Database from 'libsql';
 import { refusal } from './refusal.mjs';
 
 const { R_OK, W_OK } = constants;
-/** From this size on, the check skips the metrics. Reading them would delay a fleet's every start by minutes. */
+/**
+ * At this size or above, the check skips the metrics. On a large fleet, reading them would delay every start by
+ * minutes.
+ */
 const LARGE_BYTES = 2 ** 30;
 
-/** Makes the data directory, for this user alone; throws when Deck could not write there. */
+/** Creates the data directory, accessible only to this user. Throws if Deck cannot write there. */
 export function openDirectory(dataDir, file) {
   try {
     mkdirSync(dataDir, { recursive: true, mode: 0o700 });
@@ -29,7 +32,10 @@ export function openDirectory(dataDir, file) {
     );
 }
 
-/** Opens the file so that not even what a dead process has left beside it is put in order. Only half a transaction in a journal must be taken back first. */
+/**
+ * Opens the database without changing it, not even to recover the files of a crashed process. The exception is a
+ * partial transaction in a journal, which must be rolled back first.
+ */
 function openUnchanged(file) {
   if (existsSync(`${file}-journal`)) return new Database(file);
   return new Database(`${pathToFileURL(file)}?${existsSync(`${file}-wal`) ? 'mode=ro' : 'immutable=1'}`);
@@ -72,7 +78,7 @@ function readable(file) {
 /** An empty database would let the first visitor become the administrator. */
 function refuseEmptied(file) {
   const own = path.join(path.dirname(file), 'key');
-  // A key file elsewhere may be there before the first start.
+  // A key file outside the data directory may exist before the first start.
   const key = existsSync(file) ? (process.env.DECK_KEY_FILE ?? own) : own;
   if (!existsSync(key)) return;
   throw refusal(
@@ -81,7 +87,7 @@ function refuseEmptied(file) {
   );
 }
 
-/** Returns which of the `known` migrations the database lacks, changing nothing; throws when this Deck cannot work with it. */
+/** Returns the `known` migrations that the database lacks, without changing anything. Throws if this Deck cannot use the database. */
 export function missingMigrations(file, known) {
   const { tables, migrations } = readable(file);
   if (tables === 0) refuseEmptied(file);

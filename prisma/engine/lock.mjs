@@ -1,5 +1,5 @@
-// One process works with a data directory. The kernel keeps the lock: it ends with the process, however that ends, and holds between
-// containers. Process numbers cannot say that (docs/adr/025-lock-of-the-kernel.md).
+// Only one process may use a data directory. The kernel holds the lock, so it is released however the process exits
+// and it works across containers. Process ids cannot guarantee that (docs/adr/025-lock-of-the-kernel.md).
 import { chmodSync, closeSync, openSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'libsql';
@@ -28,7 +28,7 @@ function take(file) {
   return database;
 }
 
-/** Locks the data directory until this process ends; throws when another process has it. */
+/** Locks the data directory until this process exits. Throws if another process holds the lock. */
 export function lockDirectory(dataDir) {
   // Opening and closing the file again in this process would release the lock.
   if (globalThis.deckLock) return;
@@ -37,7 +37,7 @@ export function lockDirectory(dataDir) {
     globalThis.deckLock = take(file);
   } catch (error) {
     if (error.code === 'SQLITE_NOTADB') {
-      // Earlier versions wrote process numbers into it.
+      // Earlier versions wrote process ids into the lock file.
       truncateSync(file);
       lockDirectory(dataDir);
       return;

@@ -13,7 +13,7 @@ import { applyMigrations, migrationNames } from './schema-engine.mjs';
 /** A built Deck carries a migrated, empty database: starting the migration engine would double its first start. */
 const EMPTY = new URL('../empty.db', import.meta.url);
 
-/** Migrates a copy that then takes the place of the file, so that no migration can be left half-way. */
+/** Migrates a copy and then replaces the file with it, so that a migration is never left partly applied. */
 async function migrate(file, isUpgrade) {
   const next = `${file}.next`;
   const clear = () => {
@@ -63,7 +63,8 @@ async function migrateCopy(file, next, isUpgrade) {
     if (busy) throw new Error('database is locked');
   }
   const applied = await applyMigrations(`file:${next}`);
-  // Only now, so that a service that restarts on a failing migration does not push out older backups.
+  // Back up only now, so that a service that keeps restarting on a failing migration does not push out older
+  // backups.
   if (isUpgrade) await backUp(file);
   renameSync(next, file);
   for (const suffix of ['-wal', '-shm']) rmSync(file + suffix, { force: true });
@@ -79,7 +80,7 @@ try {
   const directory = path.dirname(file);
   openDirectory(directory, file);
   lockDirectory(directory);
-  // PostgreSQL is migrated by the Deck that becomes active, never under another one that still runs.
+  // PostgreSQL is migrated by the Deck that becomes active, never while another Deck is still active.
   if (postgresqlUrl()) process.exit(0);
   const missing = missingMigrations(file, migrationNames());
   const isUpgrade = missing.length < migrationNames().length;

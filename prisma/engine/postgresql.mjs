@@ -42,7 +42,8 @@ export function clientConfig(url) {
 }
 
 /**
- * Returns a client class that closes its connection when a query gets no answer in time. The driver's own timeout would leave the connection in use.
+ * Returns a client class that closes its connection when a query times out. The driver's own timeout would leave
+ * the connection in use.
  * @param {number} queryMs
  * @returns {Promise<typeof import('pg').Client>}
  */
@@ -83,7 +84,7 @@ export function cannotUse(url, cause) {
 }
 
 /**
- * Opens one connection. The caller ends it.
+ * Opens one connection. The caller closes it.
  * @param {string} url
  * @param {number} [queryMs]
  * @returns {Promise<import('pg').Client>}

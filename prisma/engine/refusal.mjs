@@ -1,3 +1,3 @@
-/** Returns an error that says in both languages why Deck does not start, and what to do; to the server it is an AppError. */
+/** Returns an error that explains in both languages why Deck cannot start and what to do. The server treats it as an AppError. */
 export const refusal = (en, zh) =>
   Object.assign(new Error(en), { isDeckError: true, code: 'DATA-DIRECTORY', text: { en, zh }, detail: {} });

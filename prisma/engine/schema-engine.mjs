@@ -9,7 +9,7 @@ import * as bindings from '@prisma/schema-engine-wasm/schema_engine_bg';
 const here = path.dirname(fileURLToPath(import.meta.url));
 export const schemaFile = path.join(here, '..', 'schema.prisma');
 const migrationsDir = path.join(here, '..', 'migrations');
-/** How long migrations wait for the lock of another process, a backup or a shell. */
+/** How long migrations wait for a lock held by another process, such as a backup or a shell. */
 const foreignLockMs = 15_000;
 const filters = { externalTables: [], externalEnums: [] };
 
@@ -62,7 +62,7 @@ export async function applyMigrations(databaseUrl) {
   return appliedMigrationNames;
 }
 
-/** Returns the SQL that makes an empty database what schema.prisma says. `convert` adapts the schema to the adapter's provider. */
+/** Returns the SQL that creates schema.prisma's schema in an empty database. `convert` adapts the schema to the adapter's provider. */
 export async function sqlFromSchema(adapter = sqlite('file::memory:'), convert = (schema) => schema) {
   const content = convert(readSchema());
   const engine = await loadEngine(adapter, content);

@@ -24,7 +24,7 @@ let file: string;
 let made = 0;
 
 const prefix = (words: string[]) => [...words, process.execPath, 'prisma/engine/migrate.mjs', file];
-/** What `npm start` does with the data directory before it serves. */
+/** Prepares the data directory as `npm start` does before it serves. */
 function start(...before: string[]) {
   const [command = '', ...args] = prefix(before);
   const { status, stdout, stderr } = spawnSync(command, args, {
@@ -70,7 +70,7 @@ describe('the lock on the data directory', () => {
   test('does not believe process numbers that an earlier version has left', () => {
     writeFileSync(path.join(dir, 'deck.lock'), `${process.pid}\n1\n`);
     expect(start()).toEqual({ status: 0, said: '' });
-    // Nothing in the directory is for other users.
+    // Other users have no access to anything in the directory.
     expect(statSync(path.join(dir, 'deck.lock')).mode & 0o077).toBe(0);
   });
 
@@ -161,7 +161,7 @@ test('a migration that fails or is cut off leaves the database as it was', () =>
   database.exec("DELETE FROM _prisma_migrations WHERE migration_name LIKE '0002%'");
   database.close();
   const before = readFileSync(file);
-  // What a process that was killed has left.
+  // Leftovers of a killed process.
   writeFileSync(`${file}.next`, 'half');
   expect(start()).toEqual({
     status: 1,

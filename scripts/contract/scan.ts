@@ -15,7 +15,7 @@ export interface Call {
   counts?: number[] | undefined;
 }
 
-/** What one source file asks of DolphinDB. */
+/** The DolphinDB functions and columns that one source file uses. */
 export interface Usage {
   /** `session.call(…)` and `askInTurn(…)`. */
   calls: Call[];

@@ -15,7 +15,7 @@ const shared = {
   target: 'node20.19',
   conditions: ['react-server'],
   outExtension: { '.js': '.mjs' },
-  // libsql is native, and the engine loads its WebAssembly by path. No command handles a request of Next.
+  // libsql is native, and the engine loads its WebAssembly by path. No command handles Next requests.
   external: ['libsql', ENGINE, 'next', 'pg-native'],
   banner: {
     js: "import { createRequire as deckRequire } from 'node:module'; const require = deckRequire(import.meta.url);",

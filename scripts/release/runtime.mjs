@@ -80,7 +80,7 @@ function licencesOf(prefix, version, shipped) {
 }
 
 /**
- * Copies `node` and the libraries it brought along. Returns its version and the licence texts.
+ * Copies `node` and its bundled libraries. Returns its version and the licence texts.
  * @param {string} from
  * @param {string} target
  */
@@ -102,7 +102,7 @@ export function copyRuntime(from, target) {
 }
 
 /**
- * Returns the newest glibc symbol version that these binaries ask for, which is the oldest glibc they run on.
+ * Returns the newest glibc symbol version that these binaries require, which is the oldest glibc they run on.
  * @param {string[]} binaries
  */
 export function oldestGlibc(binaries) {

@@ -45,7 +45,7 @@ export function copyServer(dist) {
   cpSync(standalone, dist, { recursive: true, filter });
   cpSync(path.join(root, '.next/static'), path.join(dist, '.next/static'), { recursive: true });
   cpSync(path.join(root, 'public'), path.join(dist, 'public'), { recursive: true });
-  // The manual. It comes from the checkout, because a change to the docs alone does not renew Next's build.
+  // The manual. It comes from the checkout, because a docs-only change does not trigger a new Next build.
   cpSync(path.join(root, 'docs'), path.join(dist, 'docs'), { recursive: true });
   rmSync(path.join(dist, 'public/.gitkeep'), { force: true });
   writeFileSync(path.join(dist, 'package.json'), '{ "type": "module" }\n');

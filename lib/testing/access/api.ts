@@ -21,7 +21,7 @@ export const apiSurface = (): Map<string, ApiRoute[]> =>
 /** Returns whether a route looks up its row first and checks the role afterwards, so that a probe would skip the check. */
 export const checksItself = ({ on, path }: ApiRoute): boolean => on === 'any' && path.includes('{');
 
-/** Creates a token of a user and returns its secret. */
+/** Creates a token for a user and returns its secret. */
 export async function addToken(userId: string, role: RoleName, clusterIds: string[] | null): Promise<string> {
   const actor = { userId, userName: 'test', role, access: await accessOf(userId) };
   return (await createToken({ name: `${role} ${clusterIds}`.slice(0, 60), role, clusterIds, days: 1 }, actor))

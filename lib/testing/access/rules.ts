@@ -8,7 +8,7 @@ import type { RoleName } from '@/lib/roles';
  */
 export type Rule = 'public' | `${RoleName} on ${'cluster' | 'deck' | 'any'}`;
 
-/** A cluster of the test with one row of each common kind. */
+/** A test cluster with one row of each common kind. */
 export interface Target {
   name: string;
   clusterId: string;

@@ -4,10 +4,10 @@ import { isValidElement } from 'react';
 
 type Input = Record<string, unknown>;
 
-/** What a request came to. `code` is absent if it succeeded. */
+/** The outcome of a request. `code` is absent if it succeeded. */
 export interface Answer {
   code?: string | undefined;
-  /** All that the browser would receive. */
+  /** Everything that the browser would receive. */
   text: string;
 }
 
@@ -58,7 +58,7 @@ export async function loadSurface(): Promise<Surface> {
   return found;
 }
 
-/** Splits an input into the parameters of an address and the rest. */
+/** Splits an input into path parameters and the rest. */
 function split(name: string, input: Input): { params: Input; rest: Input } {
   const names = [...name.matchAll(/\[(\w+)\]/g)].map(([, param = '']) => param);
   const params = Object.fromEntries(names.map((param) => [param, input[param] ?? '1']));
@@ -102,7 +102,10 @@ async function resolve(value: unknown): Promise<unknown> {
   return parts;
 }
 
-/** Renders a page or layout by itself, as Next can be asked to. Redirects and "not found" become error codes. */
+/**
+ * Renders a page or layout in isolation, as a client can request from Next. Redirects and "not found" become error
+ * codes.
+ */
 export async function render(name: string, component: Component, input: Input): Promise<Answer> {
   const { params, rest } = split(name, input);
   try {

@@ -7,7 +7,7 @@ export interface Posted {
   body: string;
 }
 
-/** A web server on loopback that keeps what is posted to it and answers as told. */
+/** A loopback web server that records what is posted to it and sends a configurable response. */
 export interface HttpSink {
   url: string;
   posted: Posted[];
@@ -15,7 +15,7 @@ export interface HttpSink {
   close: () => Promise<void>;
 }
 
-/** Starts a sink that answers 200 `ok`. */
+/** Starts a sink that responds with 200 `ok`. */
 export async function httpSink(): Promise<HttpSink> {
   const sink: HttpSink = {
     url: '',

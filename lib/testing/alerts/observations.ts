@@ -25,7 +25,7 @@ export const scene = (
   ...more,
 });
 
-/** What a kind says, as `subject state`. */
+/** Returns what an alert kind reports, as `subject state` strings. */
 export function reports(kind: AlertKind, inspect: Scene, threshold = standardRule(kind).threshold): string[] {
   return observe(inspect, [{ ...standardRule(kind), threshold }]).map(
     ({ subject, state }) => `${subject} ${state}`,

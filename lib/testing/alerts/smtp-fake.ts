@@ -11,9 +11,9 @@ export interface Mail {
 export interface SmtpFake {
   port: number;
   mails: Mail[];
-  /** User and password that it takes; anybody is welcome while it is absent. */
+  /** The accepted user and password. If absent, any client is accepted. */
   account?: { user: string; password: string };
-  /** Takes connections and then says nothing. */
+  /** Accepts connections but never responds. */
   silent: boolean;
   /** Replies to RCPT other than 250, by address. */
   rejections: Record<string, string>;
@@ -86,7 +86,7 @@ class Dialogue {
     const [, user, password] = Buffer.from(token, 'base64').toString().split('\0');
     const { account } = this.fake;
     const isRight = !account || (account.user === user && account.password === password);
-    // Some servers repeat what they were given.
+    // Some servers echo the credentials they were sent.
     this.say(isRight ? '235 welcome' : `535 5.7.8 wrong: ${token} ${password}`);
   }
 }

@@ -14,11 +14,11 @@ export interface FakeRequest {
   number: number;
 }
 
-/** What a fake peer does with a request: an object, an error text, raw bytes, or nothing at all. */
+/** A fake peer's response to a request: an object, an error message, raw bytes or nothing. */
 export type FakeAnswer = DdbObj | { error: string } | Buffer | undefined;
 export type FakeHandler = (request: FakeRequest, socket: WebSocket) => FakeAnswer | Promise<FakeAnswer>;
 
-/** A successful answer's bytes. */
+/** Returns the bytes of a successful response. */
 export function ok(body: Uint8Array = new Uint8Array()): Buffer {
   return Buffer.concat([Buffer.from(`77 ${body.length ? 1 : 0} 1\nOK\n`), body]);
 }
@@ -44,7 +44,7 @@ function parse(data: Buffer, number: number): FakeRequest {
   return { type, text: rest[0] ?? '', args, number };
 }
 
-/** A small DolphinDB-like peer on loopback for tests: greets, then answers as `handler` says. */
+/** Starts a small DolphinDB-like peer on loopback. It completes the handshake, then responds through `handler`. */
 export async function fakePeer(
   handler: FakeHandler,
   onConnect?: (socket: WebSocket) => void,

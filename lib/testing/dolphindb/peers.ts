@@ -6,18 +6,18 @@ import { type FakeHandler, fakePeer, ok } from './fake-peer';
 
 export type Column = [name: string, type: number, cells: Parameters<typeof vectorOf>[1]];
 
-/** Returns the answer that is a table of these columns. */
+/** Returns a table response with these columns. */
 export const tableAnswer = (columns: Column[]) =>
   ok(encode(table(columns.map(([name, type, cells]) => ({ name, vector: vectorOf(type, cells) })))));
 
-/** Returns a fake peer that ends with the test. */
+/** Returns a fake peer that is closed when the test finishes. */
 export async function testPeer(...given: Parameters<typeof fakePeer>) {
   const peer = await fakePeer(...given);
   onTestFinished(peer.close);
   return peer;
 }
 
-/** Returns a session with such a peer. */
+/** Returns a session with a `testPeer`. */
 export async function testSession(handler: FakeHandler) {
   const session = await openSession(await testPeer(handler));
   onTestFinished(() => session.close());

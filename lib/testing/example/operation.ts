@@ -7,7 +7,7 @@ const Input = z.object({ clusterId: z.string().max(64), text: z.string().max(200
 
 const leave = { en: 'Leave a note on every host', zh: '在每台主机上留言' };
 
-/** Tells whoever signs in to a host of the cluster what is going on. */
+/** Leaves a notice for anyone who signs in to one of the cluster's hosts. */
 export const note: Operation<z.infer<typeof Input>, undefined> = {
   kind: 'note',
   policy: { effect: 'none', resumeAfter: ['none'], allowedDuring: ['open-upgrade'] },

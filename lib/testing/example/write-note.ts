@@ -7,7 +7,7 @@ const Args = z.object({ path: z.string().startsWith('/'), text: z.string() });
 const writing = ({ path, text }: z.infer<typeof Args>) =>
   `printf '%s\n' ${quote(text)} > ${quote(`${path}.part`)} && mv -f ${quote(`${path}.part`)} ${quote(path)}`;
 
-/** Leaves a note for whoever works on the host. */
+/** Leaves a note for users of the host. */
 export const writeNote = hostAction<z.infer<typeof Args>>({
   name: 'write-note',
   args: Args,

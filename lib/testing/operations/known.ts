@@ -25,7 +25,7 @@ export const pulledImage: PlannedPackage = {
   unpackedBytes: 0,
 };
 
-/** Returns a cluster with package and licence, by default the tutorial's; `inventory` are its hosts and those that could join. */
+/** Returns a cluster with a package and licence, by default the tutorial's. `inventory` lists its hosts and those that could join. */
 export const knownCluster = (
   spec = defaultHaSpec(hosts(3)),
   inventory = spec.hosts,
@@ -49,7 +49,7 @@ export function nodeOf(alias: string, role: NodeArgs['role'], dir = '/opt/dolphi
   return { alias, role, address: 'h', port: 1, hostId: 'h', dir };
 }
 
-/** What a node says of its licence. */
+/** Licence terms as a node reports them. */
 export const terms = {
   client: 'Bank',
   authorization: 'commercial',

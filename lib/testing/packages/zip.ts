@@ -2,7 +2,7 @@ import { buffer } from 'node:stream/consumers';
 // @ts-expect-error yazl has no types
 import yazl from 'yazl';
 
-/** Returns the beginning of a program for a machine, by its number in the ELF header. */
+/** Returns the start of an ELF binary with this machine number in its header. */
 export function elf(machine: number, size = 4096): Buffer {
   const bytes = Buffer.alloc(size);
   bytes.write('\x7fELF\x02\x01\x01', 'latin1');
@@ -15,7 +15,7 @@ export interface Item {
   mode?: number;
   compress?: boolean;
 }
-/** What every package has. */
+/** The entries that every package has. */
 export const layout: Record<string, Item> = {
   'README.txt': {},
   'server/dolphindb': { data: elf(0x3e), mode: 0o100755 },

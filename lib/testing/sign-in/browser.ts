@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { whileSignedIn } from '@/lib/auth/streams';
 import { db } from '@/lib/db/client';
 
-/** The cookies of the browser whose request a test is in. */
+/** The cookies of the browser that the test simulates. */
 export const jar = new Map<string, string>();
 
 /** Stands in for `next/headers`: `vi.mock('next/headers', () => import('@/lib/testing/sign-in/browser').then((m) => m.nextHeaders))`. */
@@ -14,7 +14,7 @@ export const nextHeaders = {
   }),
 };
 
-/** Returns what a promise gives, or the code of its error. */
+/** Returns a promise's result, or its error code. */
 export const orCode = <T>(promise: Promise<T>): Promise<T | string> =>
   promise.catch((error: Error & { code?: string }) => error.code ?? String(error));
 
@@ -23,7 +23,10 @@ export const userNamed = (username: string) => db().user.findUniqueOrThrow({ whe
 export const sessionsOf = (username: string): Promise<number> =>
   db().session.count({ where: { user: { username } } });
 
-/** Gives a signed-in user an API token and an open stream. Returns a function that lists which of the three they still have. */
+/**
+ * Gives a signed-in user an API token and an open stream. Returns a function that lists which of session, stream
+ * and token they still have.
+ */
 export async function equip(username: string): Promise<() => Promise<string[]>> {
   const { id } = await userNamed(username);
   const stream = whileSignedIn({ id, sessionId: 'tab' });

@@ -9,7 +9,7 @@ import type { HostConnection, SshTarget } from '@/lib/ssh/types';
 
 const run = promisify(execFile);
 
-/** Returns a variable of the sandbox that runs around the tests; throws when there is none. */
+/** Returns an environment variable of the sandbox that the tests run in. Throws if there is none. */
 export function sandboxEnv(name: string): string {
   const value = process.env[name];
   if (!value)
@@ -28,7 +28,10 @@ export function sandboxHost(index: number): string {
 
 type Account = 'root' | 'ddb' | 'ops' | 'dba';
 
-/** Returns a target for a sandbox account: root and ddb by key, dba (sudo with password) and ops (no sudo) by password; the key it shows now is pinned. */
+/**
+ * Returns a target for a sandbox account, with the current host key pinned. root and ddb use a key. dba (sudo with
+ * password) and ops (no sudo) use a password.
+ */
 export async function sandboxTarget(index: number, user: Account = 'root'): Promise<SshTarget> {
   const address = sandboxHost(index);
   const { fingerprint } = await probeHostKey(address, 22, { timeoutMs });
@@ -41,7 +44,7 @@ export async function sandboxTarget(index: number, user: Account = 'root'): Prom
   return { ...base, privateKey: readFileSync(sandboxEnv('SANDBOX_KEY'), 'utf8'), sudo: 'nopasswd' };
 }
 
-/** Connects to a host with such an account; `change` replaces parts of its target. */
+/** Connects to a host with a sandbox account. `change` overrides parts of the target. */
 export async function connectAs(
   index: number,
   user?: Account,
@@ -50,10 +53,10 @@ export async function connectAs(
   return connectHost({ ...(await sandboxTarget(index, user)), ...change }, { timeoutMs: 60_000 });
 }
 
-/** The longest deadline with which a command is sent as it is; the session of longer ones is watched on the host. */
+/** The longest timeout at which a command runs without a watchdog. With longer ones, the host watches the session. */
 export const short = { timeoutMs: 20_000 };
 
-/** Runs a shell line as root inside a host, without SSH, and gives its output. */
+/** Runs a shell command as root inside a host, without SSH, and returns its output. */
 export async function onHost(index: number, line: string): Promise<string> {
   const {
     words: [enter = '', ...words],
@@ -62,19 +65,22 @@ export async function onHost(index: number, line: string): Promise<string> {
   return (await run(enter, words, { env })).stdout.trim();
 }
 
-/** Returns a shell line that ends the processes whose numbers `find` prints as a crash would, and waits until they are gone: a dying one still answers, and holds its port. */
+/**
+ * Returns a shell command that simulates a crash of the pids that `find` prints. It waits until they are gone,
+ * because a dying process still responds and holds its port.
+ */
 export const crash = (find: string) =>
   `for p in $(${find}); do kill -9 $p; while grep -qa . /proc/$p/cmdline 2>/dev/null; do sleep 0.05; done; done`;
 
-/** Makes something go wrong on a host, e.g. `partition`, or well again, e.g. `heal`. */
+/** Injects a fault on a host (e.g. `partition`) or clears one (e.g. `heal`). */
 export async function fault(index: number, kind: string, ...args: string[]): Promise<void> {
   await run('bash', [sandboxEnv('SANDBOX_SH'), 'fault', sandboxHost(index), kind, ...args]);
 }
 
-/** Only ends what hangs: no test may break on it, however busy the machine is. */
+/** Only catches hangs. It must never fail a test, however busy the machine is. */
 const timeoutMs = 5 * 60_000;
 
-/** Waits until `look` gives something true and gives it; throws when that never comes. */
+/** Waits until `inspect` returns a truthy value, and returns it. Throws on timeout. */
 export async function until<T>(inspect: () => Promise<T>, what: string): Promise<NonNullable<T>> {
   const deadline = Date.now() + timeoutMs;
   for (;;) {

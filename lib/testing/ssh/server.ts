@@ -12,7 +12,7 @@ export interface ListeningServer {
   close(): void;
 }
 
-/** Starts a server to whose owner every password is shown that a client tries on it. */
+/** Starts a server that records every password that a client tries. */
 export async function listeningServer(): Promise<ListeningServer> {
   const attempts: string[] = [];
   const hostKey = ssh2.utils.generateKeyPairSync('ed25519').private;
@@ -29,20 +29,20 @@ export async function listeningServer(): Promise<ListeningServer> {
   return { port, attempts, close: () => server.close() };
 }
 
-/** An SSH server on loopback that lets one password in and carries connections on. */
+/** A loopback SSH server that accepts one password and forwards connections. */
 export interface ForwardingServer {
-  /** How to sign in there. */
+  /** The target for signing in to this server. */
   target: SshTarget;
-  /** `host:port` of every connection that it was asked for. */
+  /** `host:port` of every forwarding request. */
   asked: string[];
-  /** How many are signed in now. */
+  /** Returns how many clients are signed in. */
   signedIn(): number;
-  /** Cuts everybody off. */
+  /** Disconnects all clients. */
   cut(): void;
   close(): void;
 }
 
-/** Starts a server at a loopback address; `forwards: false` lets nothing on, as `AllowTcpForwarding no` does. */
+/** Starts a server at a loopback address. `forwards: false` rejects forwarding, like `AllowTcpForwarding no`. */
 export async function forwardingServer(address: string, { forwards = true } = {}): Promise<ForwardingServer> {
   const asked: string[] = [];
   const clients = new Set<ssh2.Connection>();

@@ -8,7 +8,7 @@ type Peer = Awaited<ReturnType<typeof fakePeer>>;
 
 export const INSTALL_DIR = '/opt/fake';
 
-/** Three controllers of a made-up cluster; `silent` ones take questions and never answer. */
+/** Three controllers of a fake cluster. `silent` ones accept requests and never respond. */
 export class FakeControllers {
   peers: Peer[] = [];
   leader = 1;
