@@ -7,13 +7,13 @@ const Env = z.object({
   DECK_DATA: z.string().default('./data'),
   /** Address that Deck listens on. */
   HOST: z.string().default('127.0.0.1'),
-  /** `1` under `npm run demo`: every page says that DolphinDB is simulated. */
+  /** `1` under `npm run demo`: every page shows that DolphinDB is simulated. */
   DECK_DEMO: z.string().optional(),
   /** Address that browsers use; decides whether cookies are for HTTPS only. */
   DECK_URL: z.url().default('http://localhost:3000'),
   /** `1` accepts a key file that the database does not know. */
   DECK_NEW_KEY: z.string().optional(),
-  /** How other Decks on the same database name this one, and its own address behind a load balancer. */
+  /** This instance's name as shown by other Decks on the same database, and its own URL behind a load balancer. */
   DECK_INSTANCE_NAME: z.string().optional(),
   DECK_INSTANCE_URL: z.string().optional(),
   DECK_HEARTBEAT_URL: z.string().optional(),
@@ -28,7 +28,7 @@ export function env() {
   return singleton('env', () => Env.parse(process.env));
 }
 
-/** Returns an absolute path inside Deck's data directory and makes that directory, readable by its owner alone. */
+/** Returns an absolute path inside Deck's data directory. Creates that directory, readable only by its owner. */
 export function dataPath(...parts: string[]): string {
   const root = path.resolve(/* turbopackIgnore: true */ process.cwd(), env().DECK_DATA);
   mkdirSync(root, { recursive: true, mode: 0o700 });

@@ -19,7 +19,7 @@ export class AppError extends Error {
   }
 }
 
-/** Returns what an error says with what to do about it, for places that show one text. */
+/** Returns an error's message and remedy combined, for displays that show a single text. */
 export function wholeText({ text, detail: { remedy } }: AppError): Text {
   return remedy ? { en: `${text.en} ${remedy.en}`, zh: `${text.zh}${remedy.zh}` } : text;
 }
@@ -29,7 +29,7 @@ export function isAppError(error: unknown): error is AppError {
   return error instanceof Error && (error as Partial<AppError>).isDeckError === true;
 }
 
-/** Prisma's codes for a write, and for a transaction, that waited too long. */
+/** Prisma's timeout codes for a write and for a transaction. */
 const lateCodes: unknown[] = ['P1008', 'P2028'];
 
 const databaseBusy = (cause: unknown) =>
@@ -43,7 +43,7 @@ const databaseBusy = (cause: unknown) =>
     cause,
   });
 
-/** What the console shows while Deck's own disk is full. */
+/** The message shown while Deck's own disk is full. */
 export const diskFull = {
   code: 'DECK-DISK-FULL',
   text: {
@@ -56,7 +56,7 @@ export const diskFull = {
   },
 };
 
-/** What Deck says while PostgreSQL does not answer. */
+/** The message shown while PostgreSQL is not responding. */
 export const databaseUnreachable = {
   code: 'DATABASE-UNREACHABLE',
   text: { en: 'Deck cannot reach its own database.', zh: 'Deck 无法连接自身的数据库。' },
@@ -70,7 +70,10 @@ export function isDatabaseUnreachable(error: unknown): boolean {
   return (error as { code?: unknown } | null)?.code === databaseUnreachable.code;
 }
 
-/** Returns whether something failed because Deck's disk is full; the database says so in words only, from several layers. */
+/**
+ * Returns whether an error was caused by Deck's disk being full. The database reports this only in message text,
+ * from several layers.
+ */
 export function isDiskFull(error: unknown): boolean {
   return error instanceof Error && /database or disk is full|^ENOSPC/.test(error.message);
 }

@@ -21,7 +21,7 @@ export interface Finding {
   /** Why it matters. */
   why?: Text;
   remedy?: Text;
-  /** Name of the remedy Deck can carry out itself (one-click). */
+  /** Name of the one-click fix that Deck can apply itself. */
   fix?: string;
   /** How the user can override this finding: by acknowledging it, by also typing a confirmation word, or by confirming a fact that Deck cannot check. */
   accept?: 'read' | 'word' | 'answer';
@@ -32,7 +32,7 @@ export function keyOf({ rule, host, alias }: Pick<Finding, 'rule' | 'host' | 'al
   return [rule, host, alias].join('|');
 }
 
-/** Returns whether nothing begins as long as this finding stands. */
+/** Returns whether this finding blocks an operation and cannot be overridden. */
 export function forbids({ severity, accept }: Finding): boolean {
   return severity === 'error' && !accept;
 }

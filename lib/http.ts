@@ -14,7 +14,7 @@ const statusOf: Record<string, number> = {
   'DATABASE-UNREACHABLE': 503,
 };
 
-/** Returns an error's public form: code, sentences, remedy; never a stack or an internal message. */
+/** Returns an error's public form: code, messages and remedy, but never a stack or an internal message. */
 export function publicError(error: unknown) {
   const known = error instanceof ZodError ? invalidInput(error) : (ofDatabase(error) ?? toAppError(error));
   if (known.code.startsWith('UNEXPECTED') && !isLeft(error))
@@ -30,7 +30,7 @@ export function publicError(error: unknown) {
 }
 export type PublicError = ReturnType<typeof publicError>;
 
-/** What the database says about a row that must be there, by itself (P2025) or for another one (P2003). */
+/** Converts the database errors for a missing row (P2025) and a foreign key violation (P2003). */
 function ofDatabase(error: unknown): AppError | undefined {
   const code = error instanceof Error ? (error as NodeJS.ErrnoException).code : undefined;
   const remedy = { en: 'Reload the page.', zh: '请刷新页面。' };
@@ -81,7 +81,7 @@ function invalidInput(error: ZodError): AppError {
   });
 }
 
-/** Returns the HTTP answer for anything thrown in a route handler. */
+/** Returns the HTTP response for anything thrown in a route handler. */
 export function toResponse(error: unknown): Response {
   const body = publicError(error);
   return Response.json(

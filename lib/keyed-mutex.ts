@@ -1,4 +1,4 @@
-/** Returns a function that runs pieces of work with the same key one after the other, in the order in which they were asked for; it gives and throws what the work does. */
+/** Returns a function that runs tasks with the same key one at a time, in call order. It passes on each task's result or error. */
 export function turns(): <T>(key: string, work: () => Promise<T>) => Promise<T> {
   const last = new Map<string, Promise<unknown>>();
   return async (key, work) => {

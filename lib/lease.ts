@@ -1,4 +1,4 @@
-// What this process knows about its right to be the active Deck. It has a lease only with PostgreSQL (ADR 048).
+// This process's lease to act as the active Deck. Leases exist only with PostgreSQL (ADR 048).
 import { singleton } from './singleton';
 
 export interface Lease {

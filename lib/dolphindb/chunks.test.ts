@@ -10,7 +10,10 @@ afterAll(() => cluster.close());
 
 let asked: string[] = [];
 
-/** A session on a leader whose chunks, all of version 3, have these replicas; a bare alias is a good one. */
+/**
+ * Returns a mock leader session whose chunks (all version 3) have these replicas. A bare alias is a healthy
+ * replica.
+ */
 function leaderWith(chunks: string[][], states: string[] = []): DdbSession {
   const cells = (of: (aliases: string[], at: number) => string) => vectorOf(T.STRING, chunks.map(of));
   const status = () =>

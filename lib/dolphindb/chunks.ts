@@ -1,12 +1,12 @@
 import type { CallOptions, DdbSession } from './session';
 import { records } from './values';
 
-/** What the leader says about the replicas of the cluster's data. */
+/** The state of the cluster's replicas, as reported by the leader. */
 export interface ChunkState {
   chunks: number;
   /** Chunks that are RECOVERING, or in a state that Deck does not know. A chunk is CONSTRUCTING during every write, so those do not count. */
   incomplete: number;
-  /** Recovery tasks that wait or run. */
+  /** Recovery tasks that are queued or running. */
   recovering: number;
 }
 
@@ -19,8 +19,8 @@ async function first(session: DdbSession, script: string, options: CallOptions):
 }
 
 /**
- * Asks a controller that leads, signed in as administrator, whether chunks are being recovered; it counts
- * on the server, because a large cluster has millions of chunks.
+ * Returns whether chunks are being recovered. Needs an administrator session on the leader. Counts on the server,
+ * because a large cluster has millions of chunks.
  */
 export async function chunkState(session: DdbSession, options: CallOptions = {}): Promise<ChunkState> {
   const count = (condition: string) =>
@@ -37,7 +37,7 @@ export async function openWrites(session: DdbSession, options: CallOptions = {})
   return rows.map(({ file, version }) => `${file} (version ${version})`);
 }
 
-/** Returns how many recovery tasks wait or run on the leader. */
+/** Returns the number of queued or running recovery tasks on the leader. */
 export function recoveryTasks(session: DdbSession, options: CallOptions = {}): Promise<number> {
   const tasks =
     'select count(*) as n from getRecoveryTaskStatus() where Status in ["Waiting", "In-Progress"]';
@@ -46,7 +46,7 @@ export function recoveryTasks(session: DdbSession, options: CallOptions = {}): P
 
 export interface LoneChunks {
   count: number;
-  /** Paths of some of them. */
+  /** Paths of a few of these chunks. */
   examples: string[];
 }
 
@@ -55,10 +55,10 @@ function checked(alias: string): string {
   return alias;
 }
 
-/** The replicas column lists `alias:version:corrupted:…` with commas between; a comma in front makes every alias start after one. */
+/** The replicas column is a comma-separated list of `alias:version:corrupted:…`. With a comma prepended, every alias follows a comma. */
 const holds = (alias: string) => `like("," + replicas, "%,${checked(alias)}:%")`;
 
-/** The version of a node's replica. Null for a corrupted replica and for none. */
+/** The version of a node's replica. Null if the replica is corrupted or missing. */
 function versionOn(alias: string): string {
   const own = `regexReplace("," + replicas, "^.*,${checked(alias).replaceAll('.', '[.]')}:", "")`;
   return `int(regexReplace(${own}, "^,.*|^[0-9]+:(1|true).*|:.*", ""))`;
@@ -71,7 +71,10 @@ const anyOf = (conditions: string[]) => `(${conditions.join(' || ') || 'false'})
 const holdsAny = (aliases: string[]) => anyOf(aliases.map(holds));
 const currentOnAny = (aliases: string[]) => anyOf(aliases.map(isCurrent));
 
-/** Returns the condition for chunks that are not complete, have a replica that is corrupted or of another version, or are in fewer groups than a placement asks for. */
+/**
+ * Returns the condition that matches chunks that are incomplete, have a corrupted replica or one with a different
+ * version, or are in fewer groups than a placement requires.
+ */
 export function isSuspect(placements: { copies: number; groups: { alias: string }[][] }[]): string {
   const odd = ({ alias }: { alias: string }) => `(${holds(alias)} and not (${versionOn(alias)} == version))`;
   const short = placements.map(({ copies, groups }) => {
@@ -105,7 +108,10 @@ function loneWithout(away: string[], online: string[], offline: string[] = []): 
   return `${holdsAny(away)}${copies.length > 0 ? ` and not ${anyOf(copies)}` : ''}`;
 }
 
-/** Returns the chunks that have no current replica on `online` nodes without the nodes `away`. Any replica on an `offline` node counts, because it catches up later. Throws on invalid aliases. */
+/**
+ * Returns the chunks that would have no current replica on the `online` nodes if the `away` nodes were down. Any
+ * replica on an `offline` node counts, because it catches up later. Throws on invalid aliases.
+ */
 export async function loneChunks(
   session: DdbSession,
   away: string[],
@@ -117,8 +123,9 @@ export async function loneChunks(
 }
 
 /**
- * Returns the chunks to repair before data nodes leave: those that are recovering, have a bad replica on a node that stays, or have no good one. A chunk that
- * only stopped nodes could repair is not among them. `leaving` and `staying` are running nodes.
+ * Returns the chunks to repair before data nodes are removed: those that are recovering, have a bad replica on a
+ * remaining node, or have no healthy replica. Excludes chunks that only stopped nodes could repair. `leaving` and
+ * `staying` are running nodes.
  */
 export function damagedChunks(
   session: DdbSession,
@@ -130,7 +137,10 @@ export function damagedChunks(
   return chunksWhere(session, `iif(${good}, (${UNSETTLED}) or ${bad}, ${holdsAny(leaving)})`, {});
 }
 
-/** Returns the same chunks, added up by the first and the last part of their paths: database and table. */
+/**
+ * Returns counts of the chunks that `loneChunks` finds, grouped by the first and last path segment (database and
+ * table).
+ */
 export async function singleCopyTables(
   session: DdbSession,
   away: string[],
@@ -147,7 +157,7 @@ group by regexReplace(regexReplace(file, "^/+", ""), "/.*", "") as folder, regex
   }));
 }
 
-/** As `loneChunks` for each of `nodes` alone, in one query. Throws on invalid aliases. */
+/** Like `loneChunks` for each of `nodes` individually, in one query. Throws on invalid aliases. */
 export async function loneOneByOne(
   session: DdbSession,
   nodes: string[],
@@ -155,7 +165,7 @@ export async function loneOneByOne(
   options: CallOptions = {},
 ): Promise<LoneChunks> {
   if (nodes.length === 0) return { count: 0, examples: [] };
-  // One good replica is enough on a node that keeps running; otherwise it takes two.
+  // One healthy replica is enough on a node that keeps running; otherwise two are needed.
   const weights = online.map((alias) => `iif(${isCurrent(alias)}, ${nodes.includes(alias) ? 1 : 2}, 0)`);
   const few = weights.length > 0 ? ` and (${weights.join(' + ')}) < 2` : '';
   return chunksWhere(session, holdsAny(nodes) + few, options);
@@ -173,7 +183,7 @@ export interface HeldChunk {
 /** Chunks moved at a time. They cannot be written during the move. */
 const CHUNKS_AT_ONCE = 100;
 
-/** Parses the column `replicas` of one chunk. */
+/** Parses the `replicas` column of one chunk. */
 export function parseReplicas({
   replicas,
   version,
@@ -193,8 +203,8 @@ export function parseReplicas({
 }
 
 /**
- * Counts the chunks with a good replica on the nodes `from` that have one in fewer than `copies` of the
- * groups, and returns the first of them, those being written last. Throws on aliases of another form.
+ * Counts the chunks that have a healthy replica on the `from` nodes but in fewer than `copies` of the groups.
+ * Returns the first batch of them, with chunks that are being written sorted last. Throws on invalid aliases.
  */
 export async function shortChunks(
   session: DdbSession,
@@ -218,7 +228,7 @@ export async function shortChunks(
   return { count, chunks };
 }
 
-/** Returns some of the reasons for which the leader has given up recovery tasks. */
+/** Returns a few of the reasons why the leader aborted recovery tasks. */
 export async function recoveryFailures(session: DdbSession): Promise<string[]> {
   // Before 2.00.10 the status is "Abort".
   const script =

@@ -3,9 +3,9 @@ import * as client from 'dolphindb';
 import { platform } from 'xshell/platform.js';
 import { HardenedWebSocket } from './socket';
 
-// Importing the client adds methods to the prototypes of String, Array, Number, Date, Set, Error, BigInt and Uint8Array. Two of them change what
-// other code does and are taken back: JSON would write out every property of an error (with the password that a failed login holds), and turn
-// bigints silently into strings.
+// Importing the client adds methods to the prototypes of String, Array, Number, Date, Set, Error, BigInt and
+// Uint8Array. Two of them affect other code, so they are removed: JSON would serialize every property of an error
+// (including the password of a failed login) and silently turn bigints into strings.
 Reflect.deleteProperty(Error.prototype, 'toJSON');
 Reflect.deleteProperty(BigInt.prototype, 'toJSON');
 
@@ -33,7 +33,8 @@ function readStrings(bytes: Uint8Array, count: number): [number, string[]] {
   return [from, values];
 }
 
-// A truncated or hostile answer makes the package's own loops run billions of times over the same bytes and blocks the process.
+// A truncated or malicious response makes the package's loops run billions of times over the same bytes, which
+// blocks the process.
 const guard = DdbObj as unknown as {
   parse_vector_items: (...args: unknown[]) => unknown;
   deckGuarded?: boolean;

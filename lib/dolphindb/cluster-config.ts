@@ -13,7 +13,7 @@ export async function getClusterNodesCfg(session: DdbSession, options: CallOptio
   return all.filter((line) => line.trim() && !/^\s*localSite\s*,/i.test(line));
 }
 
-/** Replaces cluster.nodes by the complete list; the leader hands it to all controllers. */
+/** Replaces cluster.nodes with this complete list. The leader distributes it to all controllers. */
 export async function saveClusterNodes(
   session: DdbSession,
   all: string[],
@@ -22,7 +22,7 @@ export async function saveClusterNodes(
   await session.call('saveClusterNodes', [all], options);
 }
 
-/** Returns the lines `[qualifier.]name=value` of cluster.cfg; a guest gets only the harmless ones. */
+/** Returns the `[qualifier.]name=value` lines of cluster.cfg. A guest gets only the non-sensitive ones. */
 export async function loadClusterNodesConfigs(
   session: DdbSession,
   options: CallOptions = {},
@@ -30,7 +30,7 @@ export async function loadClusterNodesConfigs(
   return lines(await session.call('loadClusterNodesConfigs', [], options));
 }
 
-/** Replaces cluster.cfg by the complete list; it counts from the next start of the nodes concerned. */
+/** Replaces cluster.cfg with this complete list. It takes effect when the affected nodes next start. */
 export async function saveClusterNodesConfigs(
   session: DdbSession,
   all: string[],

@@ -1,7 +1,7 @@
-/** Says that the time is over. */
+/** Returned when the deadline has passed. */
 export const EXPIRED = Symbol('expired');
 
-/** Waits at most `ms`; returns EXPIRED when the time is over, or when the signal is aborted, and never leaves a rejection unhandled. */
+/** Waits at most `ms`. Returns EXPIRED on timeout or abort, and never leaves a rejection unhandled. */
 export async function within<T>(
   work: Promise<T>,
   ms: number,

@@ -18,7 +18,7 @@ export async function listedFunctions(
   );
 }
 
-/** Returns whether a node has a function, without calling it. `defs()` alone may omit internal ones. Throws when the node does not say. */
+/** Returns whether a node has a function, without calling it. `defs()` alone may omit internal ones. Throws if the node does not report it. */
 export async function hasFunction(
   session: DdbSession,
   name: string,

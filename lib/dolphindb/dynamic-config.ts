@@ -6,7 +6,7 @@ import type { CallOptions, DdbSession } from './session';
 import type { DdbValue } from './value';
 import { scalar, texts } from './values';
 
-/** A value in the type that the server expects: numbers and booleans are not texts. */
+/** A value of the type that the server expects: numbers and booleans are not sent as strings. */
 export type DynamicValue = string | number | boolean;
 
 /** Changes one setting in one node until that node restarts. Administrators only. */
@@ -15,7 +15,7 @@ export type Setter = (value: DynamicValue) => Promise<unknown>;
 const GB = 2 ** 30;
 const LOG_LEVELS = ['DEBUG', 'INFO', 'WARNING', 'ERROR'];
 
-/** Returns the names that `setDynamicConfig` takes; none on servers without it. */
+/** Returns the names that `setDynamicConfig` accepts; none on servers without it. */
 async function dynamicNames(session: DdbSession, options: CallOptions): Promise<string[]> {
   try {
     return texts(await session.call('getDynamicConfig', [], options));
@@ -32,7 +32,10 @@ function setLogLevel(session: DdbSession, value: DynamicValue, options: CallOpti
   return session.run(`setLogLevel(${level})`, options);
 }
 
-/** Returns how this node changes a setting while it runs, or undefined when it cannot. Changes nothing. */
+/**
+ * Returns the function that changes a setting on this node at runtime, or undefined if there is none. Changes
+ * nothing.
+ */
 export async function setterFor(
   session: DdbSession,
   { name, role }: { name: string; role: DdbRole },
@@ -48,7 +51,7 @@ export async function setterFor(
   return (value) => session.call(own.setter, [...(own.leading ?? []), value], options);
 }
 
-/** Returns what `getConfig` says; a list joined by commas, empty when the server has no value. */
+/** Returns the result of `getConfig`. Lists are joined with commas. Empty if the server has no value. */
 export async function configValue(
   session: DdbSession,
   name: string,
@@ -64,7 +67,7 @@ function inSettingUnit(answer: DdbValue, { bytes, item }: OnlineSetting): string
   return bytes ? String(Number((Number(cell) / GB).toFixed(6))) : String(cell);
 }
 
-/** Returns the value in force. A setting's own getter comes first, because `getConfig` may keep the value from the node's start. */
+/** Returns the effective value. Prefers the setting's own getter, because `getConfig` may still return the startup value. */
 export async function runningValue(
   session: DdbSession,
   name: string,
@@ -78,7 +81,7 @@ export async function runningValue(
         own,
       );
     } catch (error) {
-      // Older servers lack the getter, and some getters refuse other kinds of node.
+      // Older servers lack the getter, and some getters work only on certain node types.
       if (!isDdbError(error, 'DDB-UNKNOWN-FUNCTION', 'DDB-ERROR')) throw error;
     }
   }

@@ -18,14 +18,14 @@ export type DdbErrorCode =
   | 'DDB-TOO-LARGE'
   | 'DDB-ERROR';
 
-/** Where a node listens, with its alias where known. */
+/** A node's address, with its alias if known. */
 export interface Site {
   host: string;
   port: number;
   alias?: string;
 }
 
-/** A failed talk with a DolphinDB node: never holds the arguments of the call; `leader` is where a follower sends the caller. */
+/** A failed request to a DolphinDB node. Never contains the call's arguments. `leader` is where a follower redirects the caller. */
 export class DdbError extends AppError {
   override name = 'DdbError';
   readonly leader?: Site;
@@ -42,7 +42,7 @@ export class DdbError extends AppError {
   }
 }
 
-/** True for an error of this folder, also when it was made in another module graph of the same process. */
+/** True for a DdbError, even one created in another module graph of the same process. */
 export function isDdbError(error: unknown, ...codes: DdbErrorCode[]): error is DdbError {
   const code = (error as { code?: unknown } | null)?.code;
   if (typeof code !== 'string' || !code.startsWith('DDB-')) return false;
@@ -113,7 +113,7 @@ const plain: Rule = {
   text: { en: 'The server returned an error.', zh: '服务器返回了错误。' },
 };
 
-/** Turns a server's error text into a DdbError with a stable code; the text is kept without credentials. */
+/** Converts a server's error text to a DdbError with a stable code. Keeps the text, with credentials removed. */
 export function fromServerText(message: string, secrets: Iterable<string>): DdbError {
   const rule = rules.find(({ when }) => when.test(message)) ?? plain;
   const seen = redact(message, secrets);

@@ -1,14 +1,14 @@
 import type { Site } from './errors';
 import type { ClusterNode } from './perf';
 
-/** What one controller said about the leader. */
+/** One controller's response about who the leader is. */
 export interface ControllerAnswer {
   site: Site;
-  /** Its view of the cluster; absent when it did not answer. */
+  /** Its view of the cluster; absent if it did not respond. */
   nodes?: ClusterNode[];
   /** The leader that it named with `<NotLeader>` or `getActiveMaster`. */
   redirect?: Site;
-  /** What `getActiveMaster` returned; only asked of servers without the column `isLeader`. */
+  /** The result of `getActiveMaster`. Queried only on servers without the `isLeader` column. */
   activeMaster?: string;
 }
 
@@ -22,7 +22,7 @@ function vote(answer: ControllerAnswer): Site | undefined {
   return row && { host: row.host, port: row.port, alias: row.alias };
 }
 
-/** True when the controller that was asked is itself the row: by address, or by alias where the cluster knows it under another name. */
+/** True if `claimed` is the queried controller itself. Matches by address, or by alias if the cluster knows it under another name. */
 export function isSelf(answer: ControllerAnswer, claimed: Site): boolean {
   if (key(answer.site) === key(claimed)) return true;
   return answer.site.alias !== undefined && answer.site.alias === claimed.alias;
@@ -46,7 +46,7 @@ export function decideLeader(answers: ControllerAnswer[]): ControllerAnswer | un
   });
 }
 
-/** Without HA no row carries a mark: the one controller leads. */
+/** Without HA no row is marked as leader, so the only controller is the leader. */
 function onlyController(answers: ControllerAnswer[]): ControllerAnswer | undefined {
   const [only] = answers;
   if (answers.length !== 1 || !only?.nodes) return undefined;

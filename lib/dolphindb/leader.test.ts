@@ -7,7 +7,7 @@ import { type ControllerAnswer, decideLeader } from './leader-decide';
 import { clusterPerf } from './perf';
 import { withLeader } from './with-leader';
 
-/** A controllers-only table as a cluster answers it; `leader` is the index of the marked row. */
+/** Returns a controllers-only table like a real cluster's. `leader` is the index of the leader's row. */
 function perf(sites: { host: string; port: number }[], leader: number | null) {
   return tableAnswer([
     ['host', DdbType.string, sites.map(({ host }) => host)],
@@ -204,7 +204,7 @@ describe('controllers of one cluster', () => {
         await testPeer(async () => {
           if (i === silent) return undefined;
           calls.most = Math.max(calls.most, ++calls.now);
-          // Time for calls that were sent together to arrive.
+          // Wait for concurrent calls to arrive.
           await new Promise((resolve) => setTimeout(resolve, 20));
           calls.now--;
           return perf(peers, 2);

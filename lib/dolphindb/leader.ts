@@ -22,17 +22,17 @@ export const openAnyone: OpenSite = ({ host, port }, timeoutMs) => openSession({
 export interface ControllerState extends Site {
   reachable: boolean;
   isLeader: boolean | null;
-  /** Why it did not answer. */
+  /** Why it did not respond. */
   error?: DdbError;
 }
 
 export interface LeaderView {
-  /** The leader as Deck reaches it; null during an election and without a majority. */
+  /** The address at which Deck reaches the leader; null during an election or without a majority. */
   leader: Site | null;
   controllers: ControllerState[];
-  /** More than half of the controllers answered. */
+  /** More than half of the controllers responded. */
   quorum: boolean;
-  /** The nodes as the leader sees them, else as the first controller that answered; an empty list when none did. */
+  /** The nodes as reported by the leader, or else by the first controller that responded. Empty if none did. */
   nodes: ClusterNode[];
 }
 
@@ -40,7 +40,7 @@ interface Asked extends ControllerAnswer {
   error?: DdbError;
 }
 
-/** Returns the alias of the leader, or '' when this controller knows none. */
+/** Returns the leader's alias, or '' if this controller knows of no leader. */
 async function activeMaster(session: DdbSession, timeoutMs: number): Promise<string> {
   try {
     return String(scalar(await session.call('getActiveMaster', [], { urgent: true, timeoutMs })) ?? '');
@@ -79,7 +79,7 @@ function claimedElsewhere(answers: Asked[]): Site[] {
   return unknown.slice(0, 1);
 }
 
-/** Turns the alias that a server without `isLeader` names into the site of that controller. */
+/** Resolves the leader alias reported by a server without `isLeader` to that controller's site. */
 function withNamedLeader(answer: Asked, all: Asked[]): Asked {
   if (!answer.activeMaster) return answer;
   const known = [...all.map(({ site }) => site), ...(answer.nodes ?? [])];
@@ -96,7 +96,7 @@ function nodesOf(chosen: ControllerAnswer | undefined, all: Asked[]): ClusterNod
   return [...nodes, ...ownRows.filter((row) => !nodes.some(({ alias }) => alias === row.alias))];
 }
 
-/** Asks all controllers who leads, as guest; never throws for what the network does. A leader outside the list is asked as well. */
+/** Queries all controllers for the leader, as guest. A leader outside the list is queried too. Never throws on network errors. */
 export async function findLeader(controllers: Site[], options: FindLeaderOptions = {}): Promise<LeaderView> {
   const ask = async (sites: Site[]): Promise<Asked[]> => {
     shareTurns([...controllers, ...sites]);

@@ -2,12 +2,12 @@ import type { CallOptions, DdbSession } from './session';
 import type { DdbValue } from './value';
 import { dictionary } from './values';
 
-/** What a licence allows, as a running node or a file says it; null where it is not said. */
+/** A licence's terms, from a running node or a file. Unspecified values are null. */
 export interface LicenceTerms {
   client: string;
-  /** `commercial`, `free`, `community`, `trial`, `test`, `site`; a file does not say it. */
+  /** `commercial`, `free`, `community`, `trial`, `test` or `site`. Licence files do not specify it. */
   authorization: string;
-  /** `YYYY-MM-DD`, the last day; empty when the server does not say. */
+  /** The last valid day, `YYYY-MM-DD`; empty if the server does not report it. */
   expiration: string;
   maxMemoryPerNodeGb: number | null;
   maxCoresPerNode: number | null;
@@ -15,11 +15,11 @@ export interface LicenceTerms {
   bindCpu: boolean | null;
   /** Highest server version covered; empty = no limit. */
   version: string;
-  /** DolphinDB's code of the modules; -1 = none. */
+  /** DolphinDB's module code; -1 = none. */
   modules: number | null;
 }
 
-/** The licence that a running node uses, or that it reads in a file. */
+/** The licence that a running node has loaded, or has read from a file. */
 export interface LoadedLicence extends LicenceTerms {
   moduleNames: string[];
 }
@@ -48,12 +48,12 @@ function licenceOf(value: DdbValue): LoadedLicence {
   };
 }
 
-/** Returns the licence loaded by the node that answers; guests may ask. */
+/** Returns the licence loaded by the connected node. Guests may call it. */
 export async function loadedLicence(session: DdbSession, options: CallOptions = {}): Promise<LoadedLicence> {
   return licenceOf(await session.call('license', [], { urgent: true, ...options }));
 }
 
-/** Has a node read a licence file of its own host without using it; throws DDB-ERROR when the node takes it for no licence. */
+/** Reads a licence file on the node's host without loading it. Throws DDB-ERROR if the node does not recognize it as a licence. */
 export async function licenceInFile(
   session: DdbSession,
   path: string,
@@ -63,8 +63,8 @@ export async function licenceInFile(
 }
 
 /**
- * Has the node that answers load the licence file of its installation without a restart; returns what it uses
- * then. Throws DDB-ERROR when the server refuses.
+ * Reloads the connected node's licence file without a restart, and returns the licence now in use. Throws DDB-ERROR
+ * if the server rejects it.
  */
 export async function updateLicence(session: DdbSession, options: CallOptions = {}): Promise<LoadedLicence> {
   await session.call('updateLicense', [], options);

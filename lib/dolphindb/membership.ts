@@ -9,7 +9,7 @@ import type { DdbSession } from './session';
 
 const SAVE_MS = 20_000;
 
-/** A node as `addNode` takes it. */
+/** A node in the form that `addNode` expects. */
 export interface JoiningNode {
   alias: string;
   role: 'datanode' | 'computenode';
@@ -19,7 +19,7 @@ export interface JoiningNode {
   zone?: string;
 }
 
-/** Has the leader take a running agent into the cluster; its row of cluster.nodes is for the caller to write. Administrators only. */
+/** Adds a running agent to the cluster through the leader. The caller must write its row in cluster.nodes. Administrators only. */
 export async function addAgentToController(
   session: DdbSession,
   agent: { host: string; port: number; alias: string },
@@ -27,7 +27,7 @@ export async function addAgentToController(
   await session.call('addAgentToController', [agent.host, agent.port, agent.alias]);
 }
 
-/** Has the leader take a data or compute node into the cluster, stopped; the agent of its host must be known. Administrators only. */
+/** Adds a stopped data or compute node to the cluster through the leader. Its host's agent must already be registered. Administrators only. */
 export async function addNode(session: DdbSession, node: JoiningNode): Promise<void> {
   const { host, port, alias, role, computeGroup = '', zone } = node;
   // Versions without groups or zones take five arguments.
@@ -37,8 +37,8 @@ export async function addNode(session: DdbSession, node: JoiningNode): Promise<v
 }
 
 /**
- * Takes stopped compute nodes out of the running cluster. Returns false on servers without `removeNode`,
- * which list them until the controllers restart. Administrators only.
+ * Removes stopped compute nodes from the running cluster. Returns false on servers without `removeNode`, which list
+ * them until the controllers restart. Administrators only.
  */
 export async function removeComputeNodes(session: DdbSession, aliases: string[]): Promise<boolean> {
   try {
@@ -54,8 +54,8 @@ const siteIn = (row: string) => row.split(',', 1)[0]?.trim() ?? '';
 const aliasIn = (row: string) => siteIn(row).split(':')[2] ?? '';
 
 /**
- * Returns the rows of a list of nodes after some left and some joined; rows that are there already stay as
- * they are. Who moves leaves with one address and joins with another.
+ * Returns a node list after additions and removals. Rows that already exist are unchanged. A moved node is removed
+ * with its old address and added with the new one.
  */
 export function changedRows(rows: string[], change: { add: string[]; remove: string[] }): string[] {
   const joins = new Set(change.add.map(siteIn));
@@ -67,8 +67,8 @@ export function changedRows(rows: string[], change: { add: string[]; remove: str
 const same = (a: string[], b: string[]) => a.length === b.length && a.every((row, at) => row === b[at]);
 
 /**
- * Saves the leader's list of nodes with these rows in and those aliases out, and reads it back; returns the
- * rows, or undefined when the list did not become so.
+ * Adds these rows to the leader's node list, removes these aliases, and reads the list back. Returns the rows, or
+ * undefined if the saved list does not match.
  */
 export async function saveNodeRows(
   session: DdbSession,
@@ -81,7 +81,7 @@ export async function saveNodeRows(
   return same(now, changedRows(now, change)) ? now : undefined;
 }
 
-/** Saves lines of cluster.cfg in and keys out in the same way; does nothing when there is nothing to change. */
+/** Like `saveNodeRows`, but adds lines to cluster.cfg and removes keys. Does nothing if there is no change. */
 export async function saveSettingLines(
   session: DdbSession,
   change: { add: string[]; remove: string[] },
@@ -96,7 +96,7 @@ export async function saveSettingLines(
   try {
     await session.call('reloadClusterConfig', []);
   } catch (error) {
-    // Older servers take the lines at the nodes' next start.
+    // Older servers apply the lines when the nodes next start.
     if (!isDdbError(error, 'DDB-UNKNOWN-FUNCTION')) throw error;
   }
 }

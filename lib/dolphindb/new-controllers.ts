@@ -4,24 +4,24 @@ import { texts } from './values';
 
 const LONG_MS = 120_000;
 
-/** Returns the names of all users but the built-in administrator. Administrators only. */
+/** Returns the names of all users except the built-in administrator. Administrators only. */
 export async function userList(session: DdbSession): Promise<string[]> {
   return texts(await session.call('getUserList')).sort();
 }
 
-/** Has the controller write users, rights and function views to a file on its host. Administrators only. */
+/** Saves users, permissions and function views to a file on the controller's host. Administrators only. */
 export async function backupSettings(session: DdbSession, file: string): Promise<void> {
   await session.call('backupSettings', [file], { timeoutMs: LONG_MS });
 }
 
-/** Makes users, rights and function views those of a file on the leader's host. Administrators only. */
+/** Restores users, permissions and function views from a file on the leader's host. Administrators only. */
 export async function restoreSettings(session: DdbSession, file: string): Promise<void> {
   await session.call('restoreSettings', [file, true], { timeoutMs: LONG_MS });
 }
 
 /**
- * Has a leader without metadata gather it from the data nodes; `early` while they have not read theirs yet, `there` when it has some already. Throws as
- * `session.call` otherwise. Administrators only.
+ * Rebuilds an empty leader's metadata from the data nodes. Returns `early` if they have not loaded theirs yet, and
+ * `there` if the leader already has metadata. Otherwise throws like `session.call`. Administrators only.
  */
 export async function restoreMetadata(session: DdbSession): Promise<'done' | 'early' | 'there'> {
   try {
@@ -35,7 +35,7 @@ export async function restoreMetadata(session: DdbSession): Promise<'done' | 'ea
   }
 }
 
-/** Has a data node report all of its chunks to the controllers again. Administrators only. */
+/** Makes a data node report all its chunks to the controllers again. Administrators only. */
 export async function reportChunks(session: DdbSession, alias: string): Promise<void> {
   await session.call('triggerNodeReport', [alias], { timeoutMs: LONG_MS });
 }

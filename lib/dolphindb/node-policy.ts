@@ -2,20 +2,20 @@ import { singleton } from '@/lib/singleton';
 import type { DdbError, Site } from './errors';
 import type { Certificate } from './tls';
 
-/** A node to connect to. Its installation tells apart clusters that use the same port. */
+/** A node to connect to. Its installation distinguishes clusters that use the same port. */
 export interface NodeAddress extends Site {
   installation?: { hostId: string; dir: string };
 }
 
-/** What Deck's inventory says about connections to one node. */
+/** The connection policy for one node, from Deck's inventory. */
 export interface NodePolicy {
   /** Absent for a cluster that is not stored. */
   clusterId?: string;
   /** The node is configured for HTTPS or has served it before. */
   expectsHttps: boolean;
-  /** Further names that its certificate may carry. */
+  /** Additional names that its certificate may contain. */
   publicNames: string[];
-  /** Records how the node answered (no certificate: unencrypted). Returns the error if a password must not be sent that way. */
+  /** Records how the node responded (no certificate means unencrypted). Returns an error if a password must not be sent that way. */
   check(certificate: Certificate | undefined): Promise<DdbError | undefined>;
 }
 

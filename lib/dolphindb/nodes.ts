@@ -3,12 +3,15 @@ import { scalar } from './values';
 
 const START_TIMEOUT_MS = 60_000;
 
-/** Asks the leader to start data and compute nodes through their agents; returns when the order was sent, so watch `clusterPerf` for the outcome. */
+/**
+ * Requests the leader to start data and compute nodes through their agents. Returns once the request is sent, so
+ * poll `clusterPerf` for the outcome.
+ */
 export async function startNodes(session: DdbSession, aliases: string[]): Promise<void> {
   if (aliases.length > 0) await session.call('startDataNode', [aliases], { timeoutMs: START_TIMEOUT_MS });
 }
 
-/** Asks the leader to stop data and compute nodes; returns when the order was sent. */
+/** Requests the leader to stop data and compute nodes. Returns once the request is sent. */
 export async function stopNodes(session: DdbSession, aliases: string[]): Promise<void> {
   if (aliases.length > 0) await session.call('stopDataNode', [aliases], { timeoutMs: START_TIMEOUT_MS });
 }
@@ -20,13 +23,13 @@ export interface ServerVersion {
   number: string;
 }
 
-/** Returns the version of the node that answers. */
+/** Returns the version of the connected node. */
 export async function version(session: DdbSession, options: CallOptions = {}): Promise<ServerVersion> {
   const full = String(scalar(await session.call('version', [], { urgent: true, ...options })) ?? '');
   return { full, number: full.split(/\s/)[0] ?? '' };
 }
 
-/** A data node says whether it has finished loading its metadata; `state` 1 alone does not mean that it answers queries yet. */
+/** Returns whether a data node has finished loading its metadata. `state` 1 alone does not mean that it can serve queries. */
 export async function isDataNodeReady(session: DdbSession, options: CallOptions = {}): Promise<boolean> {
   return scalar(await session.call('isDataNodeInitialized', [], { urgent: true, ...options })) === true;
 }

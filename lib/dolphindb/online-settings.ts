@@ -4,17 +4,17 @@ import type { DdbRole } from './perf-columns';
 /** How one setting is changed and read back on a running node, according to DolphinDB's function reference. */
 export interface OnlineSetting {
   setter: ServerFunctionName;
-  /** Arguments of setter and getter that come before the value. */
+  /** Arguments that precede the value, for both setter and getter. */
   leading?: number[];
   /** Where the setter is documented to work; absent means on every node. */
   roles?: DdbRole[];
-  /** Without one, `getConfig` reads the value. */
+  /** If absent, the value is read with `getConfig`. */
   getter?: ServerFunctionName;
   /** The getter returns bytes, the setting is in GB. */
   bytes?: true;
   /** The getter returns a tuple with the value at this index. */
   item?: number;
-  /** The column of `getClusterPerf` that shows the value in force, after a delay. */
+  /** The `getClusterPerf` column that shows the effective value, after a delay. */
   perf?: 'maxMemSize' | 'maxConnections';
   /** A lower value does not take effect. */
   onlyUp?: true;
@@ -27,8 +27,8 @@ const worker: DdbRole[] = ['datanode', 'computenode'];
 const CONTROLLER_GROUP = 1;
 
 /**
- * Settings with a function of their own. `emergencyMemSize` is left out: it is the second argument of `setMaxMemSize`, which
- * also resets `reservedMemSize`, and nothing reads it back.
+ * Settings with a dedicated setter. `emergencyMemSize` is omitted: it is the second argument of `setMaxMemSize`,
+ * which also resets `reservedMemSize`, and it cannot be read back.
  */
 export const onlineSettings: Record<string, OnlineSetting> = {
   maxMemSize: { setter: 'setMaxMemSize', perf: 'maxMemSize' },
@@ -102,6 +102,6 @@ export const onlineSettings: Record<string, OnlineSetting> = {
   },
 };
 
-/** Returns how a setting is changed online, or undefined when it has no function of its own. */
+/** Returns how a setting is changed online, or undefined if it has no dedicated setter. */
 export const onlineSetting = (name: string): OnlineSetting | undefined =>
   Object.hasOwn(onlineSettings, name) ? onlineSettings[name] : undefined;

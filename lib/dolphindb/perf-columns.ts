@@ -1,4 +1,4 @@
-/** Kind of a node, as the server tells it. */
+/** A node's type, as reported by the server. */
 export type DdbRole = 'datanode' | 'agent' | 'controller' | 'single' | 'computenode' | 'unknown';
 
 /** The metric columns of `getClusterPerf`, in DolphinDB's order and spelling. The stream's bit mask allows at most 31. */
@@ -37,7 +37,7 @@ export const metricNames = [
 ] as const;
 export type NodeMetric = (typeof metricNames)[number];
 
-/** A figure: a decimal string where a number would lose digits (LONG beyond 2^53), null where the server has none. */
+/** A metric value. A decimal string if a number would lose digits (LONG beyond 2^53); null if the server has no value. */
 export type Figure = number | string | null;
 
 /** Returns an object with these keys, all null. V8 clones a parsed object many times faster than one built key by key. */

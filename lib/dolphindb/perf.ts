@@ -18,7 +18,7 @@ export type ClusterNode = Partial<Record<NodeMetric, Figure>> & {
   port: number;
   /** `host:port:alias`. */
   site: string;
-  /** 0 offline, 1 online, 2 undocumented (DolphinDB's console shows a pause sign). */
+  /** 0 offline, 1 online, 2 undocumented (DolphinDB's console shows a pause icon). */
   state: number;
   online: boolean;
   /** `host:port:alias` of the agent that starts this node; empty for controllers. */
@@ -30,14 +30,14 @@ export type ClusterNode = Partial<Record<NodeMetric, Figure>> & {
   publicNames: string[];
 };
 
-/** Returns the role of a node type number; `getNodeType` and the column `mode` share it. */
+/** Returns the role for a node type number, as used by both `getNodeType` and the `mode` column. */
 function roleOf(mode: Cell | undefined): DdbRole {
   return roles[Number(mode ?? -1)] ?? 'unknown';
 }
 
 /**
- * Returns a figure without losing a digit of a LONG; null for NULL, for NaN and for the smallest 64-bit
- * numbers that stand for "no data" in latencies.
+ * Returns a metric value without losing LONG precision. Null for NULL, NaN and the smallest 64-bit numbers, which
+ * mean "no data" in latencies.
  */
 export function figureOf(cell: Cell | undefined): Figure {
   if (typeof cell === 'boolean') return Number(cell);
@@ -94,7 +94,7 @@ function nodeReader(names: string[]): (row: Cell[]) => ClusterNode {
   };
 }
 
-/** Returns the nodes as one controller sees them, and whether its version has the column `isLeader`. Guests may call it. */
+/** Returns the nodes as one controller sees them, and whether its version has the `isLeader` column. Guests may call it. */
 export async function perfTable(
   session: DdbSession,
   options: { timeoutMs?: number } = {},

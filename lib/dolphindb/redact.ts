@@ -6,15 +6,15 @@ const cutCredentialCall = new RegExp(String.raw`\b(${credentialFunctions})\s*\((
 const MAX_TEXT = 4000;
 
 function hideSecret(text: string, secret: string): string {
-  // A very short password would blank out half of the sentence, so it is hidden only where it stands as a literal.
+  // Masking a very short password everywhere would garble the message, so it is masked only as a string literal.
   const forms = [secret, JSON.stringify(secret).slice(1, -1)];
   const marks = secret.length >= 4 ? forms : forms.flatMap((form) => [`"${form}"`, `'${form}'`, `\`${form}`]);
   return marks.reduce((all, mark) => all.replaceAll(mark, '***'), text);
 }
 
 /**
- * Returns a server's text without credentials: this session's passwords, and the arguments of login and its
- * kin, which servers repeat in their messages; at most `most` characters.
+ * Returns a server message without credentials, at most `most` characters long. Masks this session's passwords and
+ * the arguments of login and similar functions, which servers echo in their messages.
  */
 export function redact(text: string, secrets: Iterable<string> = [], most = MAX_TEXT): string {
   let clean = text;

@@ -1,11 +1,11 @@
 import { below } from '@/lib/lint/version';
 
-/** The first release with something, one for each version line that got it; later lines have it from their start. */
+/** The first release with a feature, for each version line that received it. Later lines have it from their first release. */
 export type Since = readonly string[];
 
 const lineOf = (version: string): string => version.split('.').slice(0, 2).join('.');
 
-/** Returns whether a server of this version has what arrived with `since`. Without `since`, every version has it. */
+/** Returns whether this server version has a feature introduced in `since`. Without `since`, every version has it. */
 export function hasArrived(version: string, since: Since | undefined): boolean {
   if (!since) return true;
   const first = since.find((release) => lineOf(release) === lineOf(version));

@@ -89,7 +89,10 @@ from getClusterChunksStatus()${where(ids)}`;
   }));
 }
 
-/** Returns the ids of at most `most` chunks that are not complete, have a bad replica on one of the nodes, or lack one. The leader does the filtering. */
+/**
+ * Returns the ids of at most `most` chunks that are incomplete, have a bad replica on one of the nodes, or lack a
+ * replica. Filters on the leader.
+ */
 export async function suspectChunks(
   session: DdbSession,
   placements: Placement[],
@@ -111,7 +114,7 @@ export async function localChunks(
   return chunks;
 }
 
-/** Returns the ids of at most `most` replicas that a data node reports in another state than final. */
+/** Returns the ids of at most `most` replicas that a data node reports in a non-final state. */
 export async function unsettledChunks(session: DdbSession, most: number): Promise<string[]> {
   const script = `select top ${most} string(chunkId) as id from getChunksMeta(top=-1) where state != 0`;
   return (await rowsOf(session, script)).map(([id]) => String(id));
@@ -137,12 +140,12 @@ export async function localTablets(
   return tablets;
 }
 
-/** Has the leader delete a node's replicas of these chunks. The server does not protect the last replica. */
+/** Deletes a node's replicas of these chunks through the leader. The server does not protect the last replica. */
 export async function deleteReplicas(session: DdbSession, ids: string[], alias: string): Promise<void> {
   await session.call('deleteReplicas', [ids, alias]);
 }
 
-/** Has a data node report its chunks to the leader again. */
+/** Makes a data node report its chunks to the leader again. */
 export async function requestReport(session: DdbSession, alias: string): Promise<void> {
   await session.call('triggerNodeReport', [alias]);
 }

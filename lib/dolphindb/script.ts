@@ -7,14 +7,14 @@ const MAX_PRINT_CHARS = 20_000;
 
 export interface ScriptOutcome<Result = DdbValue> {
   result: Result;
-  /** Printed texts in order; at most 1000, each of at most 20 000 characters. */
+  /** Printed messages in order; at most 1000, each up to 20 000 characters. */
   prints: string[];
-  /** Printed texts that were left out. */
+  /** Number of printed messages that were dropped. */
   printsDropped: number;
   durationMs: number;
 }
 
-/** Runs a script and gives what it printed, its result as the client's own object, and how long it took in ms. */
+/** Runs a script. Returns its printed output, its result as the client's raw object, and its duration in ms. */
 export async function runScript(
   session: Session,
   script: string,

@@ -5,7 +5,7 @@ import { records, scalar } from './values';
 
 /** A call to run in the background on a node. */
 export interface JobRequest {
-  /** One function call with positional arguments. Write texts with `literal`. */
+  /** One function call with positional arguments. Quote strings with `literal`. */
   call: string;
   /** What the job works on, such as a directory. Two jobs never work on the same resource at once. */
   resource: string;
@@ -18,7 +18,7 @@ export const isDeckJob = (id: string): boolean => id.startsWith(JOB_PREFIX);
 
 const options = { urgent: true, timeoutMs: 30_000 };
 
-/** Returns a text, or a list of texts, as a literal for a script. */
+/** Returns a string or a list of strings as a script literal. */
 export function literal(value: string | readonly string[]): string {
   if (typeof value !== 'string') return `[${value.map(literal).join(', ')}]`;
   const escaped = value.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n');

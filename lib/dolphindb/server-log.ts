@@ -2,14 +2,14 @@ import { DdbError } from './errors';
 import type { CallOptions, DdbSession } from './session';
 import { scalar, texts } from './values';
 
-/** Bytes that one call may ask for. */
+/** Maximum number of bytes per call. */
 export const SERVER_LOG_BYTES = 256 * 1024;
-/** A replaced byte: not UTF-8, so it stands for what the server's text could not carry. */
+/** Placeholder for a byte that was lost in the server's text response. It is never valid UTF-8. */
 const LOST = 0xff;
 
 /**
- * Returns the length in bytes of a node's run log; -1 when the server knows no log file. Ask controllers and
- * agents for their own alias, agents for those they start.
+ * Returns the length in bytes of a node's run log, or -1 if the server knows of no log file. Query controllers and
+ * agents with their own alias, and agents for the nodes they start.
  */
 export async function serverLogLength(
   session: DdbSession,
@@ -34,8 +34,8 @@ function bytesOf(lines: string[], length: number): Buffer {
 }
 
 /**
- * Returns a range of a node's run log, at most 256 KiB; where characters were lost the offsets are kept right
- * from the end. Throws DDB-ERROR for what the server refuses.
+ * Returns up to 256 KiB of a node's run log. If characters were lost, offsets stay correct when counted from the
+ * end. Throws DDB-ERROR if the server rejects the request.
  */
 export async function serverLogBytes(
   session: DdbSession,
@@ -50,7 +50,7 @@ export async function serverLogBytes(
   return bytesOf(lines, wanted);
 }
 
-/** Returns the server's own wall clock as ms since 1970, as if it stood in UTC; throws DDB-ERROR when it does not say. */
+/** Returns the server's wall-clock time in ms since 1970, treated as UTC. Throws DDB-ERROR if the server does not report it. */
 export async function serverWallClock(session: DdbSession, options: CallOptions = {}): Promise<number> {
   const text = String(scalar(await session.call('now', [], { urgent: true, ...options })));
   const at = Date.parse(`${text.slice(0, 10).replaceAll('.', '-')}T${text.slice(11, 23)}Z`);

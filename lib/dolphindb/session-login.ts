@@ -36,7 +36,7 @@ export async function guardedLogin(
   send: () => Promise<unknown>,
 ): Promise<void> {
   const login: Login = { kind: 'dolphindb', scope: clusterId ?? site, user, secret: password };
-  // The login ahead may take its whole deadline.
+  // The previous login in the queue may take its full timeout.
   const waitMs = Math.ceil(2 * timeoutMs);
   const turn = await takeLoginTurn(login, AbortSignal.timeout(waitMs)).catch(() => {
     throw callTimeout(site, 'login', waitMs, false);

@@ -35,33 +35,36 @@ import { type Page, toValue } from './values';
 export type DdbArg = string | boolean | number | bigint | null | string[] | number[];
 
 export interface CallOptions {
-  /** Deadline in ms for waiting and answering; when a sent call misses it the connection is cut and the session is dead. */
+  /**
+   * Timeout in ms for queueing and response together. If a sent call times out, the connection is closed and the
+   * session is unusable.
+   */
   timeoutMs?: number;
-  /** Ask the server's urgent worker; for light status calls, which must not wait behind queries. */
+  /** Use the server's urgent worker. For light status calls, which must not wait behind queries. */
   urgent?: boolean;
-  /** Cuts the connection when aborted. */
+  /** Closes the connection when aborted. */
   signal?: AbortSignal;
   /** Part of a long result. */
   page?: Page;
 }
 
 export interface RunOptions extends CallOptions {
-  /** Called with each printed text, in order, before the result arrives. */
+  /** Called with each printed message, in order, before the result arrives. */
   onPrint?: (text: string) => void;
 }
 
 export interface OpenOptions extends NodeAddress {
-  /** Deadline in ms for TCP, upgrade and greeting together. */
+  /** Total timeout in ms for the TCP connection, WebSocket upgrade and handshake. */
   timeoutMs?: number;
 }
 
-/** One connection to one node: calls go one at a time, each with a deadline; a dead session stays dead, open another one. */
+/** A connection to one node. Calls run one at a time, each with a timeout. A closed session never reconnects; open a new one. */
 export interface DdbSession {
   readonly host: string;
   readonly port: number;
   /** `host:port`. */
   readonly site: string;
-  /** The server's number of this session. */
+  /** The session id assigned by the server. */
   readonly id: string;
   /** Signed-in user; `guest` before login. */
   readonly user: string;
@@ -72,7 +75,7 @@ export interface DdbSession {
   run(script: string, options?: RunOptions): Promise<DdbValue>;
   /** Signs this session in; throws DDB-AUTH, DDB-CERTIFICATE or DDB-UNENCRYPTED and leaves the session usable as guest. */
   login(user: string, password: string, options?: CallOptions): Promise<void>;
-  /** Ends the connection; everything pending rejects with DDB-CLOSED. */
+  /** Closes the connection. Pending calls reject with DDB-CLOSED. */
   close(): void;
 }
 
@@ -104,7 +107,7 @@ function nulInScript(): DdbError {
   });
 }
 
-/** The session with access to the client's own objects; only for this folder. */
+/** A session that exposes the client's raw objects. Internal to this folder. */
 export class Session implements DdbSession {
   user = 'guest';
   /** The node's cluster, and why the node must not get a password. */
@@ -142,7 +145,7 @@ export class Session implements DdbSession {
     return toValue(await this.runRaw(script, options), options.page);
   }
 
-  /** Runs a script and gives the client's own object, so that a caller of this folder can convert it page by page. */
+  /** Runs a script and returns the client's raw object, so that callers in this folder can convert it page by page. */
   runRaw(script: string, options: RunOptions = {}): Promise<DdbObj> {
     const { onPrint, urgent } = options;
     const listener = (message: { type: string; data?: unknown }) => {
@@ -161,7 +164,8 @@ export class Session implements DdbSession {
     const { timeoutMs = DEFAULT_TIMEOUT_MS, signal } = options;
     await guardedLogin({ site: this.site, clusterId }, { user, password }, timeoutMs, async () => {
       if (signal?.aborted) throw cancelled(this.site);
-      // Once the password is sent neither the signal nor a short deadline counts: a missed rejection would be repeated.
+      // Once the password is sent, ignore the signal and short timeouts: if Deck missed a rejection, it would send
+      // the password again.
       await this.ask('login', send, { timeoutMs: Math.max(timeoutMs, DEFAULT_TIMEOUT_MS) });
     });
     this.user = user;
@@ -261,8 +265,9 @@ async function connect(node: NodeAddress, timeoutMs: number, tls?: NodePolicy): 
 }
 
 /**
- * Opens a guest session with whichever node answers, over TLS if it serves HTTPS. Throws DDB-UNREACHABLE (nothing there, or not DolphinDB) or DDB-TIMEOUT
- * (there, but silent). The deadline applies to each connection attempt.
+ * Opens a guest session with whichever node responds, over TLS if it serves HTTPS. Throws DDB-UNREACHABLE (nothing
+ * is listening, or it is not DolphinDB) or DDB-TIMEOUT (listening but not responding). The timeout applies to each
+ * connection attempt.
  */
 export async function openSession({ timeoutMs = 5000, ...node }: OpenOptions): Promise<DdbSession> {
   const policy = await policyOf(node);

@@ -12,7 +12,7 @@ import { type Page, toValue } from './values';
 const IDLE_MS = 20 * 60_000;
 const MAX_SHELLS = 32;
 const MAX_PER_OWNER = 4;
-/** Rows that a shell sends to a page at a time. */
+/** Rows that a shell sends to the browser at a time. */
 export const SHELL_PAGE = 100;
 
 interface Shell {
@@ -27,11 +27,11 @@ interface Shell {
   connect: () => Promise<DdbSession>;
   lastUsed: number;
   running: number;
-  /** The last result, kept so that its pages can be asked for. */
+  /** The last result, kept for paging. */
   last?: DdbObj;
   /** The last script's outcome, kept for a user who returns to the page. */
   outcome?: Promise<ScriptOutcome>;
-  /** Who has ended what it runs. */
+  /** Who cancelled the running script. */
   stoppedBy?: string | undefined;
 }
 
@@ -73,8 +73,9 @@ function makeRoom(owner: string): void {
 }
 
 /**
- * Keeps a session open between requests and gives its id. `connect` opens and signs in a session; it is called again to cancel. At most 4 a person and
- * 32 in all: the longest idle one gives way, SHELL-LIMIT when all run. Idle ones end after 20 minutes.
+ * Opens a session that stays open between requests, and returns its id. `connect` opens a signed-in session; it is
+ * called again to cancel a script. The limit is 4 shells per user and 32 in total. At the limit, the longest-idle
+ * shell is closed, or SHELL-LIMIT is thrown if all are busy. Idle shells close after 20 minutes.
  */
 export async function openShell(
   owner: string,
@@ -115,7 +116,7 @@ async function busy<T>(shell: Shell, work: () => Promise<T>): Promise<T> {
   }
 }
 
-/** A script whose answer is lost may have changed data. */
+/** A script whose response is lost may have changed data. */
 function withDoubt(error: unknown): unknown {
   if (!isDdbError(error, 'DDB-CLOSED', 'DDB-TIMEOUT')) return error;
   const remedy = {
@@ -133,8 +134,8 @@ const stopped = (by: string, error: unknown) =>
   });
 
 /**
- * Runs a script in a shell; the result's first page comes back and the rest stays for `shellPage`. Throws
- * SHELL-GONE for an ended shell, and DDB-CANCELLED with the name of who has ended it.
+ * Runs a script in a shell and returns the first page of the result; `shellPage` returns the rest. Throws
+ * SHELL-GONE for a closed shell, and DDB-CANCELLED with the name of the user who cancelled the script.
  */
 export async function runInShell(
   id: string,
@@ -157,8 +158,8 @@ export async function runInShell(
 }
 
 /**
- * Waits for what a shell runs, and gives its outcome or that of its last script. Throws SHELL-GONE, also
- * when it has run none, and as `runInShell`.
+ * Waits for a shell's running script and returns its outcome, or that of the last script. Throws SHELL-GONE (even
+ * if the shell exists but has run no script), and like `runInShell`.
  */
 export async function shellOutcome(id: string, owner: string): Promise<ScriptOutcome> {
   const { outcome } = find(id, owner);
@@ -166,7 +167,7 @@ export async function shellOutcome(id: string, owner: string): Promise<ScriptOut
   return outcome;
 }
 
-/** Returns whose shells have sessions at a place, by the server's ids of the sessions. */
+/** Returns the owners of the shells connected to the node `place`, by server session id. */
 export function shellOwners(place: string): Map<string, string> {
   const there = [...shells().values()].filter((shell) => shell.place === place);
   return new Map(there.map(({ session, owner }) => [String(session.id), owner]));
@@ -178,7 +179,7 @@ export function noteStopped(place: string, sessionId: string, by: string): void 
     if (shell.place === place && String(shell.session.id) === sessionId) shell.stoppedBy = by;
 }
 
-/** Which shell is meant: that of a page, if it has one, at its place. */
+/** Identifies the requested shell: the page's existing shell, if any, and its node. */
 interface WantedShell {
   shellId?: string | undefined;
   owner: string;
@@ -186,7 +187,7 @@ interface WantedShell {
   login?: string | undefined;
 }
 
-/** Returns the id of the shell that is meant, or of a new one where there is none or it has ended. Throws as `openShell`. */
+/** Returns the id of the requested shell, or of a new one if it does not exist or has closed. Throws like `openShell`. */
 export async function someShell(
   { shellId, owner, place = '', login = '' }: WantedShell,
   connect: () => Promise<DdbSession>,
@@ -249,8 +250,8 @@ export async function shellVariables(id: string, owner: string): Promise<DdbValu
 }
 
 /**
- * Cancels what a shell runs in the name of `by`, through a second session of the same user: the first one
- * is occupied by the call. The shell and its variables stay.
+ * Cancels a shell's running script on behalf of `by`. Uses a second session of the same user, because the first is
+ * busy with the call. The shell and its variables are kept.
  */
 export async function cancelShell(id: string, owner: string, by: string): Promise<void> {
   const shell = find(id, owner);
@@ -266,7 +267,7 @@ export async function endShells(
 ): Promise<void> {
   await Promise.all(
     [...shells().values()].filter(matches).map(async (shell) => {
-      // A server that does not answer must not keep the account alive; its script ends with the session.
+      // An unresponsive server must not keep the account alive. Its script stops when the session closes.
       if (shell.running > 0) await cancelShell(shell.id, shell.owner, by).catch(() => undefined);
       end(shell);
     }),

@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 import { type ClientOptions, WebSocket } from 'ws';
 import { singleton } from '@/lib/singleton';
 
-/** Largest answer accepted from a server, in bytes; the client itself would take 8 GiB. */
+/** Largest response accepted from a server, in bytes. The client itself would accept 8 GiB. */
 export const MAX_ANSWER_BYTES = 64 * 2 ** 20;
 
 /** The options and observations of one connection attempt. The URL's fragment identifies it, because the client accepts no socket options. */
@@ -15,7 +15,7 @@ export interface Dial {
   aborted: boolean;
   /** The TCP connection was made. */
   connected: boolean;
-  /** The peer broke the one-question-one-answer rule. */
+  /** The peer broke the rule of one response per request. */
   fault?: 'spoke-first' | 'extra-answer' | 'unreadable';
   socket?: HardenedWebSocket;
 }
@@ -30,7 +30,7 @@ export function newDial(): Dial {
   return dial;
 }
 
-/** Ends the connection at once, also during the handshake, so that every promise that waits for it settles. */
+/** Closes the connection immediately, even during the handshake, so that every promise waiting on it settles. */
 export function hangUp(dial: Dial): void {
   dial.aborted = true;
   dials().live.delete(dial.id);
@@ -45,7 +45,7 @@ export function openSockets(): number {
 
 type Listener = (event: { type: string; data?: unknown; code?: number; reason?: string }) => void;
 
-/** The client takes every connection for a TCP socket. */
+/** The client assumes that every connection is a TCP socket. */
 const asSocket = (stream: Duplex) =>
   'setKeepAlive' in stream ? stream : Object.assign(stream, { setKeepAlive: () => stream });
 
@@ -73,12 +73,12 @@ function beginning(data: unknown, bytes: number): string {
     : '';
 }
 
-/** True for a printed line, which may come any number of times before the one final answer. */
+/** True for a printed line. Any number of them may precede the final response. */
 function isPrint(data: unknown): boolean {
   return beginning(data, 4) === 'MSG\n';
 }
 
-/** True for a final answer: session, object count, byte order. */
+/** True for a final response: session, object count, byte order. */
 function isAnswer(data: unknown): boolean {
   return /^-?\d+ \d+ [01]\n/.test(beginning(data, 64));
 }

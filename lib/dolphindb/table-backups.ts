@@ -4,7 +4,7 @@ import type { CallOptions, DdbSession } from './session';
 import type { DdbValue } from './value';
 import { dictionary, records } from './values';
 
-/** Lists with one row per chunk are read whole. */
+/** Lists with one row per chunk are read in full. */
 const ALL = { page: { limit: 10_000_000 } };
 /** Chunks per database and node whose files are measured for an estimate. */
 const SAMPLE = 1000;
@@ -50,7 +50,7 @@ export interface BackedUpChunk {
   rows: number;
 }
 
-/** Returns the chunks that a backup has of one table. Ask the node whose host has the directory. */
+/** Returns the chunks of one table in a backup. Call it on the node whose host has the directory. */
 export async function backupList(
   session: DdbSession,
   dir: string,
@@ -77,7 +77,7 @@ export interface Tablet {
 
 const below = (database: string) => literal(`${pathOf(database)}/%`);
 
-/** Returns a data node's replicas of one database. Chunks without rows are left out. With `sizes`, the node looks at every file. */
+/** Returns a data node's replicas of one database, omitting chunks without rows. With `sizes`, the node reads the size of every file. */
 export async function tablets(
   session: DdbSession,
   database: string,
@@ -128,7 +128,10 @@ from getTabletsMeta(chunkPath=${below(database)}, diskUsage=false, top=-1) group
   });
 }
 
-/** True for a database whose tables share chunks, as all made before 2.00.4 do. It cannot be backed up by files. */
+/**
+ * True for a database whose tables share chunks, like all those created before 2.00.4. It does not support
+ * file-based backup.
+ */
 export async function sharesChunks(
   session: DdbSession,
   { database, name }: { database: string; name: string },

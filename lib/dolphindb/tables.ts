@@ -22,7 +22,7 @@ export interface TabletSum {
   example: string;
 }
 
-/** Returns a text for a script; names that would need escapes are refused. */
+/** Returns a string literal for a script. Rejects names that would need escaping. */
 function quoted(text: string): string {
   if (/["'\\\p{Cc}]/u.test(text)) throw new Error(`not a name: ${text}`);
   return `"${text}"`;
@@ -63,7 +63,7 @@ export interface TableSchema {
   partitionedBy: { column: string; scheme: string }[];
   sortColumns: string[];
   comment: string;
-  /** Its partitions have paths of their own, not shared with the other tables of the database. */
+  /** Its partitions have their own paths, not shared with other tables in the database. */
   ownChunks: boolean;
 }
 
@@ -72,7 +72,7 @@ const list = (cell: Cell | undefined): string[] => {
   return typeof cell === 'object' && 'form' in cell ? texts(cell as DdbValue) : [String(cell)];
 };
 
-/** Returns what a table is made of; ask a data or compute node, signed in. */
+/** Returns a table's schema. Needs a signed-in session on a data or compute node. */
 export async function tableSchema(
   session: DdbSession,
   table: TableName,
@@ -81,7 +81,7 @@ export async function tableSchema(
   const told = dictionary(await session.run(`schema(${loaded(table)})`, options));
   const schemes = list(told.partitionTypeName);
   const [comment = ''] = list(told.tableComment);
-  // Tables of the first engine do not name it.
+  // OLAP, the original engine, is not named in the schema.
   const [engine = 'OLAP'] = list(told.engineType);
   return {
     engine,
@@ -116,10 +116,10 @@ export async function topRows(
   return session.run(`select top ${Math.trunc(rows)} * from ${loaded(table)}`, options);
 }
 
-/** The path of a table's partitions among all chunks. */
+/** Identifies a table's partitions among all chunks by their path. */
 export interface TablePath {
   database: string;
-  /** What ends the paths of its partitions; absent where all tables of the database share them. */
+  /** The suffix of its partition paths; absent if all tables of the database share them. */
   mark?: string;
 }
 
@@ -129,7 +129,7 @@ function partitionsAt({ database, mark }: TablePath): string {
   return `file like ${quoted(`${path}/%`)} and not (file like "%.tbl") and not (file like "%/domain")`;
 }
 
-/** Asks a controller that leads, signed in, how many partitions there are, by their state. */
+/** Returns the number of partitions in each state. Needs a signed-in session on the leader. */
 export async function partitionStates(
   session: DdbSession,
   at: TablePath,
@@ -144,11 +144,11 @@ export interface PartitionRow {
   file: string;
   state: string;
   version: number;
-  /** `alias:version:corrupted…`, with commas between. */
+  /** A comma-separated list of `alias:version:corrupted…`. */
   replicas: string;
 }
 
-/** Returns some partitions with their replicas, the last ones by name first. */
+/** Returns some partitions with their replicas, in descending order of name. */
 export async function partitionRows(
   session: DdbSession,
   at: TablePath,

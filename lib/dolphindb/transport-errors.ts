@@ -16,7 +16,7 @@ function systemCause(error: unknown): { code?: string; message?: string } {
   let at = error as { cause?: unknown; code?: unknown; message?: string } | undefined;
   let last: { code?: string; message?: string } = {};
   for (let depth = 0; at && depth < 4; depth++) {
-    // Only node's and ws's own messages are English and free of the local time.
+    // Only the messages of Node and ws are in English and contain no local time.
     if (typeof at.code === 'string') last = { code: at.code, message: at.message };
     else if (/^(Unexpected server response|Opening handshake|Invalid |self.signed)/i.test(at.message ?? '')) {
       last = { message: at.message };
@@ -52,7 +52,7 @@ function unreachableThrough(site: string, { text, detail: { seen, remedy } }: Ap
   });
 }
 
-/** Returns the error for a connection that could not be made; says what the system saw. */
+/** Returns the error for a failed connection attempt, including the system error. */
 export function unreachable(where: Where, error: unknown): DdbError {
   if (isAppError(error)) return unreachableThrough(where.site, error);
   const { code, message } = systemCause(error);
@@ -72,7 +72,7 @@ export function unreachable(where: Where, error: unknown): DdbError {
   });
 }
 
-/** Returns the error for a peer that did not finish the connection in time: nothing at all answered, or the answer stopped half-way. */
+/** Returns the error for a connection that timed out: the peer did not respond, or stopped partway. */
 export function connectTimeout(where: Where, timeoutMs: number): DdbError {
   const seconds = timeoutMs / 1000;
   if (!where.dial.connected) {
@@ -103,7 +103,7 @@ export function callTimeout(site: string, what: string, timeoutMs: number, sent:
   });
 }
 
-/** Returns the error for a connection that ended before the answer. */
+/** Returns the error for a connection that closed before the response arrived. */
 export function connectionLost(where: Where, error?: unknown): DdbError {
   const { code, message } = systemCause(error);
   if (code === 'WS_ERR_UNSUPPORTED_MESSAGE_LENGTH') {
@@ -127,7 +127,7 @@ export function connectionLost(where: Where, error?: unknown): DdbError {
   );
 }
 
-/** Returns the error for bytes that are no DolphinDB object. */
+/** Returns the error for bytes that are not a DolphinDB object. */
 export function unreadableAnswer(site: string, error: unknown): DdbError {
   return new DdbError('DDB-ERROR', {
     en: `Cannot parse the response from ${site}.`,

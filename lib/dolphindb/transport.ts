@@ -6,7 +6,7 @@ import type { Certificate } from './tls';
 import type { DdbValue } from './value';
 import { scalar } from './values';
 
-/** A node that does not say whether it serves HTTPS is offered a TLS handshake this often. */
+/** Interval between TLS probes of a node that does not report whether it serves HTTPS. */
 const PROBE_EVERY_MS = 10 * 60_000;
 
 interface Connection {
@@ -26,7 +26,10 @@ function isProbeDue(site: string): boolean {
   return last === undefined || performance.now() - last > PROBE_EVERY_MS;
 }
 
-/** Guests may call `getConfig` even with `enableClientAuth`. Returns undefined if the node does not say. */
+/**
+ * Guests may call `getConfig` even with `enableClientAuth`. Returns undefined if the node does not report the
+ * setting.
+ */
 async function reportsHttps(connection: Connection, timeoutMs: number): Promise<boolean | undefined> {
   try {
     const said = String(
@@ -40,8 +43,9 @@ async function reportsHttps(connection: Connection, timeoutMs: number): Promise<
 }
 
 /**
- * Connects with TLS if the node serves it, otherwise without. Nodes may accept both on one port, so a working plain connection proves nothing and the
- * node is asked. No password has been sent when this returns; `NodePolicy.check` decides whether one may be.
+ * Connects with TLS if the node serves it, otherwise without. Nodes may accept both on one port, so a working plain
+ * connection proves nothing and the node is queried. No password has been sent when this returns;
+ * `NodePolicy.check` decides whether one may be.
  */
 export async function chooseTransport<C extends Connection>(
   site: string,
@@ -55,7 +59,7 @@ export async function chooseTransport<C extends Connection>(
 
   const plain = await attempt(false);
   if (!plain.ok) {
-    // A silent node would only be silent for as long again, so it gets the occasional probe.
+    // An unresponsive node would just time out again, so TLS is probed only occasionally.
     const mayBeTls = plain.listening && (!isDdbError(plain.error, 'DDB-TIMEOUT') || isProbeDue(site));
     if (expected || !mayBeTls) throw plain.error;
     probedAt().set(site, performance.now());

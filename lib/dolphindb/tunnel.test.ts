@@ -16,7 +16,7 @@ afterAll(() => {
   for (const each of [peer, jump, host, closed]) each.close();
 });
 
-/** Reaches nodes through a host that is itself reached through another. */
+/** Reaches nodes through a host that is itself behind a jump host. */
 function go(via: ForwardingServer, target: SshTarget = { ...host.target, via: via.target }): void {
   setTunnel(({ host: address, port }, timeoutMs) => openThrough(target, { address, port }, { timeoutMs }));
 }
@@ -39,7 +39,7 @@ test('a node is asked through its host, and that one through a jump host, which 
   expect(await again.call('x')).toMatchObject({ value: 7 });
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   again.close();
-  // The host's connection is given back first, then the one that carried it.
+  // The host's connection is released first, then the jump host's.
   await vi.waitFor(async () => {
     await vi.advanceTimersByTimeAsync(60_000);
     expect([jump.signedIn(), host.signedIn()]).toEqual([0, 0]);

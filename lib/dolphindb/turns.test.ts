@@ -6,7 +6,10 @@ import { openSession } from './session';
 
 const answer = tableAnswer([['site', T.STRING, ['10.0.0.80:8800:c1']]]);
 
-/** A controller that answers when it is let; `calls` are those that reached it, `most` how many were there at once. */
+/**
+ * A mock controller that responds only when released. `calls` counts the calls received; `most` is the peak number
+ * of concurrent calls.
+ */
 async function controller() {
   const seen = { calls: 0, now: 0, most: 0 };
   let arrived = () => {};
@@ -21,7 +24,7 @@ async function controller() {
     seen.now--;
     return answer;
   });
-  /** Settles when a call waits there; the next `let go` answers it. */
+  /** Resolves once a call is waiting, with a function that responds to it. */
   const call = async () => {
     if (waiting.length === 0)
       await new Promise<void>((resolve) => {

@@ -10,7 +10,7 @@ interface Turn {
   answer: Promise<DdbValue>;
 }
 
-/** The last turn of each node and function, of the whole process. */
+/** The latest turn for each node and function, shared by the whole process. */
 const turns = singleton('dolphindb-turns', () => new Map<string, Turn>());
 
 /** The calls of one cluster's controllers, in order. */
@@ -22,8 +22,9 @@ interface Queue {
 const queues = singleton('dolphindb-turn-queues', () => new Map<string, Queue>());
 
 /**
- * Makes these controllers take turns with each other too. Two simultaneous `getClusterPerf` calls can deadlock an HA cluster before
- * 2.00.9, and many can hang one before 3.00.4.1. It applies to every version, because a cluster runs two during an upgrade.
+ * Serializes calls across these controllers too. Two simultaneous `getClusterPerf` calls can deadlock an HA cluster
+ * before 2.00.9, and many can hang one before 3.00.4.1. This applies to every version, because a cluster runs two
+ * during an upgrade.
  */
 export function shareTurns(controllers: Site[]): void {
   const keys = controllers.map(({ host, port }) => `${host}:${port}`);
@@ -42,13 +43,13 @@ function afterPeers(site: string, ask: () => Promise<DdbValue>): Promise<DdbValu
   return answer;
 }
 
-/** What ends with the session on which it happened; those who shared the call ask again. */
+/** True for an error specific to one session. Callers that shared the failed call retry. */
 const ofSession = (error: unknown) =>
   isDdbError(error, 'DDB-TIMEOUT', 'DDB-CLOSED', 'DDB-CANCELLED', 'DDB-UNREACHABLE');
 
 /**
- * Calls a function of which a node may have only one call under way, whichever sessions it is asked on: who comes while one is under
- * way shares the next, so that no answer is older than its question. Throws as `DdbSession.call`.
+ * Calls a function with at most one call in flight per node, across all sessions. Callers that arrive during a call
+ * share the next one, so no response is older than its request. Throws like `DdbSession.call`.
  */
 export async function askInTurn(
   session: DdbSession,
@@ -62,7 +63,8 @@ export async function askInTurn(
   const ask = async () => {
     const leftMs = deadline - performance.now();
     if (leftMs <= 0) throw late();
-    // Waiting for a silent peer does not count, or one controller would make all of them look down.
+    // Time spent waiting for an unresponsive peer is not counted, or one controller would make all of them appear
+    // down.
     return afterPeers(session.site, () => session.call(name, args, { urgent: true, timeoutMs: leftMs }));
   };
   for (;;) {

@@ -1,7 +1,8 @@
 /**
- * One value, safe to put into JSON: NULL of every type is null (STRING and SYMBOL have no NULL of their own: an empty text), LONG is a number when
- * exact and a decimal string beyond 2^53, DECIMAL is text, NaN and infinities are text, temporal values are text in DolphinDB's notation
- * (`2024.01.31 09:30:00.000`, server wall-clock), CHAR is a character when printable, else its number.
+ * One JSON-safe value. NULL of any type is null (STRING and SYMBOL have no NULL and use an empty string). LONG is a
+ * number when exact and a decimal string beyond 2^53. DECIMAL, NaN and infinities are strings. Temporal values are
+ * strings in DolphinDB's notation (`2024.01.31 09:30:00.000`, server wall-clock). CHAR is a character when
+ * printable, else its number.
  */
 export type Cell = string | number | boolean | null | Cell[] | DdbValue;
 
@@ -11,7 +12,7 @@ export interface DdbColumn {
   type: string;
 }
 
-/** Any object of a server, as plain data; `offset` and `total` say which part of a long one this is. */
+/** Any server object as plain data. For a long object, `offset` and `total` identify which part this is. */
 export type DdbValue =
   | { form: 'void' }
   | { form: 'scalar'; type: string; value: Cell }

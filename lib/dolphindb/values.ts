@@ -2,13 +2,13 @@ import { cellReader, readNestedWith, scalarCell, typeName } from './cells';
 import { DdbForm, type DdbObj, DdbType } from './client';
 import type { Cell, DdbTable, DdbValue } from './value';
 
-/** Which part of a long object is wanted. */
+/** The requested part of a long object. */
 export interface Page {
   offset?: number;
   limit?: number;
 }
 
-/** Rows converted when no page is asked for. */
+/** Rows converted when no page is requested. */
 export const DEFAULT_LIMIT = 10_000;
 
 interface Span {
@@ -85,7 +85,10 @@ function listValue(form: 'vector' | 'set' | 'pair', obj: DdbObj, page: Page): Dd
   };
 }
 
-/** Returns an object of the client as plain data; long ones only the asked page (default: the first 10 000 rows). */
+/**
+ * Converts a client object to plain data. For long objects, returns only the requested page (default: the first 10
+ * 000 rows).
+ */
 export function toValue(obj: DdbObj, page: Page = {}): DdbValue {
   switch (obj.form) {
     case DdbForm.scalar:
@@ -118,7 +121,7 @@ export function scalar(value: DdbValue): Cell {
   return value.form === 'scalar' ? value.value : null;
 }
 
-/** Returns a list of texts from a vector, a scalar or (old servers) an ANY vector of texts. */
+/** Returns a list of strings from a vector, a scalar or (on old servers) an ANY vector of strings. */
 export function texts(value: DdbValue): string[] {
   const cells =
     value.form === 'vector' || value.form === 'set'
@@ -129,7 +132,7 @@ export function texts(value: DdbValue): string[] {
   return cells.filter((cell) => typeof cell === 'string' || typeof cell === 'number').map(String);
 }
 
-/** Returns a table's rows as objects by column name; an empty list for anything that is no table. */
+/** Returns a table's rows as objects keyed by column name, or an empty list if the value is not a table. */
 export function records(value: DdbValue): Record<string, Cell>[] {
   if (value.form !== 'table') return [];
   return value.rows.map((row) =>
@@ -137,7 +140,7 @@ export function records(value: DdbValue): Record<string, Cell>[] {
   );
 }
 
-/** Returns a dictionary as an object by key text. */
+/** Returns a dictionary as an object with string keys. */
 export function dictionary(value: DdbValue): Record<string, Cell> {
   return value.form === 'dict'
     ? Object.fromEntries(value.entries.map(({ key, value: cell }) => [String(key), cell]))

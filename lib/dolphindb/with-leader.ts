@@ -18,7 +18,10 @@ export interface WithLeaderOptions extends FindLeaderOptions {
 const DEFAULT_ELECTION_MS = 40_000;
 const CONNECT_MS = 5000;
 
-/** Other nodes answer where the controllers should, and not one of them itself: no election will change that. */
+/**
+ * Returns an error if no controller is reachable and a different node responds at one of their addresses. An
+ * election cannot fix that.
+ */
 function strangersOnly({ controllers }: LeaderView): DdbError | undefined {
   if (controllers.some(({ reachable }) => reachable)) return undefined;
   return controllers.find(({ error }) => isDdbError(error, 'DDB-OTHER-NODE'))?.error;
@@ -40,9 +43,10 @@ function noLeader(view: LeaderView | undefined, electionMs: number): DdbError {
 }
 
 /**
- * Runs `work` in a session on the leader, signed in when credentials are given, and closes the session. A refusal by a follower or a controller that
- * is not ready leads to another try (nothing was carried out then) until `electionMs` is over; every other error of `work` comes through unchanged.
- * Throws DDB-OTHER-NODE where only foreign nodes answer.
+ * Runs `work` in a session on the leader, signed in if credentials are given, then closes the session. If a
+ * follower or a controller that is not ready rejects the call, nothing was executed, so it retries until
+ * `electionMs` has passed. Any other error from `work` is rethrown unchanged. Throws DDB-OTHER-NODE if only
+ * unexpected nodes respond.
  */
 export async function withLeader<T>(
   controllers: Site[],

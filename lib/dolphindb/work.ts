@@ -7,19 +7,19 @@ type Row = Record<string, Cell>;
 
 /** A node's queries, jobs and sessions, as the server's own tables. */
 export interface NodeWork {
-  /** The node's wall clock, as the times in the tables: `2024.01.31 09:30:00.000`. */
+  /** The node's wall-clock time, in the same format as the times in the tables: `2024.01.31 09:30:00.000`. */
   now: string;
   console: Row[];
   recent: Row[];
   scheduled: Row[];
   sessions: Row[];
-  /** Absent where the node keeps none: that takes `perfMonitoring`. */
+  /** Absent if the node does not record them, which requires `perfMonitoring`. */
   slow?: Row[] | undefined;
 }
 
 const RECENT = 200;
 
-/** The node sorts, so that few rows travel; level 0 leaves out the parts that it did for other nodes. */
+/** Sorts on the node, so that few rows are transferred. Level 0 excludes subtasks run for other nodes. */
 const SLOWEST = `select top 20 * from getCompletedQueries(100000)
 where level = 0 and timestamp(endTime) > now() - 86400000 order by endTime - startTime desc`;
 
@@ -36,7 +36,7 @@ async function backgroundJobs(session: DdbSession, options: CallOptions): Promis
   return [...(await unfinishedJobs(session, options)).filter(({ jobId }) => !listed.has(jobId)), ...latest];
 }
 
-/** Asks a node, signed in, for its running and its slowest queries, background jobs and sessions; `timeoutMs` is the deadline of each question. */
+/** Returns a node's running and slowest queries, background jobs and sessions. Needs a signed-in session. `timeoutMs` applies to each request. */
 export async function nodeWork(session: DdbSession, timeoutMs: number): Promise<NodeWork> {
   const options = { urgent: true, timeoutMs };
   return {
@@ -52,17 +52,17 @@ export async function nodeWork(session: DdbSession, timeoutMs: number): Promise<
   };
 }
 
-/** Has a node end a running query after its present subtask. */
+/** Cancels a running query after its current subtask. */
 export async function cancelQuery(session: DdbSession, rootJobId: string): Promise<void> {
   await session.call('cancelConsoleJob', [rootJobId], { urgent: true });
 }
 
-/** Has a node end a background job. */
+/** Cancels a background job. */
 export async function cancelJob(session: DdbSession, jobId: string): Promise<void> {
   await session.call('cancelJob', [jobId], { urgent: true });
 }
 
-/** Has a node close a session with everything that it holds. */
+/** Closes a session on the node and releases everything that it holds. */
 export async function closeSession(session: DdbSession, sessionId: string): Promise<void> {
   await session.call('closeSessions', [BigInt(sessionId)], { urgent: true });
 }

@@ -2,7 +2,7 @@ import type { Figure } from '@/lib/dolphindb/perf-columns';
 import type { Text } from '@/lib/text';
 import { divided, exact, grouped } from './exact';
 
-/** A figure for people: short, and in full for the hover text; undefined where there is no value. */
+/** A formatted metric: a short form, and a full form for the tooltip. Undefined if there is no value. */
 export type Shown = { short: Text | string; full: string } | undefined;
 type Show = (figure: Figure | undefined) => Shown;
 
@@ -24,13 +24,13 @@ const when =
     return value === null ? undefined : show(value);
   };
 
-/** Bytes with binary steps, e.g. `69.7 MB`; exact bytes in full. */
+/** Bytes in binary units, e.g. `69.7 MB`. The full form is the exact byte count. */
 export const bytes: Show = when((value) => ({
   short: humanBytes(whole(value)),
   full: `${grouped(value)} B`,
 }));
 
-/** Bytes a second, e.g. `1.2 MB/s`. */
+/** Bytes per second, e.g. `1.2 MB/s`. */
 export const byteRate: Show = when((value) => ({
   short: `${humanBytes(whole(value))}/s`,
   full: `${grouped(value)} B/s`,
@@ -39,7 +39,7 @@ export const byteRate: Show = when((value) => ({
 const msInNs = 1_000_000n;
 const secondInNs = 1_000_000_000n;
 
-/** Nanoseconds as ms with two decimals, as DolphinDB's console does, and in s from ten seconds on; exact ns in full. */
+/** Nanoseconds as ms with two decimals, like DolphinDB's console, or as s from ten seconds up. The full form is exact ns. */
 export const nanoseconds: Show = when((value) => ({
   short:
     whole(value) < 10n * secondInNs
@@ -48,13 +48,13 @@ export const nanoseconds: Show = when((value) => ({
   full: `${grouped(value)} ns`,
 }));
 
-/** A percentage that is already one, e.g. `16.05 %`. */
+/** A value that is already a percentage, e.g. `16.05 %`. */
 export const percent: Show = when((value) => ({
   short: `${divided(value, 1n, 2)} %`,
   full: `${grouped(value)} %`,
 }));
 
-/** A share of one as a percentage, e.g. 0.25 as `25.0 %`. */
+/** A fraction as a percentage, e.g. 0.25 as `25.0 %`. */
 export const share: Show = when((value) => ({
   short: `${divided(Number(value) * 100, 1n, 1)} %`,
   full: String(value),
@@ -63,7 +63,7 @@ export const share: Show = when((value) => ({
 /** A load with four decimals, as DolphinDB's console shows it. */
 export const load: Show = when((value) => ({ short: divided(value, 1n, 4), full: grouped(value) }));
 
-/** A whole number with its digits in threes. */
+/** An integer with thousands separators. */
 export const count: Show = when((value) => ({ short: grouped(value), full: grouped(value) }));
 
 /** Gigabytes of `maxMemSize`, where 0 means that there is no limit. */

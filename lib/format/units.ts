@@ -3,7 +3,7 @@ import { DATE_AND_TIME, formatDate } from './date-format';
 
 const units = ['B', 'KB', 'MB', 'GB', 'TB', 'PB'];
 
-/** Humanises a number of bytes with binary steps, e.g. `69.7 MB`. */
+/** Formats a byte count in binary units, e.g. `69.7 MB`. */
 export function formatBytes(bytes: number | bigint | null | undefined): string {
   if (bytes === null || bytes === undefined) return '–';
   let value = Number(bytes);
@@ -15,7 +15,7 @@ export function formatBytes(bytes: number | bigint | null | undefined): string {
   return `${unit === 0 ? value : value.toFixed(value < 10 ? 2 : 1)} ${units[unit]}`;
 }
 
-/** Humanises a duration in ms, e.g. `850 ms`, `4.2 s`, `3 min 05 s`. */
+/** Formats a duration in ms, e.g. `850 ms`, `4.2 s`, `3 min 05 s`. */
 export function formatDuration(ms: number): string {
   if (ms < 1000) return `${Math.round(ms)} ms`;
   if (ms < 60_000) return `${(ms / 1000).toFixed(1)} s`;
@@ -24,7 +24,7 @@ export function formatDuration(ms: number): string {
   return `${Math.floor(seconds / 3600)} h ${String(Math.floor((seconds % 3600) / 60)).padStart(2, '0')} min`;
 }
 
-/** Formats an ISO time in the reader's language and zone, to the second; without a zone in that of this process, which is named. */
+/** Formats an ISO time to the second, in the user's language and time zone. Without a zone, uses this process's zone and names it. */
 export function formatTime(iso: string | Date, locale: Locale, timeZone?: string): string {
   return formatDate(new Date(iso), locale, {
     ...DATE_AND_TIME,

@@ -4,7 +4,7 @@ const DAY = 86_400_000;
 /** Creating a formatter is slow, and a calendar needs hundreds of conversions. */
 let cached: { zone: string; format: Intl.DateTimeFormat } | undefined;
 
-/** Returns what the clocks of a zone show at a moment, as if that were UTC. Both in ms since 1970. */
+/** Returns the local time in a zone at an instant, treated as UTC. Both are in ms since 1970. */
 export function wallTime(at: number, zone: string): number {
   if (cached?.zone !== zone) {
     const options = { timeZone: zone, dateStyle: 'short', timeStyle: 'medium' } as const;
@@ -13,7 +13,10 @@ export function wallTime(at: number, zone: string): number {
   return Date.parse(`${cached.format.format(at).replace(' ', 'T')}Z`);
 }
 
-/** Returns the first and last moment at which the clocks of a zone show `wall`. For a time that daylight saving skips, both are the moment of the skip. */
+/**
+ * Returns the first and last instant at which the local time in a zone is `wall`. For a time that daylight saving
+ * skips, both are the instant of the skip.
+ */
 export function instantsOf(wall: number, zone: string): { first: number; last: number } {
   const candidates = [wall - DAY, wall + DAY].map((near) => wall - (wallTime(near, zone) - near));
   const exact = candidates.filter((at) => wallTime(at, zone) === wall);

@@ -27,7 +27,7 @@ function largest(seconds: number): { n: number; en: string; zh: string } {
   return { n: Math.floor(seconds / day), en: 'days', zh: '天' };
 }
 
-/** A moment in ms since 1970: the time of day when it is less than a day old, else date and time, in a zone such as `Asia/Shanghai`. */
+/** Formats a time (ms since 1970) in a zone such as `Asia/Shanghai`: the time of day if less than a day old, else date and time. */
 export function moment(at: number, now: number, locale: Locale, timeZone: string): string {
   const recent = Math.abs(now - at) < day * 1000;
   return formatDate(new Date(at), locale, { ...(recent ? TIME_OF_DAY : DATE_AND_TIME), timeZone });

@@ -1,4 +1,4 @@
-/** Returns whether a name is that of a time zone, such as `Asia/Shanghai`. */
+/** Returns whether a string is a time zone name, such as `Asia/Shanghai`. */
 export function isZone(name: string): boolean {
   try {
     return Boolean(new Intl.DateTimeFormat('en', { timeZone: name }));
@@ -7,23 +7,23 @@ export function isZone(name: string): boolean {
   }
 }
 
-/** `2026-12-20 22:34:44`, by the clocks of a zone. */
+/** Returns the local time in a zone, such as `2026-12-20 22:34:44`. */
 const wallClock = (at: number, timeZone: string | undefined) =>
   new Date(at).toLocaleString('sv-SE', { timeZone });
 
-/** How far the clocks of a zone are before UTC at a moment, in ms. */
+/** Returns a zone's UTC offset at an instant, in ms; positive if ahead of UTC. */
 function ahead(at: number, zone: string | undefined): number {
   const whole = Math.floor(at / 1000) * 1000;
   return Date.parse(`${wallClock(whole, zone).replace(' ', 'T')}Z`) - whole;
 }
 
-/** Returns when a day `YYYY-MM-DD` begins by the clocks of a zone (the server's where none is named), in ms since 1970. */
+/** Returns the start of a day (`YYYY-MM-DD`) in a zone (default: the server's), in ms since 1970. */
 export function dayBegins(day: string, zone?: string): number {
   const utc = Date.parse(day);
   return utc - ahead(utc - ahead(utc, zone), zone);
 }
 
-/** Writes a moment (ms since 1970) for a file, by the clocks of a zone and with their distance from UTC: `2026-12-20 22:34:44 +08:00`. */
+/** Formats a time (ms since 1970) for a file, as local time in a zone with its UTC offset: `2026-12-20 22:34:44 +08:00`. */
 export function zoned(at: number, zone?: string): string {
   const minutes = Math.round(ahead(at, zone) / 60_000);
   const [hours, rest] = [Math.floor(Math.abs(minutes) / 60), Math.abs(minutes) % 60];

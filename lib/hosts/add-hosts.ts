@@ -9,7 +9,10 @@ import { forNodes, isThroughSsh } from './node-address';
 import { changedRoute, requireAdministrator } from './route';
 import { AddHostsInput, type UpdateHostInput } from './schemas';
 
-/** Adds one or many hosts (ranges allowed) to the inventory, all or none; throws HOST-EXISTS, HOST-ADDRESS, HOST-WAY and as `chooseCredential`. Returns their ids. */
+/**
+ * Adds one or more hosts (ranges allowed) to the inventory, all or none, and returns their ids. Throws HOST-EXISTS,
+ * HOST-ADDRESS, HOST-WAY, and like `chooseCredential`.
+ */
 export async function addHosts(raw: AddHostsInput, actor: Actor): Promise<string[]> {
   const input = AddHostsInput.parse(raw);
   const hosts = parseHostList(input.addresses, input.port);
@@ -74,13 +77,13 @@ export async function deleteHost(id: string, actor: Actor): Promise<void> {
   });
 }
 
-/** Returns the one address of a text; undefined where it is empty or that of SSH. Throws HOST-ADDRESS. */
+/** Parses a single address. Returns undefined if it is empty or equals the SSH address. Throws HOST-ADDRESS. */
 function nodeAddressOf(text: string, ssh: string): string | undefined {
   const address = text.trim() === '' ? undefined : requireAddress(text.trim());
   return address === ssh ? undefined : address;
 }
 
-/** Clusters know the host by this address, so it stays while one has the host, and no other host has it. */
+/** Clusters identify the host by this address, so it must be unique and cannot change while a cluster uses the host. */
 async function requireNodeAddress(tx: Tx, id: string, address: string): Promise<void> {
   const uses = await tx.clusterHost.findMany({ where: { hostId: id }, select: { cluster: true } });
   if (uses.length > 0) {
@@ -99,7 +102,10 @@ async function requireNodeAddress(tx: Tx, id: string, address: string): Promise<
   });
 }
 
-/** Returns a host another name, credential, way or address for its nodes (empty: that of SSH); throws HOST-ADDRESS, HOST-IN-USE, HOST-EXISTS, HOST-WAY, and as `chooseCredential` where the credential is a new one. */
+/**
+ * Changes a host's name, credential, route or node address (empty means the SSH address). Throws HOST-ADDRESS,
+ * HOST-IN-USE, HOST-EXISTS, HOST-WAY, and like `chooseCredential` if the credential changes.
+ */
 export async function updateHost(input: UpdateHostInput, actor: Actor): Promise<void> {
   await db().$transaction(async (tx) => {
     const { id, name, credentialId } = input;

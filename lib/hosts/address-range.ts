@@ -2,7 +2,7 @@ import { show } from '@/lib/config/show';
 import { AppError } from '@/lib/errors';
 import { addressProblem, isIpv6 } from '@/lib/topology/address';
 
-/** Hosts that can be added at once. */
+/** Maximum number of hosts that can be added at once. */
 export const MOST_HOSTS = 256;
 
 /** A host's SSH service. */
@@ -91,7 +91,7 @@ export function expandEndpoint(word: string, port: number): Endpoint[] {
   });
 }
 
-/** The list that has every place. */
+/** The address list that allows every address. */
 export const EVERYWHERE = '*';
 
 /** Returns a host's entry in an address list, with the port unless it is 22. */
@@ -102,7 +102,7 @@ export function locationOf({ address, port }: { address: string; port: number })
 
 const location = /^(\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9]([\w.:-]*[A-Za-z0-9])?)(:\d{1,5})?$/;
 
-/** Returns a typed list of places as it is stored, ranges kept; throws HOST-ADDRESS. */
+/** Returns an address list entered by a user in its stored form, keeping ranges. Throws HOST-ADDRESS. */
 export function addressList(text: string): string {
   const words = split(tightRanges(text).replaceAll('：', ':'));
   for (const word of words) expandEndpoint(word, 22);
@@ -110,7 +110,7 @@ export function addressList(text: string): string {
   return [...new Set(parts)].join(', ');
 }
 
-/** Returns those of the places that a stored list does not have, each once. */
+/** Returns the locations that are not in a stored list, without duplicates. */
 export function outside(list: string, locations: readonly string[]): string[] {
   if (list === EVERYWHERE) return [];
   const known = new Set(split(list.toLowerCase()).flatMap(expandOne));

@@ -53,7 +53,7 @@ test('an administrator’s password reaches no host of an operator’s own, whic
   const change = { id, name: 'mine', credentialId: shared };
   expect(await outcome(updateHost(change, otto))).toBe('CREDENTIAL-ADDRESS');
 
-  // Also where a row came to be without these checks: the secret stays where it is opened.
+  // Even if a row bypassed these checks, the secret is not sent.
   await db().host.update({ where: { id }, data: { credentialId: shared } });
   await checkHosts([id]);
   const { lastError } = await db().host.findUniqueOrThrow({ where: { id } });

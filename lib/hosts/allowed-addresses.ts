@@ -12,7 +12,7 @@ type Person = Pick<Actor, 'userId' | 'role'>;
 
 const isOwn = ({ ownerId }: Owned, { userId }: Person) => ownerId !== null && ownerId === userId;
 
-/** Administrators answer for every credential, others for what they typed themselves. */
+/** Administrators may allow addresses for any credential, other users only for their own. */
 export const mayAllowAddress = (credential: Owned, person: Person) =>
   person.role === 'administrator' || isOwn(credential, person);
 
@@ -36,7 +36,10 @@ export function requireAllowedAddress(
   });
 }
 
-/** Makes a credential the one for these hosts: it is tied to them where this person may do so, which leaves an audit row. Returns its name; throws CREDENTIAL-ADDRESS and CREDENTIAL-PRIVATE. */
+/**
+ * Selects a credential for these hosts and returns its name. If the user is permitted to, adds the hosts to its
+ * allowed addresses and writes an audit row. Throws CREDENTIAL-ADDRESS and CREDENTIAL-PRIVATE.
+ */
 export async function chooseCredential(
   tx: Tx,
   credentialId: string,
@@ -97,7 +100,7 @@ export async function saveAddresses(raw: SaveAddressesInput, actor: Actor): Prom
   });
 }
 
-/** Returns the credentials that this person may choose for hosts, and the one that a host has already, without secrets. */
+/** Returns the credentials that this user may choose for hosts, plus a host's current one, without secrets. */
 export async function credentialChoices(person: Person, present?: string): Promise<CredentialChoice[]> {
   const rows = await db().credential.findMany({ orderBy: { name: 'asc' } });
   return rows

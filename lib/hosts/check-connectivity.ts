@@ -13,7 +13,7 @@ const allMs = 60_000;
 
 export interface BetweenReport {
   findings: Finding[];
-  /** Attempts made, and how many of them got through. */
+  /** The number of attempts, and how many succeeded. */
   tried: number;
   reached: number;
 }
@@ -22,7 +22,7 @@ async function connectTo({ id, address }: { id: string; address: string }) {
   return { hostId: id, address, conn: await connectHost(await targetFor(id), { timeoutMs: connectMs }) };
 }
 
-/** Compares the clocks of hosts and proves that each port can be reached from all the others; throws the SSH errors and HOST-TOO-FEW. */
+/** Compares the hosts' clocks and verifies that each port is reachable from all other hosts. Throws SSH errors and HOST-TOO-FEW. */
 export async function checkBetweenHosts(
   hostIds: string[],
   portsOf: (address: string) => number[],
@@ -42,14 +42,14 @@ export async function checkBetweenHosts(
     const { findings, reaches } = await checkConnectivity(connected, ports, { timeoutMs: allMs });
     return { findings, tried: reaches.length, reached: reaches.filter((r) => r.result === 'ok').length };
   } finally {
-    // Also those that come about after another one has failed.
+    // Also close connections that open after another one has failed.
     for (const each of opening) each.then(({ conn }) => conn.close()).catch(() => {});
   }
 }
 
 /**
- * Proves that the hosts which join a cluster and those which it has reach each other on every port; what the old ones think of each other is left alone. A host
- * that cannot be asked becomes a warning.
+ * Verifies that a cluster's new and existing hosts can reach each other on every port. Connections between existing
+ * hosts are not checked. A host that cannot be checked produces a warning.
  */
 export async function checkJoining(
   { joining, known }: Record<'joining' | 'known', { id: string; address: string }[]>,

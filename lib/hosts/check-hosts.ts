@@ -21,7 +21,7 @@ import { targetFor } from './target';
 const connectMs = 15_000;
 const atOnce = 10;
 
-/** Connects to a host of the inventory for one piece of work and closes the connection whatever happens. */
+/** Connects to an inventory host, runs `work`, and always closes the connection. */
 export async function withHost<T>(hostId: string, work: (conn: HostConnection) => Promise<T>): Promise<T> {
   return closeAfter(await connectHost(await targetFor(hostId), { timeoutMs: connectMs }), work);
 }
@@ -42,7 +42,7 @@ async function checkEngine(conn: HostConnection): Promise<Finding[]> {
   return engineFindings(parseEngine(stdout));
 }
 
-/** Logs in and gives what a host has, and what speaks against using it; throws the SSH errors. */
+/** Logs in and returns a host's facts and findings. Throws SSH errors. */
 export async function inspectHost(
   hostId: string,
   planned?: PlannedUse,
@@ -70,7 +70,10 @@ export async function inspectHost(
   });
 }
 
-/** Logs in, gathers facts, runs the pre-checks and stores both; a failure is stored with the host instead of thrown. Says whether it worked. */
+/**
+ * Logs in, gathers facts, runs the pre-checks and stores both. A failure is stored with the host instead of thrown.
+ * Returns whether it succeeded.
+ */
 export async function checkHost(hostId: string, planned?: PlannedUse): Promise<boolean> {
   try {
     const { facts, findings } = await inspectHost(hostId, planned);
@@ -88,7 +91,7 @@ export async function checkHost(hostId: string, planned?: PlannedUse): Promise<b
   }
 }
 
-/** Checks many hosts, some at once; returns how many could be reached. */
+/** Checks many hosts, several at a time. Returns how many were reachable. */
 export async function checkHosts(
   hostIds: string[],
   planned?: PlannedUse,
@@ -103,7 +106,7 @@ export async function checkHosts(
   return { reached, failed: results.length - reached };
 }
 
-/** Carries out a safe remedy on a host, then checks the host again; throws what the remedy throws. */
+/** Applies a safe fix on a host, then checks the host again. Throws if the fix fails. */
 export async function fixHost(
   input: { hostId: string; fix: string; planned?: PlannedUse },
   actor: Actor,

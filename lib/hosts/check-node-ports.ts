@@ -8,19 +8,19 @@ import type { HostConnection, SshTarget } from '@/lib/ssh/types';
 import type { HostFacts } from './probe/facts-schema';
 import { startListener } from './probe/listener';
 
-/** The first port that nodes get. */
+/** The first port assigned to nodes. */
 export const FIRST_PORT = 8800;
 const LISTEN_MS = 15_000;
 const CONNECT_MS = 3000;
 
-/** Name of the remedy that Deck carries out itself. */
+/** Name of the fix that Deck can apply itself. */
 export const THROUGH_SSH = 'node-ports-through-ssh';
 
 interface Reached {
   /** Where its nodes listen. */
   address: string;
   throughSsh: boolean;
-  /** A port that no cluster needs at this moment, if there is one. */
+  /** A port that no cluster currently needs, if any. */
   free: number | undefined;
 }
 
@@ -41,7 +41,7 @@ function closed(address: string, port: number, { detail: { seen } }: AppError): 
   });
 }
 
-/** Finds out whether Deck gets to the ports of nodes in the way that is chosen for this host: at a node that runs, else at a listener of a moment. */
+/** Checks whether Deck can reach node ports by the route chosen for this host. Connects to a running node, or else to a temporary listener. */
 export async function checkNodePorts(
   conn: HostConnection,
   target: SshTarget,

@@ -12,7 +12,7 @@ export interface KnownHost {
   facts: unknown;
 }
 
-/** A cluster of the inventory as far as it says what it has on its hosts. */
+/** An inventory cluster, reduced to what it uses on its hosts. */
 export interface KnownCluster {
   id: string;
   name: string;
@@ -20,16 +20,16 @@ export interface KnownCluster {
   /** Its installation directories. */
   directories: { host: string; dir: string }[];
   spec: unknown;
-  /** Its deployment has begun: what it has is on the hosts, or on its way. */
+  /** Its deployment has started, so its resources are on the hosts or soon will be. */
   begun: boolean;
-  /** Nodes that a change under way adds. */
+  /** Nodes being added by a change in progress. */
   joining: Pick<NodeSpec, 'alias' | 'host' | 'port'>[];
 }
 
 const Seen = HostFacts.pick({ hostname: true, addresses: true, listening: true, dolphindb: true });
 const seenOn = ({ facts }: KnownHost) => Seen.safeParse(facts).data;
 
-/** Returns one name for each server, by every address that the inventory has for it: a server may have been added by several addresses and names. */
+/** Maps every inventory address to one name per server, because a server may have been added under several addresses and names. */
 export function serversOf(hosts: readonly KnownHost[]): Claims['servers'] {
   const names = hosts.map(({ address }) => address.toLowerCase());
   const servers = new Map(names.map((name) => [name, name]));
@@ -45,7 +45,7 @@ export function serversOf(hosts: readonly KnownHost[]): Claims['servers'] {
     for (const other of seen?.addresses ?? []) if (servers.has(other)) join(name, other);
     const [first] = seen?.addresses ?? [];
     if (!seen || !first || !host.hostKey) continue;
-    // Machines that were copied from one image may share the key, but not the first address too.
+    // Machines cloned from one image may share the host key, but not also the first address.
     const identity = `${host.hostKey} ${seen.hostname} ${first}`;
     join(byIdentity.get(identity) ?? name, name);
     byIdentity.set(identity, name);
@@ -105,7 +105,7 @@ function ofCluster(
   };
 }
 
-/** Ports that were open at the last look, but for those of the cluster's own nodes. */
+/** Returns the ports that were open at the last check, except those of the cluster's own nodes. */
 function ofPrograms(
   host: KnownHost,
   own: Asking | undefined,
@@ -125,7 +125,10 @@ function ofPrograms(
     }));
 }
 
-/** Returns what others have on the hosts, as the cluster of this id has to see it, or a new one: ports and directories of clusters and drafts, and open ports. */
+/**
+ * Returns what is already in use on the hosts, from the viewpoint of this cluster or a new one: the ports and
+ * directories of other clusters and drafts, and open ports.
+ */
 export function claimsOf(
   clusterId: string | undefined,
   clusters: readonly KnownCluster[],

@@ -19,7 +19,7 @@ export const CredentialInput = z
     passphrase: secret.optional(),
     sudo: z.enum(['none', 'nopasswd', 'password']),
     sudoPassword: secret.optional(),
-    /** The user that DolphinDB runs as, where another one signs in. */
+    /** The user that DolphinDB runs as, if different from the login user. */
     workAs: UnixUser.optional(),
   })
   .refine((c) => (c.kind === 'password' ? c.password : c.privateKey), { path: ['secret'] })
@@ -37,16 +37,16 @@ export interface CredentialRow {
   hosts: number;
   /** Where the secrets may be sent. */
   addresses: string;
-  /** Name of the operator who typed them for hosts of their own. */
+  /** Name of the operator who entered this credential for their own hosts. */
   owner?: string;
 }
 
-/** A credential as it is offered for hosts. */
+/** A credential that can be selected for hosts. */
 export interface CredentialChoice {
   id: string;
   name: string;
   addresses: string;
-  /** The person who chooses may tie it to further addresses. */
+  /** The current user may add allowed addresses to it. */
   anywhere: boolean;
 }
 

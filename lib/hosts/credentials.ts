@@ -7,7 +7,7 @@ import { seal } from '@/lib/secrets/seal';
 import { usableKey } from '@/lib/ssh/private-key';
 import { CredentialInput, type CredentialRow } from './credential-schemas';
 
-/** An administrator's credentials serve everybody, an operator's only the one who typed it. */
+/** An administrator's credentials are shared with everyone; an operator's are private to that operator. */
 const ownerOf = ({ role, userId }: Actor) => (role === 'administrator' ? null : (userId ?? null));
 
 type NamedCredential = CredentialInput & { name: string };
@@ -28,7 +28,7 @@ async function parseCredential(raw: CredentialInput, ownId?: string): Promise<Na
   return { ...input, ...key, name: input.name || (await freeName(input.username, ownId)) };
 }
 
-/** The columns of a credential, its secrets sealed. */
+/** Returns a credential's database row, with its secrets encrypted. */
 function rowOf(id: string, input: NamedCredential, actor: Actor) {
   const put = (field: string, value: string | undefined) =>
     value ? seal(value, `credential:${id}:${field}`) : null;
@@ -71,7 +71,7 @@ export async function createCredential(raw: CredentialInput, actor: Actor): Prom
   return id;
 }
 
-/** Replaces a credential's login and secrets; hosts that use it follow. */
+/** Replaces a credential's login and secrets, for all hosts that use it. */
 export async function updateCredential(id: string, raw: CredentialInput, actor: Actor): Promise<void> {
   const input = await parseCredential(raw, id);
   await db().$transaction(async (tx) => {

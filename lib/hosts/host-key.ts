@@ -16,7 +16,7 @@ export interface OfferedKey {
   pinned?: string;
 }
 
-/** Asks a host for its key without logging in, so that a person can compare the fingerprint. */
+/** Fetches a host's key without logging in, so that a user can compare the fingerprint. */
 export async function offeredKey(hostId: string): Promise<OfferedKey> {
   const host = await db().host.findUniqueOrThrow({ where: { id: hostId } });
   const key = await probeHostKey(host.address, host.port, { timeoutMs: deadlineMs, via: await viaOf(host) });
@@ -29,7 +29,7 @@ export async function offeredKey(hostId: string): Promise<OfferedKey> {
   };
 }
 
-/** Pins the fingerprint a person accepted; throws HOST-KEY-MOVED when the host shows another one by now. */
+/** Pins the fingerprint that a user accepted. Throws HOST-KEY-MOVED if the host now presents a different one. */
 export async function acceptHostKey(
   input: { hostId: string; fingerprint: string },
   actor: Actor,

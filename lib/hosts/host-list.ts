@@ -37,12 +37,12 @@ function headerOf(line: string): Columns | undefined {
   const titles = cellsOf(line, separator).map((cell) => cell.toLowerCase().replace(/[\s_]/g, ''));
   const column = (title: RegExp) => titles.findIndex((each) => title.test(each));
   const address = column(ADDRESS) === -1 ? column(HOST) : column(ADDRESS);
-  // A row of data has digits, also where one of its cells is “server”.
+  // A data row contains digits, even if one of its cells is “server”.
   const hasData = titles.some((title) => /\d/.test(title) && !ADDRESS.test(title));
   return address === -1 || hasData ? undefined : { separator, address, port: column(PORT) };
 }
 
-/** Does not repeat the line: another column may hold a password. */
+/** Does not quote the line, because another column may hold a password. */
 const unclearColumns = (line: number) =>
   new AppError('HOST-ADDRESS', {
     en: `Line ${line}: Deck cannot tell which column has the address.`,

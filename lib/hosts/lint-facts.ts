@@ -4,7 +4,7 @@ import { HostFacts } from './probe/facts-schema';
 
 const gb = 1024 ** 3;
 
-/** Returns what the rules need of a host's stored facts, or undefined when the host was never checked. */
+/** Returns the stored host facts that the lint rules need, or undefined if the host was never checked. */
 export function lintFacts(host: {
   address: string;
   nodeAddress: string | null;

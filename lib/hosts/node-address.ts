@@ -5,7 +5,7 @@ export function forNodes<T extends { address: string; nodeAddress: string | null
   return { ...host, address: host.nodeAddress ?? host.address };
 }
 
-/** Returns whether the ports of a host's nodes are reached through its SSH service: where that was chosen, and where the nodes call themselves "localhost". */
+/** Returns whether a host's node ports are reached through SSH: by choice, or because the nodes use a loopback address. */
 export const isThroughSsh = (host: {
   address: string;
   nodeAddress?: string | null | undefined;

@@ -14,7 +14,7 @@ import { targetFor } from './target';
 /** Nodes are polled every second or two, so avoid decrypting the credentials for each poll. */
 const KNOWN_MS = 1000;
 
-/** Returns the hosts whose nodes Deck reaches through their SSH service, by the address of their nodes. */
+/** Returns the hosts whose nodes Deck reaches through SSH, keyed by node address. */
 export async function hostsThroughSsh(): Promise<Map<string, string>> {
   const hosts = await db().host.findMany({
     where: { OR: [{ nodePorts: 'ssh' }, { nodeAddress: { not: null } }] },
@@ -28,7 +28,7 @@ export async function hostsThroughSsh(): Promise<Map<string, string>> {
   );
 }
 
-/** Returns the command with which a person brings a node's port to their own computer; nothing where Deck connects itself. */
+/** Returns the ssh command that forwards a node's port to the user's computer. Undefined if Deck reaches the node without a tunnel. */
 export async function tunnelCommand({
   host,
   port,
@@ -46,7 +46,7 @@ export async function tunnelCommand({
   return ['ssh', '-N', '-L', `${port}:${site}:${port}`, ...jumps, ...ssh, last.address].join(' ');
 }
 
-/** Returns the SSH addresses at which Deck connects to nodes directly, by the address of the nodes. */
+/** Returns the SSH addresses at which Deck connects to nodes directly, keyed by node address. */
 export async function directAddresses(): Promise<Map<string, string>> {
   const hosts = await db().host.findMany({ where: { nodePorts: 'ssh-address' } });
   return new Map(
@@ -59,7 +59,7 @@ class Routes {
   private readonly hosts = Promise.all([hostsThroughSsh(), directAddresses()]);
   private readonly targets = new Map<string, Promise<SshTarget>>();
 
-  /** Connects to a node's port; returns nothing where the node's own address is right. */
+  /** Connects to a node's port. Returns undefined if the caller should use the node's own address. */
   async open(address: string, port: number, timeoutMs: number): Promise<Duplex | undefined> {
     const [tunnelled, direct] = await this.hosts;
     const other = direct.get(address);
@@ -79,7 +79,7 @@ export function forgetRoutes(): void {
   cache().routes = undefined;
 }
 
-/** From now on, node ports are reached by the routes in the inventory. */
+/** Enables the inventory's routes for connections to node ports. */
 export function startNodePorts(): void {
   setTunnel(({ host, port }, timeoutMs) => {
     const held = cache();

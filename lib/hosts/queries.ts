@@ -41,7 +41,7 @@ function toRow(host: Stored): HostRow {
   } as HostRow;
 }
 
-/** Returns the inventory in order of names, with facts and findings of the last check and without any secret. */
+/** Returns the inventory sorted by name, with the facts and findings of the last check and without secrets. */
 export async function listHosts(access: Access = fullAccess): Promise<HostRow[]> {
   const hosts = await db().host.findMany({ where: visibleHosts(access), include, orderBy: { name: 'asc' } });
   return hosts.map((host) => shownHost(toRow(host), access));
@@ -53,7 +53,7 @@ export async function getHost(id: string, access: Access = fullAccess): Promise<
   return host ? shownHost(toRow(host), access) : undefined;
 }
 
-/** Returns all hosts by name, for choices. */
+/** Returns all hosts by name, for selection lists. */
 export function hostNames(): Promise<{ id: string; name: string }[]> {
   return db().host.findMany({ select: { id: true, name: true }, orderBy: { name: 'asc' } });
 }

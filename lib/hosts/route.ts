@@ -7,7 +7,7 @@ import type { Way } from './schemas';
 
 const direct: Way = { viaId: null, nodePorts: 'direct' };
 
-/** Returns the host and those that it is reached through, the last of them reached directly. */
+/** Returns the host followed by its jump hosts. The last one is reached directly. */
 export async function routeTo(tx: Pick<Tx, 'host'>, id: string): Promise<Host[]> {
   const way = [];
   for (let next: string | null = id; next; ) {
@@ -18,7 +18,10 @@ export async function routeTo(tx: Pick<Tx, 'host'>, id: string): Promise<Host[]>
   return way;
 }
 
-/** Throws HOST-WAY for others: who says where logins and cluster accounts travel could read them there. */
+/**
+ * Throws HOST-WAY for non-administrators: a user who controls the route of logins and cluster passwords could
+ * intercept them.
+ */
 export function requireAdministrator({ role }: Pick<Actor, 'role'>): void {
   if (role === 'administrator') return;
   throw new AppError('HOST-WAY', {

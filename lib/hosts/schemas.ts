@@ -32,10 +32,10 @@ export interface HostRow extends Way {
   name: string;
   /** For SSH. */
   address: string;
-  /** What nodes are reached at, where that is another one. */
+  /** The address of its nodes, if different from the SSH address. */
   nodeAddress?: string;
   port: number;
-  /** Name of the host through which it is reached. */
+  /** Name of its jump host. */
   via?: string;
   credentialId: string;
   credential: string;
@@ -45,7 +45,7 @@ export interface HostRow extends Way {
   facts?: HostFacts;
   factsAt?: string;
   findings: Finding[];
-  /** None of its nodes can be reached now, whatever the last check said. */
+  /** None of its nodes is reachable now, regardless of the last check's result. */
   silent?: true;
   lastError?: { code: string; text: Text; seen?: string; remedy?: Text };
   clusters: { id: string; name: string }[];

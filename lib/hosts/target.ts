@@ -8,7 +8,7 @@ import { requireAllowedAddress } from './allowed-addresses';
 
 const opened = (sealed: string | null, context: string) => (sealed ? unseal(sealed, context) : undefined);
 
-/** Returns the secrets of a credential, by name; what connects takes them from `targetFor`, others only to mask them. */
+/** Returns a credential's secrets by name. Call it only to mask them; code that connects gets them from `targetFor`. */
 export function secretsOf(
   c: Credential,
 ): Partial<Record<'password' | 'privateKey' | 'passphrase' | 'sudoPassword', string>> {
@@ -37,7 +37,10 @@ function targetOf(host: Host & { credential: Credential }, via: SshTarget | unde
   };
 }
 
-/** Returns the connection data for a host of the inventory, and for those that it is reached through; throws HOST-KEY-MISSING until its host key was accepted, and CREDENTIAL-ADDRESS when its credential may not be sent there. */
+/**
+ * Returns the connection details of an inventory host and its jump hosts. Throws HOST-KEY-MISSING until its host
+ * key is accepted, and CREDENTIAL-ADDRESS if its credential may not be sent there.
+ */
 export async function targetFor(hostId: string): Promise<SshTarget> {
   const host = await db().host.findUnique({ where: { id: hostId }, include: { credential: true } });
   if (!host)
@@ -58,7 +61,7 @@ export async function targetFor(hostId: string): Promise<SshTarget> {
   return targetOf(host, await viaOf(host));
 }
 
-/** Returns the connection data of the host through which this one is reached, if there is one; throws as `targetFor`. */
+/** Returns the connection details of this host's jump host, if any. Throws like `targetFor`. */
 export async function viaOf({ viaId }: Pick<Host, 'viaId'>): Promise<SshTarget | undefined> {
   return viaId ? targetFor(viaId) : undefined;
 }

@@ -33,7 +33,7 @@ const readHosts = () =>
   db().host.findMany({ include: { clusters: { select: { clusterId: true } } }, orderBy: { name: 'asc' } });
 type Stored = Awaited<ReturnType<typeof readHosts>>[number];
 
-/** Returns a test for two entries of the inventory being one machine. In doubt, they are. */
+/** Returns a predicate for whether two inventory entries are the same machine. When in doubt, it returns true. */
 function sameMachine(hosts: Stored[]): (a: Stored, b: Stored) => boolean {
   const [bySsh, byNodes] = [serversOf(hosts), serversOf(hosts.map(forNodes))];
   const sshName = (host: Stored) => bySsh[host.address.toLowerCase()];
@@ -71,8 +71,8 @@ export interface UsableHost {
 }
 
 /**
- * Returns the hosts that a user may choose for a cluster, by name. Below a Deck-wide operator, these are the cluster's own
- * hosts and, for its operators, those that have nothing to do with a cluster that the user cannot operate.
+ * Returns the hosts that a user may choose for a cluster, by name. Users below Deck-wide operator get the cluster's
+ * own hosts. The cluster's operators also get hosts that are unrelated to any cluster they cannot operate.
  */
 export async function usableHosts(access: Access, clusterId: string): Promise<UsableHost[]> {
   if (!can(access, 'viewer', clusterId)) return [];

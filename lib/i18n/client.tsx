@@ -7,7 +7,7 @@ const LocaleContext = createContext<Locale>('en');
 
 const ZoneContext = createContext('UTC');
 
-/** Keeps a choice that is no secret where the server reads it with the next request. */
+/** Stores a non-secret preference in a cookie, which the server reads on the next request. */
 export function remember(name: string, value: string): void {
   // biome-ignore lint/suspicious/noDocumentCookie: the server reads it
   document.cookie = `${name}=${encodeURIComponent(value)}; path=/; max-age=31536000; samesite=lax`;
@@ -20,7 +20,7 @@ interface ProviderProps {
   children: ReactNode;
 }
 
-/** Has everything below speak the reader's language and show times in the reader's zone. */
+/** Provides the user's language and time zone to its children. */
 export function LocaleProvider({ locale, zone: told, children }: ProviderProps) {
   const [zone, setZone] = useState(told);
   useEffect(() => {
@@ -35,18 +35,18 @@ export function LocaleProvider({ locale, zone: told, children }: ProviderProps) 
   );
 }
 
-/** Returns the reader's language. */
+/** Returns the user's language. */
 export function useLocale(): Locale {
   return useContext(LocaleContext);
 }
 
-/** Returns the function that picks a sentence in the reader's language. */
+/** Returns the function that picks a message in the user's language. */
 export function useT(): (text: Text) => string {
   const locale = useContext(LocaleContext);
   return (text) => pick(text, locale);
 }
 
-/** Returns the reader's time zone, such as `Asia/Shanghai`. */
+/** Returns the user's time zone, such as `Asia/Shanghai`. */
 export function useZone(): string {
   return useContext(ZoneContext);
 }

@@ -6,7 +6,10 @@ import { type Locale, pick, type Text } from '@/lib/text';
 export const localeCookie = 'deck-locale';
 export const themeCookie = 'deck-theme';
 
-/** Returns the reader's language: the switch's cookie, else the browser's first choice among Chinese and English, else English. */
+/**
+ * Returns the user's language: from the language switch's cookie, else the browser's first choice among Chinese and
+ * English, else English.
+ */
 export const getLocale = cache(async (): Promise<Locale> => {
   const chosen = (await cookies()).get(localeCookie)?.value;
   if (chosen === 'en' || chosen === 'zh') return chosen;
@@ -19,13 +22,13 @@ export const getLocale = cache(async (): Promise<Locale> => {
   return 'en';
 });
 
-/** Returns the function that picks a sentence in the reader's language. */
+/** Returns the function that picks a message in the user's language. */
 export async function getT(): Promise<(text: Text) => string> {
   const locale = await getLocale();
   return (text) => pick(text, locale);
 }
 
-/** Returns the theme the reader chose, or `system`. */
+/** Returns the theme that the user chose, or `system`. */
 export async function getTheme(): Promise<'light' | 'dark' | 'system'> {
   const chosen = (await cookies()).get(themeCookie)?.value;
   return chosen === 'light' || chosen === 'dark' ? chosen : 'system';

@@ -44,7 +44,7 @@ export const PackageOnHostArgs = Owner.extend({
   dirs: z.array(z.string()).min(1),
   zip: z.string(),
   package: PackageArgs,
-  /** Another host that has it by then. */
+  /** Another host that will already have the package. */
   near: z.object({ hostId: z.string(), address: z.string(), zip: z.string() }).optional(),
 });
 export type PackageOnHostArgs = z.infer<typeof PackageOnHostArgs>;
@@ -70,9 +70,9 @@ export type ComparePackagesArgs = z.infer<typeof ComparePackagesArgs>;
 /** An image for the installations of one host. */
 export const ImageArgs = Owner.extend({
   dirs: z.array(z.string()).min(1),
-  /** `fileName` is its name. */
+  /** `fileName` is the image name. */
   package: PackageArgs,
-  /** Where Deck sends the file of one that was saved. */
+  /** The upload path for a saved image file. */
   file: z.string().startsWith('/').optional(),
 });
 export type ImageArgs = z.infer<typeof ImageArgs>;
@@ -96,7 +96,10 @@ export const ConfigArgs = InstalledAt.extend({
   ha: z.boolean(),
   /** Alias of this installation's controller; its Raft directory shows whether Raft already holds the cluster's files. */
   controller: z.string().optional(),
-  /** The files say what the group is known to hold: a copy on the host that says something else is left alone, not refused. */
+  /**
+   * These files are known to match what the Raft group holds, so a differing copy on the host is left alone instead
+   * of causing an error.
+   */
   groupKnown: z.boolean().optional(),
   files: z.array(z.object({ name: z.string(), content: z.string() })),
 });

@@ -10,7 +10,7 @@ export interface Owner {
   clusterName: string;
 }
 
-/** Returns the error for a directory that holds something else than this cluster. */
+/** Returns the error for a directory that holds something other than this cluster. */
 export function occupied(address: string, dir: string, seen: string): AppError {
   return new AppError('DEPLOY-OCCUPIED', {
     en: `${dir} on ${address} is already used by something other than this cluster. Deck changed nothing there.`,
@@ -23,7 +23,7 @@ export function occupied(address: string, dir: string, seen: string): AppError {
   });
 }
 
-/** Returns the marker of a directory that is ours, undefined for one that is still free; throws DEPLOY-OCCUPIED. */
+/** Returns the marker of a directory that this cluster owns, or undefined if it is unclaimed. Throws DEPLOY-OCCUPIED. */
 export function ownMarker(
   address: string,
   dir: string,
@@ -41,7 +41,7 @@ export function ownMarker(
   );
 }
 
-/** Makes the directory for the user who signs in, with root's help where the parent belongs to root. */
+/** Creates the directory for the login user, using root if the parent belongs to root. */
 async function makeDirectory(ctx: HostContext, dir: string): Promise<void> {
   const path = quote(dir);
   const usable = `[ -d ${path} ] && [ -w ${path} ] && [ -x ${path} ]`;
@@ -75,7 +75,7 @@ function notWritable(address: string, dir: string, seen?: string): AppError {
   });
 }
 
-/** Makes the installation directory ours, with its marker before anything else; throws DEPLOY-OCCUPIED or DEPLOY-NOT-WRITABLE. */
+/** Claims the installation directory by writing its marker before anything else. Throws DEPLOY-OCCUPIED or DEPLOY-NOT-WRITABLE. */
 export async function claim(ctx: HostContext, dir: string, owner: Owner): Promise<Marker> {
   const state = await inspectDirectory(ctx, dir);
   const found = ownMarker(ctx.conn.address, dir, state, owner);

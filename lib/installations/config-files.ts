@@ -15,23 +15,23 @@ interface ConfigFile {
   content: string;
 }
 
-/** The configuration files that one installation is to have. */
+/** The desired config files of one installation. */
 export interface ConfigFiles extends InstalledAt {
   files: ConfigFile[];
 }
 
-/** Returns the log's line of a file that was written. */
+/** Returns the log line for a written file. */
 export function writtenFile(path: string, content: string): Text {
   const bytes = Buffer.byteLength(content);
   return { en: `${path}: ${bytes} bytes`, zh: `${path}：${bytes} 字节` };
 }
 
-/** Returns the files as a plan shows them, with their paths and rights. */
+/** Returns the files as a plan shows them, with their paths and permissions. */
 export function plannedFiles(at: ConfigFiles) {
   return at.files.map(({ name, content }) => ({ path: fileOf(at, name), content, mode: MODE }));
 }
 
-/** Returns those that are missing on the host or have another content there. */
+/** Returns the files that are missing on the host or have different content there. */
 export async function differing(
   ctx: HostContext,
   at: ConfigFiles,
@@ -43,7 +43,7 @@ export async function differing(
   for (const file of at.files) {
     const path = fileOf(at, file.name);
     if (found.get(path) === sha256(file.content)) continue;
-    // Other bytes may be the same text in another encoding.
+    // Different bytes may be the same text in another encoding.
     const present = found.has(path) ? await readConfigText(ctx, path) : undefined;
     const content = keepComments && present !== undefined ? withComments(file, present) : file.content;
     if (content !== present) changed.push({ ...file, content });
@@ -57,7 +57,7 @@ function withComments({ name, content }: ConfigFile, present: string): string {
   return isShared ? keepingLayout(name, present, content) : content;
 }
 
-/** Writes the files, each by a rename; `before` is done ahead of each. */
+/** Writes the files, each by a rename. Runs `before` ahead of each one. */
 export async function writeFiles(
   ctx: HostContext,
   at: ConfigFiles,

@@ -13,9 +13,9 @@ interface Remote {
 }
 
 interface WriteOptions {
-  /** The model for the encoding, instead of the present file. */
+  /** Use the encoding of these bytes instead of the existing file's. */
   like?: Buffer;
-  /** Instead of the present file's permissions. */
+  /** Overrides the existing file's permissions. */
   mode?: number;
 }
 

@@ -5,7 +5,7 @@ const HASH_MS = 120_000;
 
 /** Returns the SHA-256 (hex) of each file that exists and can be read. */
 export async function hashesOf(ctx: HostContext, paths: string[]): Promise<Map<string, string>> {
-  // One redirection a file: names with a backslash or line end make sha256sum write escaped lines.
+  // One redirection per file: sha256sum escapes its output for names with a backslash or newline.
   const commands = paths.map(
     (path, at) => `printf '%s ' ${at}; sha256sum <${quote(path)} 2>/dev/null || echo`,
   );

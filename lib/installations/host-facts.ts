@@ -14,7 +14,7 @@ export interface QuickFacts {
   machine: string;
   /** Host clock minus Deck's clock, in ms, to within half the round trip. */
   clockOffsetMs: number;
-  /** Free bytes where the directory is or will be. */
+  /** Free bytes on the file system that holds or will hold the directory. */
   freeBytes: number;
 }
 
@@ -34,9 +34,9 @@ function valuesOf(output: string, word: string): string[] {
     .flatMap((line) => (line.startsWith(`${word} `) ? [line.slice(word.length + 1).trim()] : []));
 }
 
-/** Gathers the few facts that a deployment depends on, as the user who signs in. */
+/** Gathers the few facts that a deployment depends on, as the login user. */
 export async function quickFacts(ctx: HostContext, dir: string, tools: string[]): Promise<QuickFacts> {
-  // A first answer opens the channel's path; the second one's round trip is short, so its clock reading is close.
+  // The first command warms up the connection, so the second has a short round trip and an accurate clock reading.
   const { stdout } = await ctx.conn.exec(factsCommand(dir, tools), briefly(ctx, 'gather facts'));
   const before = Date.now();
   const clock = await ctx.conn.exec('date +%s.%N', briefly(ctx, 'read the clock'));
@@ -76,7 +76,7 @@ export function wrongArchitecture(address: string, machine: string, wanted: stri
   });
 }
 
-/** Returns the error for a disk that cannot take the package. */
+/** Returns the error for a disk with too little space for the package. */
 export function spaceMissing(address: string, dir: string, freeBytes: number, needBytes: number): AppError {
   const mb = (bytes: number) => `${Math.ceil(bytes / 1e6)} MB`;
   return new AppError('DEPLOY-NO-SPACE', {
@@ -104,7 +104,7 @@ export function clockWrong(address: string, offsetMs: number): AppError {
   });
 }
 
-/** Returns what a node of another cluster says of itself where this one was to start. */
+/** Returns the DDB-OTHER-NODE error if a different node responds at this node's address. */
 async function strangerAt(node: NodeArgs): Promise<AppError | undefined> {
   try {
     (await openNode(node, ASK_MS)).close();

@@ -36,7 +36,7 @@ export function parseLinks(output: string): InstallLink[] {
   });
 }
 
-/** Returns what suggests that versions are kept side by side: links to the installation, else a version in its path. */
+/** Returns evidence that versions are kept side by side: links to the installation, or else a version in its path. */
 function signsOf(dir: string, links: readonly InstallLink[]): string[] {
   const own = links.filter(
     ({ target }) => `${dir}/`.startsWith(`${target}/`) || path.dirname(target) === dir,

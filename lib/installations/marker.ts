@@ -60,7 +60,7 @@ export async function inspectDirectory(ctx: HostContext, dir: string): Promise<D
   return { kind: 'foreign', seen: entries.join(' ') || 'not a readable directory' };
 }
 
-/** True when the marker says that just this package was unpacked completely. */
+/** True if the marker shows that this exact package was fully unpacked. */
 export function isUnpacked(marker: Marker, wanted: PackageArgs): boolean {
   const found = marker.package;
   if (!found) return false;
@@ -68,7 +68,7 @@ export function isUnpacked(marker: Marker, wanted: PackageArgs): boolean {
   return found.version === wanted.version && found.variant === wanted.variant;
 }
 
-/** Writes the marker; the rename in it makes the claim or the completion visible all at once. */
+/** Writes the marker by a rename, so that the claim or the completion appears atomically. */
 export async function writeMarker(ctx: HostContext, dir: string, marker: Marker): Promise<void> {
   const content = `${JSON.stringify(marker, null, 2)}\n`;
   await ctx.conn.writeFile(ownPathsOf(dir).marker, content, { ...briefly(ctx), mode: 0o644 });

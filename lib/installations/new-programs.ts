@@ -8,11 +8,11 @@ import { runCheck } from './remote';
 /** Where an upgrade stages the new binaries. */
 export interface NewPaths {
   root: string;
-  /** The unpacked `server`, without what an upgrade leaves alone. */
+  /** The unpacked `server`, without the entries that an upgrade keeps. */
   server: string;
   /** `sha256sum` lines of all its files, by paths relative to `server`. */
   manifest: string;
-  /** SHA-256 of the package; there once everything else is. */
+  /** Holds the package's SHA-256; written last. */
   ready: string;
   /** Deck's marker from before the binaries were replaced. */
   oldMarker: string;
@@ -21,7 +21,7 @@ export interface NewPaths {
 /** The entries that DolphinDB's own upgrade script does not replace. */
 export const KEPT = ['clusterDemo', 'dolphindb.cfg', 'dolphindb.lic', 'startSingle.sh', 'stopSingle.sh'];
 
-/** Returns the places of an upgrade inside an installation. */
+/** Returns the paths that an upgrade uses inside an installation. */
 export function newPathsOf(dir: string): NewPaths {
   const root = `${ownPathsOf(dir).staging}/upgrade`;
   return {
@@ -68,7 +68,7 @@ export async function misplaced(ctx: HostContext, at: InstalledAt): Promise<stri
   return lines.slice(0, -1).slice(0, 10);
 }
 
-/** Returns the error for a disk that became full, with what to do. */
+/** Returns the error for a full disk, with a remedy. */
 export function upgradeNoSpace(address: string, seen: string): AppError {
   return new AppError('UPGRADE-NO-SPACE', {
     en: `${address} ran out of disk space.`,

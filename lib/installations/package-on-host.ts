@@ -12,6 +12,6 @@ export async function packagePresent(ctx: HostContext, args: PackageOnHostArgs):
   if (markers.every((marker) => marker && isUnpacked(marker, args.package))) return true;
   if (!markers.every(Boolean)) return false;
   const found = await hashOf(ctx, args.zip);
-  // The zip gets its name only when it has arrived completely.
+  // The zip gets its final name only after the transfer is complete.
   return found !== undefined && found === (args.package.sha256 ?? found);
 }

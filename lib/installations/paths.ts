@@ -2,7 +2,7 @@ import { fileAmong, type InstalledAt, type InstallPaths } from '@/lib/clusters/n
 
 /** Deck's own files in an installation's directory. */
 export interface OwnPaths {
-  /** Says which cluster the directory belongs to and which package was unpacked. */
+  /** Records which cluster owns the directory and which package was unpacked. */
   marker: string;
   /** On the file system of the installation, so that a rename is atomic. */
   staging: string;
@@ -51,7 +51,7 @@ export function logOf(node: NodeAt): string {
   return fileOf(node, `${name}.log`);
 }
 
-/** Returns the files that catch what a node prints outside its log. */
+/** Returns the files that capture a node's output outside its log. */
 export function outputsOf(node: NodeAt): string[] {
   const { role, alias } = node;
   const { work, log } = pathsOf(node);

@@ -5,7 +5,7 @@ import type { ExecOptions, ExecResult, HostConnection } from '@/lib/ssh/types';
 /** Timeout in ms for a quick check on a host. */
 export const CHECK_MS = 20_000;
 
-/** Returns a step's options for such a check. */
+/** Returns the `exec` options for a quick check in a step. */
 export const briefly = ({ signal }: ActionContext, label?: string) => ({
   timeoutMs: CHECK_MS,
   signal,
@@ -18,7 +18,7 @@ export const isNoRoot = (error: unknown): error is AppError =>
 
 const withoutRoot = new WeakSet<HostConnection>();
 
-/** Runs a command that only looks, as root where the credential allows: an ordinary user cannot see the owners of foreign processes and ports. */
+/** Runs a read-only command, as root if the credential allows it: an ordinary user cannot see the owners of other users' processes and ports. */
 export async function runCheck(ctx: HostContext, command: string, label: string): Promise<string> {
   const { conn } = ctx;
   const options = briefly(ctx, label);
@@ -33,7 +33,7 @@ export async function runCheck(ctx: HostContext, command: string, label: string)
   return (await conn.exec(command, options)).stdout;
 }
 
-/** Runs a command as `exec` does, but gives all that it prints on standard output: of more than a mebibyte, `exec` itself leaves out the middle. */
+/** Like `exec`, but returns the complete standard output. `exec` drops the middle of output larger than 1 MiB. */
 export async function execWhole(
   conn: HostConnection,
   command: string,
@@ -47,7 +47,7 @@ export async function execWhole(
   return { ...result, stdout: lines.join('\n') };
 }
 
-/** Returns the step on a host, by default the one that it names; throws the SSH errors of lib/ssh. */
+/** Returns the step's context connected to a host, by default the step's own. Throws the SSH errors of lib/ssh. */
 export async function hostOf(ctx: ActionContext, hostId = ctx.step.hostId): Promise<HostContext> {
   if (!hostId) throw new Error(`step ${ctx.step.key} names no host`);
   return { ...ctx, conn: await ctx.connect(hostId) };
@@ -62,7 +62,7 @@ export function hostAction<A>({ check, apply, ...rest }: Action<A, HostContext>)
   };
 }
 
-/** Returns the lines of an output that are not empty. */
+/** Returns the non-empty lines of an output. */
 export function linesOf(output: string): string[] {
   return output.split('\n').filter((line) => line !== '');
 }

@@ -8,7 +8,7 @@ import { pathsOf } from './paths';
 import { processesOf } from './process/processes';
 import { runCheck } from './remote';
 
-/** True when an unpacked package was never started, so that another one may take its place without loss. */
+/** True if an unpacked package was never started, so that it can be replaced without loss. */
 export async function replaceable(ctx: HostContext, at: InstalledAt): Promise<boolean> {
   const { data } = pathsOf(at);
   const entries = await runCheck(ctx, `[ ! -d ${quote(data)} ] || ls -A ${quote(data)}`, `look into ${data}`);
@@ -16,7 +16,10 @@ export async function replaceable(ctx: HostContext, at: InstalledAt): Promise<bo
   return (await processesOf(ctx, at)).length === 0;
 }
 
-/** Returns the error for an installation that has run with another package: replacing it is an upgrade, with a backup and in order. */
+/**
+ * Returns the error for an installation that has run with a different package. Replacing it requires an upgrade,
+ * which takes a backup and follows a set order.
+ */
 export function otherPackage(
   address: string,
   dir: string,

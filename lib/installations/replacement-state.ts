@@ -30,14 +30,14 @@ export async function requireStopped(ctx: HostContext, at: InstalledAt): Promise
   });
 }
 
-/** True for a record that this upgrade has kept already; one of an earlier upgrade names another package. */
+/** True if this upgrade has already saved the old marker. One saved by an earlier upgrade names a different package. */
 function isKept(kept: Buffer | undefined, { package: now }: Marker): boolean {
   if (!kept) return false;
   const { package: before } = Marker.parse(JSON.parse(kept.toString('utf8')));
   return before?.sha256 === now?.sha256 && before?.version === now?.version;
 }
 
-/** Keeps, once, what a rollback must find again: the record of the old package with the executable as it really is. */
+/** Saves the old package's marker for a rollback, once, with the hash of the binaries that are actually installed. */
 export async function keepRecord(
   ctx: HostContext,
   at: Pick<NewProgramsArgs, 'dir' | 'places' | 'project' | 'package'>,
@@ -74,7 +74,7 @@ export async function isReplaced(ctx: HostContext, args: Installation): Promise<
   return left === undefined || left.length === 0;
 }
 
-/** Writes into Deck's record what the installation has now; `sha256` is the package's. */
+/** Records the currently installed binaries in Deck's marker. `sha256` is the package's hash. */
 export async function recordPrograms(ctx: HostContext, args: Installation, sha256: string): Promise<void> {
   const binarySha256 = (await programsOf(ctx, args)) ?? '';
   const { fileName, version, variant } = args.package;

@@ -1,10 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ActionContext } from '@/lib/runs/action';
 
-/** Keeps back from a step's deadline the time in ms that collecting evidence takes, so that the step fails with its own words and not with the engine's. */
+/**
+ * Time in ms reserved before a step's deadline for collecting evidence, so that the step fails with its own error
+ * instead of the engine's timeout.
+ */
 const RESERVE_MS = 10_000;
 
-/** Returns the moment (ms, as `performance.now()`, which no change of the clock moves) until which an action may wait for a fact. */
+/** Returns the deadline for an action's wait, in `performance.now()` ms, which clock changes do not affect. */
 export function patienceOf(ctx: ActionContext): number {
   const { timeoutMs } = ctx.step;
   return performance.now() + Math.max(timeoutMs / 2, timeoutMs - RESERVE_MS);
@@ -13,7 +16,7 @@ export function patienceOf(ctx: ActionContext): number {
 /** Each poll starts processes on busy hosts, so polls slow down as a wait grows. That adds at most a tenth to the wait. */
 const RAREST_MS = 3000;
 
-/** Asks until `ask` gives something or `until` has passed, then gives undefined; rejects at once when the step is aborted. */
+/** Calls `ask` until it returns a value. Returns undefined once `until` has passed. Rejects immediately if the step is aborted. */
 export async function poll<T>(
   ctx: ActionContext,
   until: number,

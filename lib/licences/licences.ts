@@ -13,7 +13,10 @@ function toRow(row: Stored) {
   return { id, fileName, client, expiration, maxNodes, maxMemoryGb, maxCores, kind, version, sha256 };
 }
 
-/** Reads a licence file and keeps it (the same file twice is one licence); throws LICENCE-…. Returns its id. */
+/**
+ * Parses and stores a licence file, and returns its id. Adding the same file twice gives one licence. Throws
+ * LICENCE-….
+ */
 export async function addLicence(
   input: { fileName: string; bytes: Uint8Array },
   actor: Actor,

@@ -13,7 +13,7 @@ export interface Licence {
   maxMemoryPerNodeGb: number;
   maxCoresPerNode: number;
   maxNodes: number;
-  /** null when the file does not say. */
+  /** null if the file omits it. */
   bindCpu: boolean | null;
   /** DolphinDB's module code: -1 for none, null if the file omits it. */
   modules: number | null;
@@ -80,7 +80,7 @@ function limit(field: string | undefined): number | undefined {
   return field !== undefined && /^-?\d{1,9}(\.\d{1,3})?$/.test(field) ? Number(field) : undefined;
 }
 
-/** The client's name may hold commas; what follows it is counted from the end of a full line. */
+/** The client name may contain commas, so the fields after it are counted from the end of a full line. */
 function split(line: string): { head: string[]; client: string; tail: string[] } {
   const fields = line.split(',').map((field) => field.trim());
   const tailLength = fields.length >= 9 ? 4 : Math.max(0, fields.length - 5);

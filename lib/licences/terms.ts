@@ -11,8 +11,9 @@ function inferredAuthorization(client: string): string {
 }
 
 /**
- * Returns the terms of a licence file. The file does not name its kind of authorization: the same client is taken to keep the one that a node has loaded, for
- * another client it is inferred from the name (docs/assumptions.md); a node that reads the file knows for sure.
+ * Returns the terms of a licence file. The file omits the authorization type. For the same client, it is assumed to
+ * match what a node has loaded; for another client, it is inferred from the name (docs/assumptions.md). A node that
+ * reads the file reports it reliably.
  */
 export function candidateTerms(licence: Licence, loaded: readonly LicenceTerms[]): LicenceTerms {
   const { client, expiration, maxMemoryPerNodeGb, maxCoresPerNode, maxNodes, bindCpu, version, modules } =
@@ -36,8 +37,9 @@ const agree = <T>(a: T | null, b: T | null) => a === null || b === null || a ===
 type Said = Omit<LicenceTerms, 'authorization'>;
 
 /**
- * Returns whether two licences say the same; what one of them does not say, and the kind of authorization, does not count. Neither do the modules: whether file and
- * server use the same code is not published (docs/assumptions.md), so that a difference proves nothing.
+ * Returns whether two licences have the same terms. Ignores values that either one omits, and the authorization
+ * type. Also ignores modules: it is undocumented whether file and server use the same code (docs/assumptions.md),
+ * so a difference is inconclusive.
  */
 export function sameTerms(a: Said, b: Said): boolean {
   return (
@@ -51,17 +53,17 @@ export function sameTerms(a: Said, b: Said): boolean {
   );
 }
 
-/** As `sameTerms`, and the same modules: only then a node needs nothing. */
+/** Like `sameTerms`, but the modules must match too. Only then does a node need no update. */
 export function sameLicence(a: Said, b: Said): boolean {
   return sameTerms(a, b) && agree(a.modules, b.modules);
 }
 
-/** Returns a limit as a number to compare: zero, less and unknown mean that there is none. */
+/** Returns a limit as a comparable number. Zero, negative and unknown values mean no limit. */
 export function limitOf(limit: number | null): number {
   return limit === null || limit <= 0 ? Number.POSITIVE_INFINITY : limit;
 }
 
-/** Returns the terms that most nodes have; undefined when none says anything. */
+/** Returns the terms that most nodes have; undefined if no node reports any. */
 export function commonTerms<T extends LicenceTerms>(all: readonly T[]): T | undefined {
   const votes = all.map((terms) => all.filter((other) => sameLicence(terms, other)).length);
   return all[votes.indexOf(Math.max(0, ...votes))];

@@ -10,14 +10,14 @@ interface Setting {
   value: string;
 }
 
-/** A value that fits the hosts and the licence better than none, and how it was reckoned. */
+/** A recommended value for the hosts and the licence, and how it was calculated. */
 export interface Suggestion extends Setting {
   reason: Text;
 }
 
 const SHARE = 0.85;
 
-/** Returns what a spec says where a suggestion applies. */
+/** Returns a setting's current value in a spec. */
 export function valueNow(spec: ClusterSpec, { file, name }: Setting): string | undefined {
   if (file === 'controller.cfg') return spec.controllerSettings[name];
   if (file === 'agent.cfg') return spec.agentSettings[name];
@@ -35,7 +35,7 @@ function withSetting(spec: ClusterSpec, { file, name, value }: Setting): Cluster
   return { ...spec, nodeSettings };
 }
 
-/** Returns the spec with these settings. */
+/** Returns the spec with these settings applied. */
 export function following(spec: ClusterSpec, settings: readonly Setting[]): ClusterSpec {
   return settings.reduce(withSetting, spec);
 }
@@ -82,7 +82,7 @@ function memory(
 ): Suggestion[] {
   const shares = hostsOf(workers, facts).flatMap((host) => {
     const gb = host.availableMemoryGb ?? host.memoryGb;
-    // Controllers and agents take their own part first.
+    // Subtract the share of controllers and agents first.
     const others = nodesOn(spec, host.address).filter(
       ({ role }) => role === 'controller' || role === 'agent',
     );
@@ -130,7 +130,7 @@ function memory(
   return suggestions;
 }
 
-/** Data and compute nodes need something too, also where one host has all controllers. */
+/** Leaves memory for data and compute nodes, even if one host has all controllers. */
 function controllerMemory(spec: ClusterSpec, facts: readonly HostFacts[]): Suggestion[] {
   const shares = facts.flatMap((host) => {
     const gb = host.availableMemoryGb ?? host.memoryGb;
@@ -154,7 +154,7 @@ function ownMemory(spec: ClusterSpec, node: NodeSpec): number {
   return Number.isFinite(value) ? value : 0;
 }
 
-/** Whole gigabytes from 4 on, tenths below. */
+/** Rounds to whole gigabytes from 4 GB up, and to tenths below that. */
 function rounded(gb: number): number {
   return gb >= 4 ? Math.floor(gb) : Math.floor(gb * 10) / 10;
 }

@@ -29,7 +29,7 @@ export function* agentRules(model: Model): Iterable<Finding> {
   yield* outdated(model);
 }
 
-/** The controllers as their own files say; rows of cluster.nodes count where no file contradicts them. */
+/** Returns the controllers as defined in their own files, plus the rows of cluster.nodes that no file contradicts. */
 function controllerSites({ controllers, rows }: Model): Site[] {
   const own = controllers.flatMap(({ site }) => site ?? []);
   const taken = new Set(own.flatMap((site) => [site.alias, `${site.host}:${site.port}`]));
@@ -88,7 +88,7 @@ function* sitesFindings(agent: OwnCfg, controllers: readonly Site[], ha: boolean
     });
   }
   if (controllers.length === 0) return;
-  // When the agent's own entry is absent altogether the first part is a controller like the others.
+  // If the agent's own entry is missing entirely, the first entry is a controller like the others.
   const listed = new Set(!startsRight && parseSite(first)?.type === 'controller' ? [first, ...rest] : rest);
   if (!startsRight && own !== undefined) listed.delete(own);
   const wanted = new Set(controllers.map((site) => `${siteOf(site)}:controller`));

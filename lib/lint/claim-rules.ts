@@ -32,7 +32,7 @@ export function claimRules(model: Model): Finding[] {
   ];
 }
 
-/** The ports that nodes listen on, and where each is written. */
+/** The ports that nodes listen on, and where each is configured. */
 function listeningOf(model: Model) {
   const own = model.processes.map((node) => ({
     node,
@@ -62,7 +62,7 @@ function claimedPorts(model: Model, claims: Claims): Finding[] {
   });
 }
 
-/** Nodes of two clusters may have the same alias, so that `<ALIAS>` does not keep their paths apart. */
+/** Nodes of two clusters may have the same alias, so `<ALIAS>` does not make their paths distinct. */
 function claimedData(model: Model, claims: Claims): Finding[] {
   if (claims.data.length === 0) return [];
   const owners = new Map(claims.data.map(({ server, dir, owner }) => [`${server}:${dir}`, owner]));
@@ -81,7 +81,7 @@ function claimedData(model: Model, claims: Claims): Finding[] {
   );
 }
 
-/** Who reads the tutorial beside the wizard wonders about other ports than there. */
+/** Explains why the ports differ from those in the tutorial, for users who compare it with the wizard. */
 function neighbours({ processes }: Model, claims: Claims): Finding[] {
   const own = new Set(processes.map(({ host }) => serverOf(claims, host)));
   const ports = claims.ports.filter(

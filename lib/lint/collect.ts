@@ -3,7 +3,10 @@ import { groupBy } from '@/lib/group-by';
 import { some } from './finding-parts';
 import type { Process } from './model';
 
-/** Checks each node, and gives one finding for all nodes that one line gives the same fault, naming them. */
+/**
+ * Checks each node. If one line causes the same problem for several nodes, returns a single finding that names them
+ * all.
+ */
 export function collect(nodes: readonly Process[], check: (node: Process) => Iterable<Finding>): Finding[] {
   const notes = nodes.flatMap((node) => [...check(node)].map((finding) => ({ ...finding, node })));
   const groups = groupBy(

@@ -7,34 +7,34 @@ export interface Service {
   /** 1-based line of its name. */
   line: number;
   role: 'controller' | 'agent';
-  /** Entry point and command as written, and as Compose hands them on. */
+  /** Entry point and command as written, and as Compose passes them on. */
   raw: string;
   words: string;
-  /** Absent where the container has the host's network. */
+  /** Absent if the container uses the host's network. */
   ports?: string[];
   mounts: { source: string; target: string }[];
-  /** Seconds that it gets to end. */
+  /** Stop grace period in seconds. */
   grace: number;
 }
 
 export interface Project {
   file: string;
-  /** Folder of the project, empty at the top. */
+  /** The project's folder; empty at the top level. */
   dir: string;
   services: Service[];
-  /** Names that `.env` gives a value. */
+  /** The variables that `.env` sets. */
   known: ReadonlySet<string>;
 }
 
 const COMPOSE = /^(docker-)?compose\.ya?ml$/;
-/** More aliases than these are no honest file. */
+/** YAML parser options. The alias count is limited separately, because a legitimate file has few aliases. */
 const PARSED = { merge: true, prettyErrors: false, logLevel: 'silent' } as const;
 
 /** Returns whether a path is that of a Compose file or of its `.env`. */
 export const isProjectFile = (file: string): boolean =>
   COMPOSE.test(path.posix.basename(file)) || path.posix.basename(file) === '.env';
 
-/** Returns the files of Compose projects among these; `undefined` for one that is no YAML. */
+/** Returns the Compose files among these files. `project` is undefined for one that is not valid YAML. */
 export function projectsIn(files: Record<string, string>): { file: string; project: Project | undefined }[] {
   return Object.keys(files)
     .filter((file) => COMPOSE.test(path.posix.basename(file)))
@@ -67,7 +67,7 @@ function read(file: string, files: Record<string, string>): Project | undefined 
 
 const record = (value: unknown): Record<string, unknown> =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
-/** A hostile file may nest lists without end: only plain values become text. */
+/** A malicious file may nest lists endlessly, so only scalar values are converted to strings. */
 const plain = (value: unknown): string => (typeof value === 'object' ? '' : String(value ?? ''));
 const list = (value: unknown): unknown[] => (Array.isArray(value) ? value : value == null ? [] : [value]);
 
@@ -79,7 +79,7 @@ function environment(text: string): Map<string, string> {
   return new Map(pairs);
 }
 
-/** Fills in what `.env` says; other names stay as they are. */
+/** Substitutes the variables that `.env` sets and leaves others unchanged. */
 function filled(text: string, env: Map<string, string>): string {
   return text.replace(/\$(\$|\w+|\{(\w+)[^}]*\})/g, (all, word: string, inner?: string) =>
     word === '$' ? '$' : (env.get(inner ?? word) ?? all),
@@ -112,7 +112,7 @@ function serviceOf(
   };
 }
 
-/** Compose writes `1m30s`; without a word it is 10 seconds. */
+/** Parses a Compose duration such as `1m30s`. The default is 10 seconds. */
 function seconds(value: unknown): number {
   const units: Record<string, number> = { h: 3600, m: 60, s: 1 };
   const parts = [...(plain(value) || '10s').matchAll(/(\d+)(h|m|s)/g)];

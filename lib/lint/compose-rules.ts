@@ -15,7 +15,7 @@ const ENOUGH_SECONDS = 60;
 /** The base of relative paths in DolphinDB's images. */
 const PROGRAMS = '/data/ddb/server';
 
-/** Checks the projects of Docker Compose beside the configuration: V-CMP-01 to 08. */
+/** Checks the Docker Compose projects next to the configuration: V-CMP-01 to 08. */
 export function* composeRules(model: Model): Iterable<Finding> {
   for (const { file, project } of projectsIn(model.input.files ?? {})) {
     if (!project) {
@@ -91,7 +91,7 @@ function* mountFaults({ mounts }: Service, report: Report): Iterable<Finding> {
   });
 }
 
-/** Folders with data that several controllers, or several agents, have in common. */
+/** Finds data folders shared by several controllers or several agents. */
 function* sharedFolders({ file, services }: Project): Iterable<Finding> {
   const uses = services.flatMap((service) =>
     service.mounts
@@ -111,7 +111,7 @@ function* sharedFolders({ file, services }: Project): Iterable<Finding> {
   }
 }
 
-/** Places that nodes of this project write to and that no volume holds. */
+/** Finds paths that this project's nodes write to but that are not on a volume. */
 function lostPaths({ controllers, agents, workers, settings }: Model, project: Project): Finding[] {
   const { file, dir, services } = project;
   const [first] = services;

@@ -6,7 +6,7 @@ import { finding } from '@/lib/make-finding';
 import { aboutNode, inFile, locationIn, shown } from './finding-parts';
 import { flagOf, type Model, type Process } from './model';
 
-/** Checks that the files of a cluster go together: V-FIL-06, 11, 13, 14. */
+/** Checks that a cluster's files are consistent: V-FIL-06, 11, 13, 14. */
 export function copyRules(model: Model): Finding[] {
   return [
     ...differing(model.nodesCopies, model.nodesFile),
@@ -38,7 +38,7 @@ function* differing(copies: readonly ConfigFile[], reference: ConfigFile | undef
   }
 }
 
-/** Content without order, comments and blanks. */
+/** Returns a file's content, ignoring order, comments and whitespace. */
 function meaning(file: ConfigFile): string {
   const lines = file.nodes
     ? [

@@ -10,7 +10,10 @@ export interface Deviation {
   concerns: (file: string | undefined) => boolean;
 }
 
-/** Returns the directories whose cluster.nodes or cluster.cfg is not the cluster's: a fault in one copy shall be seen although the others are right. */
+/**
+ * Returns the directories whose cluster.nodes or cluster.cfg differs from the cluster's, so that an error in one
+ * copy is reported even if the others are correct.
+ */
 export function differingCopies(model: Model): Deviation[] {
   const { tree, nodesCopies, clusterCopies, nodesFile, clusterFile } = model;
   const pathsOf = new Map<string, Set<string>>();

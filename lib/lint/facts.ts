@@ -1,4 +1,4 @@
-/** What the rules may know about a host; every figure is optional, a rule without its figure says nothing. */
+/** The host facts available to rules. Every value is optional; a rule reports nothing if its value is missing. */
 export interface HostFacts {
   address: string;
   cores?: number;
@@ -8,7 +8,7 @@ export interface HostFacts {
   availableMemoryGb?: number;
   /** Limit of open files of the account that runs DolphinDB. */
   openFiles?: number;
-  /** Distance of the host's clock from the reference, in seconds. */
+  /** Offset of the host's clock from the reference, in seconds. */
   clockOffsetSeconds?: number;
   /** Account that runs DolphinDB. */
   user?: string;

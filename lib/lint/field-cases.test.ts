@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { specFromFiles } from '@/lib/topology/parse';
 import { lintCluster } from './lint';
 
-/** Configurations as clusters in the field have them. */
+/** Configurations as found in real-world clusters. */
 const lint = (files: Record<string, string>) =>
   lintCluster({ files, now: new Date('2026-01-01') }).filter(({ severity }) => severity !== 'info');
 const rules = (files: Record<string, string>) =>

@@ -8,7 +8,7 @@ export interface SourceLocation {
   line?: number;
 }
 
-/** Returns file and line of something, as far as it has them. */
+/** Returns the file and line of a location, where present. */
 export const locationIn = ({ file, line }: SourceLocation = {}): SourceLocation => ({
   ...(file !== undefined && { file }),
   ...(line !== undefined && { line }),
@@ -29,11 +29,11 @@ export function some(names: readonly string[]): Text {
   };
 }
 
-/** Returns the place of a file, or of one of its lines; a file that the cluster lacks has an empty name. */
+/** Returns the location of a file or one of its lines. A file that the cluster lacks has an empty name. */
 export const inFile = (file: { path: string } | undefined, line?: number): SourceLocation => ({
   file: file?.path ?? '',
   line,
 });
 
-/** Returns the part of a finding that says which node it is about. */
+/** Returns the fields that identify a node in a finding. */
 export const aboutNode = ({ alias, host }: { alias: string; host: string }) => ({ alias, host });

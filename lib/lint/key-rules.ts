@@ -16,7 +16,7 @@ const FILE_NAME: Record<Exclude<FileKind, 'nodes'>, CfgName> = {
   cluster: 'cluster.cfg',
   single: 'dolphindb.cfg',
 };
-/** Parameters whose range a rule of its own judges. */
+/** Parameters whose range is checked by a dedicated rule. */
 const OWN_RANGE = new Set([
   'maxConnectionPerSite',
   'raftElectionTick',
@@ -26,7 +26,10 @@ const OWN_RANGE = new Set([
 ]);
 const MOST_SUGGESTIONS = 100;
 
-/** Checks names and values of every .cfg file: V-FIL-07 to 09 and 12, V-VAL-01, V-RES-19; identical copies of cluster.cfg once. */
+/**
+ * Checks the names and values in every .cfg file: V-FIL-07 to 09 and 12, V-VAL-01, V-RES-19. Identical copies of
+ * cluster.cfg are checked once.
+ */
 export function* keyRules({ tree, clusterCopies }: Model): Iterable<Finding> {
   const seen = new Set<string>();
   for (const file of tree) {
@@ -53,7 +56,7 @@ function* notAnEntry(file: ConfigFile, line: CfgLine): Iterable<Finding> {
   });
 }
 
-/** Looking for the name that was meant takes time, so a file full of unknown names gets it for the first ones. */
+/** Finding the closest known name is slow, so only the first few unknown names in a file get a suggestion. */
 function* withSuggestions(file: ConfigFile, entries: readonly CfgEntry[]): Iterable<Finding> {
   let left = MOST_SUGGESTIONS;
   for (const entry of entries) {
@@ -113,7 +116,8 @@ function unknown(file: ConfigFile, entry: CfgEntry, near: string | undefined): F
 function* misplaced(file: ConfigFile, entry: CfgEntry, known: Parameter): Iterable<Finding> {
   const location = inFile(file, entry.line);
   const name = file.kind === 'nodes' ? undefined : FILE_NAME[file.kind];
-  // A standalone server's file takes nearly everything; the catalogue lists it only where the documents do.
+  // A standalone server's file accepts nearly every parameter, but the catalogue lists it only where DolphinDB's
+  // documentation does.
   if (!name || name === 'dolphindb.cfg') return;
   if (!known.files.includes(name)) {
     const right = known.files.filter((file) => file !== 'dolphindb.cfg' || known.files.length === 1);

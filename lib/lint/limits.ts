@@ -11,7 +11,7 @@ const tooMany = (most: number, en: string, zh: string): Text => ({
   zh: `文件中的${zh}超过 ${most}，未做任何检查`,
 });
 
-/** Stops at the first limit that is passed, and keeps no lines in memory. */
+/** Stops at the first exceeded limit, and keeps no lines in memory. */
 function excess(path: string, text: string): { line: number; message: Text } | undefined {
   const isNodes = classify(path)?.kind === 'nodes' || /^\W*localSite\W+mode/i.test(text.slice(0, 100));
   const seen = { line: 0, nodes: 0, wildcards: 0 };

@@ -24,7 +24,7 @@ export function checkStorage(facts: HostFacts, plan: PlannedUse): Finding[] {
   ];
 }
 
-/** Silence would look like a good result. */
+/** Warns that the directory was not checked, because no finding would look like a pass. */
 function notSeen(installDir: string): Finding {
   return finding.warning('H-DIR-02', {
     en: `${installDir} has not been checked yet.`,

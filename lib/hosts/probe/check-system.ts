@@ -17,7 +17,7 @@ export function checkSystem(facts: HostFacts, plan: PlannedUse): Finding[] {
     ...checkArchitecture(facts, plan),
     ...checkKernel(facts),
     ...checkMemory(facts),
-    // The engine sets the limit of containers.
+    // For containers, the engine sets this limit.
     ...(plan.containers ? [] : checkOpenFiles(facts)),
     ...checkClock(facts),
     ...checkRights(facts),

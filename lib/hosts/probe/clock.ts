@@ -5,7 +5,7 @@ export interface ClockSample {
   uncertaintyMs: number;
 }
 
-/** Returns ms since 1970 from what `date +%s%N` printed; without `%N` (busybox) it has whole seconds. Undefined for something else. */
+/** Parses the output of `date +%s%N` into ms since 1970. Without `%N` (busybox) it has whole seconds. Undefined for any other output. */
 export function readDate(line: string): number | undefined {
   const digits = /^(\d{9,11}?)(\d{9})?$/.exec(line.trim());
   if (!digits?.[1]) return undefined;
@@ -13,8 +13,8 @@ export function readDate(line: string): number | undefined {
 }
 
 /**
- * Bounds the offset of a host's clock: a line cannot have been printed before the command was sent nor after it arrived.
- * Takes the moment of sending and, for each line, the host's time and our time of arrival.
+ * Bounds a host's clock offset: each line was printed after the command was sent and before the line arrived. Takes
+ * the send time and, for each line, the host's time and the local arrival time.
  */
 export function clockOffset(sentAt: number, samples: { hostMs: number; arrivedAt: number }[]): ClockSample {
   const lower = Math.max(...samples.map(({ hostMs, arrivedAt }) => hostMs - arrivedAt));
@@ -22,7 +22,7 @@ export function clockOffset(sentAt: number, samples: { hostMs: number; arrivedAt
   return { offsetMs: Math.round((lower + upper) / 2), uncertaintyMs: Math.ceil((upper - lower) / 2) };
 }
 
-/** Asks a host for its time; undefined when it gives none. */
+/** Reads a host's clock. Returns undefined if the host reports no time. */
 export async function readClock(
   conn: HostConnection,
   options: ExecOptions,

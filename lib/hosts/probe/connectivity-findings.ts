@@ -11,7 +11,7 @@ export interface Reach {
   from: string;
   to: string;
   port: number;
-  /** `filtered`: no answer, or the network forbids it; `unknown`: could not be tested. */
+  /** `filtered`: no response, or blocked by the network; `unknown`: could not be tested. */
   result: 'ok' | 'refused' | 'filtered' | 'unknown';
   /** Whether Deck's temporary listener or another process had the port. */
   behind: PortState;

@@ -23,10 +23,10 @@ export interface BetweenResult {
 }
 
 export interface BetweenOptions {
-  /** For everything together; default 60 s. */
+  /** Total timeout; default 60 s. */
   timeoutMs?: number;
   signal?: AbortSignal;
-  /** Returns whether one address has to reach another; default: each all others. */
+  /** Returns whether one address must reach another. By default, every host must reach all others. */
   concerns?: (from: string, to: string) => boolean;
 }
 

@@ -1,28 +1,28 @@
 import type { Finding } from '@/lib/finding';
 import { finding } from '@/lib/make-finding';
 
-/** What a host says of its engine for containers. */
+/** A host's container engine, as reported by the host. */
 interface EngineFacts {
   uid: number;
   user: string;
   /** The client is installed. */
   client: boolean;
-  /** Version and storage driver of the engine; absent where it does not answer. */
+  /** The engine's version and storage driver; absent if it does not respond. */
   engine?: { version: string; driver: string };
-  /** What it said instead. */
+  /** The error output if it does not respond. */
   refusal: string;
-  /** Version of Compose as a plugin. */
+  /** Version of the Compose plugin. */
   compose?: string;
-  /** The older program of its own is there. */
+  /** The older standalone `docker-compose` is installed. */
   old: boolean;
-  /** Files that containers share with their host, and that are not there. */
+  /** Files that containers share with their host but that are missing. */
   missing: string[];
 }
 
-/** Says who the host is: nodes show the time by the first, and licences are made for the second. */
+/** Host files shared with containers: the first sets the nodes' time zone, and licences are bound to the second. */
 const SHARED = ['/etc/localtime', '/etc/machine-id'];
 
-/** Prints what there is to know of a host's engine for containers; changes nothing. */
+/** Prints the facts about a host's container engine. Changes nothing. */
 export const engineCommand = [
   'echo "USER $(id -u) $(id -un)"',
   'command -v docker >/dev/null 2>&1 && echo CLIENT',
@@ -96,7 +96,7 @@ function* storageFindings({ engine }: EngineFacts): Iterable<Finding> {
   });
 }
 
-/** Returns what speaks against running containers on a host, the first reason first. Pure. */
+/** Returns the problems with running containers on a host, most fundamental first. Pure. */
 export function engineFindings(facts: EngineFacts): Finding[] {
   const install = {
     en: 'Install Docker Engine with Compose v2.',
@@ -105,7 +105,7 @@ export function engineFindings(facts: EngineFacts): Finding[] {
   if (!facts.client)
     return [error('H-CNT-01', { en: 'Docker is not installed.', zh: '未安装 Docker。' }, install)];
   const root = rootFindings(facts);
-  // Others than root are mostly refused, and that is said already.
+  // The engine usually rejects non-root users, and these findings already report that.
   if (root.length > 0) return root;
   const silent = { en: 'The container engine is not responding.', zh: '容器引擎没有响应。' };
   const start = {

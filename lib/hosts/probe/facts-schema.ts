@@ -35,7 +35,7 @@ const ServerProcess = z.object({
 const Directory = z.object({
   path: z.string(),
   exists: z.boolean(),
-  /** Not a directory, although something is there. */
+  /** The path exists but is not a directory. */
   other: z.boolean(),
   /** The first few names in it. */
   entries: z.array(z.string()),
@@ -50,13 +50,13 @@ const Directory = z.object({
   cluster: z.string().optional(),
 });
 
-/** What Deck knows of a host after looking; stored as JSON and read back with this schema. */
+/** The facts gathered from a host. Stored as JSON and read back with this schema. */
 export const HostFacts = z.object({
   /** Epoch milliseconds by Deck's clock. */
   gatheredAt: z.number(),
   hostname: z.string(),
   kernel: z.string(),
-  /** As `uname -m` says. */
+  /** The output of `uname -m`. */
   arch: z.string(),
   cores: z.number().int(),
   addresses: z.array(z.string()),
@@ -75,7 +75,7 @@ export const HostFacts = z.object({
   user: z.object({ name: z.string(), uid: z.number().int(), home: z.string() }),
   /** Whether commands can be run as root with this credential. */
   root: z.enum(['yes', 'no', 'wrong-password']),
-  /** What sudo said when it refused. */
+  /** sudo's error message, if it denied access. */
   refusal: z.string().optional(),
   tools: z.array(z.string()),
   python: z.string().optional(),

@@ -20,8 +20,9 @@ export function installTool(tool: 'unzip' | 'tar'): string {
 }
 
 /**
- * Returns the command that raises the limit of open files of a user by a file of its own in limits.d. It first tries whether root may
- * have such a limit here at all: with a limit that cannot be set, PAM would refuse the user's next sign-in. Exit 82: it may not.
+ * Returns the command that raises a user's open files limit with a dedicated file in limits.d. It first tests
+ * whether root can set that limit, because PAM would reject the user's next login if it cannot be set. Exit 82: it
+ * cannot.
  */
 export function raiseNofile(user: string): string {
   const file = quote('/etc/security/limits.d/90-dolphindb-deck.conf');
@@ -34,7 +35,7 @@ export function raiseNofile(user: string): string {
   ].join('\n');
 }
 
-/** Returns the command that makes a directory for a user; exit 83: it is there and not empty. */
+/** Returns the command that creates a directory for a user. Exit 83: it exists and is not empty. */
 export function createInstallDir(directory: string, user: string): string {
   const name = quote(directory);
   return [

@@ -23,8 +23,9 @@ const ROOT_TIMEOUT_MS = 60_000;
 const INSTALL_TIMEOUT_MS = 300_000;
 
 /**
- * Carries out the remedy that a finding names in `fix`, as root, and proves its effect on the host; doing it twice changes nothing.
- * Throws HOST-FIX-UNKNOWN, HOST-FIX-ARGS or HOST-FIX-FAILED, or what `exec` throws. A raised limit shows in new connections only.
+ * Applies the fix named in a finding's `fix`, as root, and verifies its effect. Idempotent. Throws
+ * HOST-FIX-UNKNOWN, HOST-FIX-ARGS or HOST-FIX-FAILED, or like `exec`. A raised limit applies to new connections
+ * only.
  */
 export async function applyFix(conn: HostConnection, fix: string, args: FixArgs = {}): Promise<void> {
   const asRoot = (command: string, timeoutMs = ROOT_TIMEOUT_MS) => run(conn, fix, command, timeoutMs);
@@ -44,7 +45,7 @@ export async function applyFix(conn: HostConnection, fix: string, args: FixArgs 
   });
 }
 
-/** A directory above that existed before may still keep the user out. */
+/** An existing parent directory may still deny the user access. */
 async function requireWritable(conn: HostConnection, dir: string, user: string): Promise<void> {
   const command = `d=${quote(dir)}; [ -w "$d" ] && exit 0; while [ ! -e "$d" ]; do d=$(dirname "$d"); done; echo "$d"`;
   const closed = (await conn.exec(command, { timeoutMs: 10_000 })).stdout.trim();

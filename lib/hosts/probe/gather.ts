@@ -7,7 +7,10 @@ import { rootScript, userScript } from './script';
 
 const TIMEOUT_MS = 30_000;
 
-/** Returns what can be seen on a host and of `directories` there (e.g. the planned installation directory), with one script as the user and, at the same time, one as root where the credential allows it; throws what `exec` throws. */
+/**
+ * Returns facts about a host and about `directories` on it (e.g. the planned installation directory). Runs one
+ * script as the user and, if the credential allows it, another as root in parallel. Throws like `exec`.
+ */
 export async function gatherFacts(
   conn: HostConnection,
   { directories = [] }: { directories?: string[] } = {},

@@ -7,7 +7,7 @@ export type PortState = 'listening' | 'taken' | 'denied' | 'unknown';
 export interface Listener {
   /** The state of each port: Deck's listener, another process, or untestable. */
   states: Map<number, PortState>;
-  /** Ends the listener and waits until it is gone. */
+  /** Stops the listener and waits until it has exited. */
   stop: () => Promise<void>;
 }
 

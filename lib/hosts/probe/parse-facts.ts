@@ -9,7 +9,7 @@ type Parsed = Omit<HostFacts, 'gatheredAt' | 'clock' | 'root'> & {
   clock: Pick<HostFacts['clock'], 'synchronised' | 'timezone'>;
 };
 
-/** Reads the output of `userScript`, and of `rootScript` where it could be run, which then has the last word on what both show. */
+/** Parses the output of `userScript`, and of `rootScript` if it could be run. Root's output takes precedence where they overlap. */
 export function parseFacts(userOutput: string, rootOutput?: string): Parsed {
   const user = sections(userOutput);
   const root = rootOutput === undefined ? new Map<string, string>() : sections(rootOutput);
@@ -129,7 +129,7 @@ function parseLimit(text: string): number | null {
   return /^\d+$/.test(text) ? Number(text) : null;
 }
 
-/** Before systemd 239 `timedatectl` has no `show`; its status says "NTP synchronized" or "System clock synchronized". */
+/** Before systemd 239, `timedatectl` has no `show`; its status prints "NTP synchronized" or "System clock synchronized". */
 function parseClock(text: string): Parsed['clock'] {
   const [timezone = '', state = ''] = lines(text);
   const word = /(yes|no)\s*$/i.exec(state)?.[1]?.toLowerCase();

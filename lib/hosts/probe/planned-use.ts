@@ -1,6 +1,6 @@
 import type { HostFacts } from './facts-schema';
 
-/** What a host is going to be used for; the checks that need to know it are left out where it is not said. */
+/** The planned use of a host. Checks that depend on an omitted field are skipped. */
 export interface PlannedUse {
   /** Absolute path of the directory that will hold `server`. */
   installDir?: string;
@@ -8,7 +8,7 @@ export interface PlannedUse {
   clusterId?: string;
   /** The ports of all nodes on this host. */
   ports?: number[];
-  /** Space that package and unzipped files take together. */
+  /** Space needed for the package and its unzipped files together. */
   needBytes?: number;
   /** Architecture of the package: x86_64 or aarch64. */
   arch?: string | undefined;
@@ -16,7 +16,7 @@ export interface PlannedUse {
   containers?: boolean | undefined;
 }
 
-/** Returns whether Deck's marker in the installation directory names the cluster that is to have it. */
+/** Returns whether Deck's marker in the installation directory names the planned cluster. */
 export function isOwn({ directories }: HostFacts, { installDir, clusterId }: PlannedUse): boolean {
   return (
     clusterId !== undefined && directories.find(({ path }) => path === installDir)?.cluster === clusterId

@@ -64,7 +64,7 @@ describe('facts', () => {
     const planned = { installDir: '/srv/inst', ports: [18801, 18802] };
     const facts = await until(async () => {
       const seen = await gatherFacts(ddb, { directories: ['/srv/inst'] });
-      // `ss` looks for owners before it looks for sockets: of one that came in between it knows none.
+      // `ss` lists owners before sockets, so a socket opened in between has no owner.
       return seen.listening.some((at) => at.port === 18801 && at.process) ? seen : undefined;
     }, 'the server listens and has an owner');
     const findings = preChecks(facts, planned);
@@ -244,7 +244,7 @@ describe('between hosts', () => {
       return first.conn.exec(command, options);
     };
     const watched = [{ ...first, conn: { exec } as HostConnection }, ...hosts.slice(1)];
-    // The listeners would outlive this test if only their own time limit ended them.
+    // The listeners would outlive this test if only their own time limit stopped them.
     const checking = checkConnectivity(watched, planned([18800]), {
       signal: stop.signal,
       timeoutMs: 3_600_000,

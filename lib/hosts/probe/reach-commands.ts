@@ -1,8 +1,8 @@
 import { quote } from '@/lib/commands/quote';
 
 /**
- * Listens on the ports given as arguments until standard input or the time is over, and says for each `listening`, `taken` or `denied`;
- * `ready` when all were tried. It ends by itself, so that nothing can stay behind.
+ * Listens on the ports given as arguments until standard input closes or the time limit passes. Prints `listening`,
+ * `taken` or `denied` for each port, then `ready`. It exits on its own, so nothing is left behind.
  */
 const PYTHON_LISTENER = [
   'import socket,select,signal,sys,errno',
@@ -64,7 +64,7 @@ const BASH_CONNECT = [
   'printf "reach %s %s\\n" "$t" "$r" ) & done; wait',
 ].join('\n');
 
-/** Returns the command that tries to connect to each target (`address:port`) within `seconds`; exit 81: no tool for it. */
+/** Returns the command that tries to connect to each target (`address:port`) within `seconds`. Exit 81: no suitable tool. */
 export function connectTo(targets: string[], seconds: number): string {
   const list = targets.map(quote).join(' ');
   return [

@@ -57,7 +57,7 @@ export const WITH_SBIN = 'PATH=$PATH:/usr/sbin:/sbin';
 
 const CLOCK = 'date +%s%N';
 
-/** Returns the one command that prints all that an ordinary user can see, in sections; the clock comes first and last. */
+/** Returns one command that prints, in sections, everything an ordinary user can see. The clock is read first and last. */
 export function userScript(directories: string[]): string {
   const parts = [
     WITH_SBIN,
@@ -109,7 +109,7 @@ function timed(command: string): string {
   return `if command -v timeout >/dev/null 2>&1; then LC_ALL=C timeout 5 ${command} 2>/dev/null; else LC_ALL=C ${command} 2>/dev/null; fi`;
 }
 
-/** Cuts the output of a script into its sections; of a section that comes twice, the first. */
+/** Splits a script's output into sections. If a section appears twice, the first is used. */
 export function sections(output: string): Map<string, string> {
   const found = new Map<string, string>();
   for (const part of `\n${output}`.split(`\n${MARK} `).slice(1)) {

@@ -1,6 +1,6 @@
 import type { NodeArgs } from '@/lib/clusters/node';
 
-/** Returns the fields that tie a finding to a node. */
+/** Returns the fields that identify a node in a finding. */
 export const about = ({ alias, address }: NodeArgs): { alias: string; host: string } => ({
   alias,
   host: address,

@@ -19,7 +19,7 @@ import { type Supervision, supervisionOf } from './supervisor';
 import { unitFacts } from './units';
 import { ENDLESS_LOOP } from './watchdogs';
 
-/** The processes and services of a host, as far as they matter for one node. */
+/** The processes and services on a host that are relevant to one node. */
 export interface HostView {
   /** The credential can become root. */
   root: boolean;
@@ -30,7 +30,7 @@ export interface HostView {
   unitFiles: string[];
 }
 
-/** How a running controller or agent was started, and what watches it. */
+/** How a running controller or agent was started, and what supervises it. */
 export interface Inspection extends HostView {
   pid: number;
   /** Absent if the login may not read them. */
@@ -132,7 +132,7 @@ export interface Login {
   envSplits: boolean;
 }
 
-/** Returns who Deck works as on a host, and what that user may do. */
+/** Returns the user that Deck works as on a host, and that user's capabilities. */
 export async function loginOf(ctx: HostContext): Promise<Login> {
   const command = `echo "UID $(id -u)"; echo "USER $(id -un)"; cat /proc/self/limits; command -v prlimit >/dev/null && echo 'PRLIMIT 1'; env -S true 2>/dev/null && echo 'SPLITS 1'; true`;
   const { stdout } = await ctx.conn.exec(command, briefly(ctx, 'check the login'));

@@ -7,7 +7,7 @@ export interface Supervised {
   control: string[];
 }
 
-/** What starts a controller or agent. `direct`: a script or a person did, and nothing watches it. */
+/** What starts a controller or agent. `direct`: a script or a user started it, and nothing supervises it. */
 export type Launcher = { kind: 'direct' } | ({ kind: 'unit' } & UnitName) | Supervised;
 
 /** What systemd reports about a unit. */
@@ -25,7 +25,7 @@ export interface UnitFacts extends UnitName {
   /** Stopping it sends SIGTERM to the main process and does nothing else. */
   gentle: boolean;
   execStop: boolean;
-  /** ExecStopPost looks as if it ends processes. */
+  /** ExecStopPost appears to kill processes. */
   postKills: boolean;
   /** Units that systemd stops when this one stops. */
   boundBy: string[];
@@ -88,6 +88,6 @@ export function unitRole(table: TableRow[], pid: number, unit: UnitFacts): UnitR
 
 const RESTARTERS = /^(monit|runsv|s6-supervise|supervise|PM2.*|circusd|daemon)$/;
 
-/** Returns the process supervisor above a process if it is one that Deck cannot control. */
+/** Returns the supervisor among a process's ancestors, if it is one that Deck cannot control. */
 export const unknownSupervisor = (table: TableRow[], pid: number): TableRow | undefined =>
   ancestorsOf(table, pid).find(({ name }) => RESTARTERS.test(name));

@@ -7,8 +7,8 @@ import { fromBytes } from './settings';
 import { launchStore } from './store';
 
 /**
- * Notes the size of the output files that a node's record names, if they are not the usual ones. Returns a function that reads what was
- * written to them since: a missing library is reported there and in no log.
+ * Records the sizes of any non-default output files in a node's launch record. Returns a function that reads what
+ * was written to them since, because a missing library is reported there and not in any log.
  */
 export async function watchOwnOutput(ctx: HostContext, node: NodeArgs): Promise<() => Promise<string>> {
   const records = await launchStore().records(ctx.clusterId);

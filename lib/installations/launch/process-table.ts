@@ -6,7 +6,7 @@ export interface UnitName {
   uid?: number;
 }
 
-/** One process of a host, with its place in the process tree and among systemd's units. */
+/** One process on a host, with its position in the process tree and its systemd unit. */
 export interface TableRow {
   pid: number;
   parent: number;

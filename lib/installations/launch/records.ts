@@ -71,7 +71,7 @@ async function liveRecord(ctx: ActionContext, peers: NodeArgs[]): Promise<Launch
   return undefined;
 }
 
-/** Finds the record to start a stopped node from. A node without one takes after a peer, preferably of its own role and host. */
+/** Finds the record to start a stopped node from. A node without one uses a peer's, preferably with the same role and host. */
 export async function templateFor(ctx: ActionContext, node: NodeArgs): Promise<Template | undefined> {
   const store = launchStore();
   const rank = ({ alias, role, hostId }: Pick<NodeArgs, 'alias' | 'role' | 'hostId'>) =>

@@ -10,7 +10,7 @@ import { oddNames, replayCommand, replayScript } from './replay';
 import { limitsAbove, limitsWithin, type ProcessSettings, toBytes } from './settings';
 import { startRights, throughSystemd } from './start-rights';
 
-/** Returns the start script of a node that uses it, if it has to run again: someone has edited it, or it does what a record cannot hold. */
+/** Returns a node's start script if it must be run again: it was edited, or it does something that a record cannot capture. */
 async function scriptToRun(ctx: HostContext, node: NodeArgs, { record, source }: Template) {
   const name = startScriptOf(node.role === 'agent' ? 'agent' : 'controller');
   if (source === 'peer' && node.start?.script) return name;
@@ -27,14 +27,14 @@ async function identityOf(ctx: HostContext, login: Login) {
   return { uid: login.uid, gid, groups };
 }
 
-/** Creates the links that a node's paths go through on another host. Where that fails, the paths name the targets instead. */
+/** On another host, creates the symbolic links that a node's paths use. If that fails, the paths use the link targets instead. */
 async function withLinks(
   ctx: HostContext,
   settings: ProcessSettings,
   root: boolean,
 ): Promise<ProcessSettings> {
   let missing = settings.links ?? [];
-  // The login tries first, so that directories above a link belong to it where they can.
+  // Try as the login user first, so that it owns the link's parent directories where possible.
   for (const asRoot of root ? [false, true] : [false]) {
     if (missing.length === 0) return settings;
     const options = { ...briefly(ctx, 'create symbolic links'), stdin: relinkScript(missing), root: asRoot };
@@ -49,7 +49,7 @@ async function withLinks(
   };
 }
 
-/** Returns the file that takes a node's output if its record names none. */
+/** Returns the file for a node's output if its record names none. */
 export const fallbackOutputOf = (node: NodeArgs): string =>
   toBytes(`${pathsOf(node).work}/${node.role}.nohup`);
 

@@ -16,8 +16,8 @@ const PROBE = `grep CapEff /proc/self/status; cat /proc/self/limits; echo @init
 [ -d /run/systemd/system ] && systemd-run --help 2>/dev/null | grep -q -e --collect && cat /proc/1/limits; true`;
 
 /**
- * Picks the least rights with which a process gets its limits. sudo lowers the hard core limit to 0, and in a container even root cannot
- * raise it again. systemd can, because its children inherit from process 1.
+ * Picks the lowest privileges that give a process its limits. sudo lowers the hard core limit to 0, and in a
+ * container even root cannot raise it again. systemd can, because its children inherit from process 1.
  */
 export async function startRights(
   ctx: HostContext,
@@ -34,6 +34,6 @@ export async function startRights(
   return isBetter ? { as: 'systemd', allowed: init } : { as: 'root', allowed: own };
 }
 
-/** Returns a command that has systemd run `command` with this standard input, and leaves its background processes running. */
+/** Returns a command that runs `command` through systemd with this standard input, and leaves its background processes running. */
 export const throughSystemd = (command: string): string =>
   `systemd-run --unit deck-start-${randomBytes(6).toString('hex')} --quiet --pipe --wait --collect -p KillMode=process -p TasksMax=infinity -p IgnoreSIGPIPE=no /bin/sh -c ${quote(command.split('$').join('$$'))}`;

@@ -37,7 +37,7 @@ async function startsDeparted(ctx: HostContext, node: NodeArgs, { unit }: UnitNa
     const { alias, hostId, launcher } = record;
     const isSibling =
       hostId === node.hostId && alias !== node.alias && launcher.kind === 'unit' && launcher.unit === unit;
-    // A node that took the other's place in the installation is started by the same line of the unit.
+    // A node that replaced the other one in the installation is started by the same line of the unit.
     const isReplaced = record.role === node.role && record.dir === node.dir;
     if (isSibling && !isReplaced && !(await store.staysOnHost(ctx, record))) return true;
   }

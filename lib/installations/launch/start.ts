@@ -20,7 +20,10 @@ const UNIT_START_MS = 60_000;
 
 const roleOf = ({ role }: NodeArgs) => (role === 'agent' ? 'agent' : 'controller');
 
-/** Returns the command that starts a controller or agent with the login's defaults. It gets its own session, because a cancelled command takes its process group along. */
+/**
+ * Returns the command that starts a controller or agent with the login's defaults. It gets its own session, because
+ * cancelling a command kills its process group.
+ */
 export function defaultStartCommand(node: NodeArgs): string {
   const { work, programs } = pathsOf(node);
   const command = node.start?.script ? undefined : node.start?.command;
@@ -96,14 +99,17 @@ async function joinUnit(
     : startWithDefaults(ctx, node));
 }
 
-/** Starts a controller or agent the way it last ran: by its unit or supervisord, or with its recorded settings. Does not wait until it is ready. */
+/**
+ * Starts a controller or agent the way it last ran: through its unit or supervisord, or with its recorded settings.
+ * Does not wait until it is ready.
+ */
 export function startProcess(ctx: HostContext, node: NodeArgs): Promise<void> {
   return oneAtATime(node, async () => {
     const [template, view] = await Promise.all([templateFor(ctx, node), viewHost(ctx, node)]);
     const route = await routeFor(ctx, node, template, view);
     if (route.by === 'unit') return startByUnit(ctx, node, route);
     if (route.by === 'supervisor') return control(ctx, route.program, 'start', view.root);
-    // A unit that was started for another node of this host may have started this one meanwhile.
+    // A unit started for another node on this host may have already started this one.
     if (route.by === 'join')
       return (await processOf(ctx, node)) ? undefined : joinUnit(ctx, node, route, template);
     return route.by === 'record'

@@ -46,7 +46,7 @@ async function signalAndWait(ctx: HostContext, node: NodeArgs, process: ServerPr
   return waitForExit(ctx, node, process);
 }
 
-/** systemd's own stop would run ExecStop and kill the cgroup, so it is switched off while the one process exits. */
+/** systemd's own stop would run ExecStop and kill the cgroup, so it is disabled while this one process exits. */
 async function stopInUnit(ctx: HostContext, node: NodeArgs, process: ServerProcess, found: Inspection) {
   const { unit, loop } = found;
   if (!unit) return false;
@@ -74,8 +74,8 @@ async function stopInUnit(ctx: HostContext, node: NodeArgs, process: ServerProce
 }
 
 /**
- * Records how a controller or agent runs, then stops that process and no other. Returns false if it is still running when the step's time is up.
- * Throws the rule of a blocker, and STOP-RESTARTED.
+ * Records how a controller or agent runs, then stops only that process. Returns false if it is still running when
+ * the step times out. Throws a blocking finding's rule as the error code, or STOP-RESTARTED.
  */
 export function stopProcess(ctx: HostContext, node: NodeArgs, process: ServerProcess): Promise<boolean> {
   return oneAtATime(node, async () => {

@@ -75,10 +75,10 @@ const inDatabase: LaunchStore = {
 
 const held = () => singleton<{ store?: LaunchStore }>('launch-store', () => ({}));
 
-/** Returns the store: the database, unless `setLaunchStore` named another. */
+/** Returns the store: the database, unless `setLaunchStore` set another. */
 export const launchStore = (): LaunchStore => held().store ?? inDatabase;
 
-/** Keeps launch records elsewhere, for plans that run without a database. The first store named stays. */
+/** Sets another store for launch records, for plans that run without a database. Only the first call takes effect. */
 export function setLaunchStore(store: LaunchStore): void {
   held().store ??= store;
 }

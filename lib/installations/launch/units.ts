@@ -14,7 +14,7 @@ export const systemctl = ({ unit, uid }: UnitName, ...words: string[]): string =
 
 const reload = ({ uid }: UnitName) => `systemctl ${uid === undefined ? '' : '--user '}daemon-reload`;
 
-/** Runs a command with the rights that the unit's manager requires: root's, or those of the user who owns it. */
+/** Runs a command as the user that the unit's manager requires: root, or the user who owns it. */
 export async function onManager(ctx: HostContext, { uid }: UnitName, command: string, timeoutMs = 60_000) {
   const options = { timeoutMs, signal: ctx.signal, label: command.split('\n').at(-1) };
   try {
@@ -56,7 +56,7 @@ export function parseUnitFacts(name: UnitName, output: string): UnitFacts {
   };
 }
 
-/** Asks systemd about a unit. System units need no root for this. */
+/** Queries systemd about a unit. System units do not need root for this. */
 export async function unitFacts(ctx: HostContext, { unit, uid }: UnitName): Promise<UnitFacts> {
   const name = { unit, ...(uid !== undefined && { uid }) };
   const command = `${systemctl(name, 'show', '-p', PROPERTIES)} 2>/dev/null || true`;

@@ -83,7 +83,7 @@ export function parseWatchdogs(output: string): Watchdog[] {
   }));
 }
 
-/** A job that runs at one fixed time of day is unlikely to fall into a run. */
+/** A job that runs at one fixed time of day is unlikely to coincide with a run. */
 const isRare = (schedule: string) => /^(\d+ \d+ |@(?!hourly|loop))/.test(schedule);
 
 /** Returns a blocker if a cron job or a script would start the node while Deck has it stopped. Pure. */

@@ -12,11 +12,14 @@ const START_MS = 10 * 60_000;
 
 type Service = Required<Pick<Start, 'service' | 'project'>>;
 
-/** Returns the service of Docker Compose that runs a controller or agent; nothing for one outside of containers. */
+/** Returns the Docker Compose service that runs a controller or agent; undefined if it is not in a container. */
 export const serviceOf = ({ start }: Pick<NodeArgs, 'start'>): Service | undefined =>
   start?.service && start.project ? { service: start.service, project: start.project } : undefined;
 
-/** Returns the command that has Compose start a node. It creates the container with its dependencies and starts it alone: `--no-deps` would give it another config hash, and the next `docker compose up` would recreate it. */
+/**
+ * Returns the Compose command that starts a node. It creates the container with its dependencies but starts only
+ * that one: `--no-deps` would change its config hash, and the next `docker compose up` would recreate it.
+ */
 export const upCommand = ({ dir }: Pick<NodeArgs, 'dir'>, { service, project }: Service): string =>
   shell`rm -f ${heldAgent(dir)} && cd ${project} && docker compose up --no-start --no-recreate ${service} && docker compose ps -aq ${service} | xargs docker start`;
 
@@ -27,7 +30,10 @@ export async function startService(ctx: HostContext, node: NodeArgs, service: Se
   ctx.log(command);
 }
 
-/** Asks a controller or agent to stop, without waiting. An agent leaves its container to the data nodes that still run there: with it they would end too. */
+/**
+ * Requests a controller or agent to stop, without waiting. An agent's container stays up if data nodes still run in
+ * it, because stopping it would stop them too.
+ */
 export async function stopService(ctx: HostContext, node: NodeArgs, running: ServerProcess): Promise<void> {
   const { service, project } = serviceOf(node) as Service;
   const options = { timeoutMs: 30_000, signal: ctx.signal, label: `stop ${node.alias}` };

@@ -11,7 +11,10 @@ import { isMarked, markerCommand } from './start-marker';
 const ANSWER_MS = 3000;
 /** The start marker of a long-running node may have been rotated out of its log. */
 const LONG_MS = 600_000;
-/** No document says which marker a controller or agent of every version writes; one that has answered for so long has started. */
+/**
+ * The start marker of controllers and agents is not documented for every version, so one that has responded for
+ * this long counts as started.
+ */
 const SETTLED_MS = 20_000;
 
 export type NodeEvidence =
@@ -20,7 +23,7 @@ export type NodeEvidence =
   | { state: 'starting'; process: ScannedProcess }
   | { state: 'proven'; process: ScannedProcess; marked: boolean };
 
-/** True when this very node answers at its address. Throws DDB-CERTIFICATE and DDB-UNENCRYPTED. */
+/** True if this specific node responds at its address. Throws DDB-CERTIFICATE and DDB-UNENCRYPTED. */
 export async function answers(node: NodeArgs): Promise<boolean> {
   try {
     (await openNode(node, ANSWER_MS)).close();

@@ -10,7 +10,7 @@ export interface PortOwner extends Listener {
   command?: string;
 }
 
-/** Returns a command that prints the host's listening TCP sockets; it needs no tool beyond a shell and awk, and no rights. */
+/** A command that prints the host's listening TCP sockets. It needs only a shell and awk, and no privileges. */
 export const listenersCommand = `awk '$4 == "0A" {n = split($2, a, ":"); print "LISTEN\\t" a[n] "\\t" $8 "\\t" $10}' /proc/net/tcp /proc/net/tcp6 2>/dev/null; true`;
 
 /** Reads the output of `listenersCommand`. */
@@ -32,7 +32,7 @@ export function ownersCommand(listeners: Listener[]): string {
   ].join('\n');
 }
 
-/** Joins the output of `ownersCommand` to the listeners; one without a visible process keeps its user number only. */
+/** Joins the output of `ownersCommand` to the listeners. A listener without a visible process keeps only its uid. */
 export function parseOwners(listeners: Listener[], output: string): PortOwner[] {
   const owners = new Map<string, { pid: number; command: string }>();
   for (const line of output.split('\n')) {
@@ -44,7 +44,7 @@ export function parseOwners(listeners: Listener[], output: string): PortOwner[] 
   return listeners.map((listener) => ({ ...listener, ...owners.get(listener.inode) }));
 }
 
-/** Returns the owner of a port in one line. */
+/** Returns a one-line description of a port's owner. */
 export function describeOwner({ port, pid, command, uid }: PortOwner): string {
   return pid
     ? `port ${port}: process ${pid}, ${command || 'no command line'}`

@@ -12,7 +12,7 @@ import { IMAGE_PROGRAMS } from '@/lib/topology/compose';
 import { pathsOf } from '../paths';
 import { isWithin } from '../sessions/identity';
 
-/** A process on a host whose command line speaks of dolphindb. */
+/** A process whose command line mentions dolphindb. */
 export interface ScannedProcess extends ServerProcess {
   /** The process's age at the time of the scan. */
   ageMs: number;
@@ -21,7 +21,7 @@ export interface ScannedProcess extends ServerProcess {
 export interface ProcessScan {
   /** The installation's executable with symbolic links resolved. */
   binary: string;
-  /** Where its nodes have their homes. */
+  /** The directory that holds its nodes' home directories. */
   data?: string;
   processes: ScannedProcess[];
 }

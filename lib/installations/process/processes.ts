@@ -6,7 +6,7 @@ import { listenersCommand, ownersCommand, type PortOwner, parseListeners, parseO
 import { belongingTo, findNode, parseScan, type ScannedProcess, scanCommand } from './process-scan';
 
 export interface RunningProcess extends ScannedProcess {
-  /** When it began, in ms of steady time. */
+  /** Its start time, in ms of steady time. */
   began: number;
 }
 
@@ -22,7 +22,7 @@ export async function processOf(ctx: HostContext, node: NodeArgs) {
   return findNode(await processesOf(ctx, node), node.role, node.alias);
 }
 
-/** Returns who listens on these ports of the host; a free port has no entry. */
+/** Returns the processes listening on these ports. A free port has no entry. */
 export async function portOwners(ctx: HostContext, ports: number[]): Promise<PortOwner[]> {
   const all = parseListeners(await runCheck(ctx, listenersCommand, 'list listening ports'));
   const taken = all.filter(({ port }) => ports.includes(port));

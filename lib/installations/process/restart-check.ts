@@ -3,20 +3,20 @@ import type { ActionContext } from '@/lib/runs/action';
 import { hostOf } from '../remote';
 import { processOf, type RunningProcess } from './processes';
 
-/** Two clocks of the kernel are compared, each good to 10 ms; the way to the host takes longer. */
+/** Two kernel clocks are compared, each accurate to 10 ms. The network delay to the host is longer than that. */
 const MARGIN_MS = 500;
 
 /** True when the process started after `since` (ISO, steady time). Compares ages, so neither the host's clock nor Deck's has to be right. */
 export const startedSince = ({ began }: RunningProcess, since: string): boolean =>
   began > Date.parse(since) + MARGIN_MS;
 
-/** True when this node runs as a process that began after `since`. */
+/** True if this node's process started after `since`. */
 export async function restarted(ctx: ActionContext, node: NodeArgs, since: string): Promise<boolean> {
   const process = await processOf(await hostOf(ctx, node.hostId), node);
   return process !== undefined && startedSince(process, since);
 }
 
-/** True when all these nodes run as processes that began after `since`; without `since` always. */
+/** True if all these nodes' processes started after `since`. Always true without `since`. */
 export async function allRestarted(
   ctx: ActionContext,
   nodes: NodeArgs[],

@@ -8,7 +8,7 @@ const WORK = '/data/ddb/server/clusterDemo';
 const BINARY = '/data/ddb/server/dolphindb';
 const interpreted = argv('node', './../dolphindb', '-mode', 'agent');
 const controller = argv('./../dolphindb', '-console', '0', '-mode', 'controller', '-home', 'data');
-/** What a host shows of processes: pid, ticks at the start, cwd, exe and words of each. */
+/** Returns a host's process list: pid, start time in ticks, cwd, exe and arguments of each. */
 const rows = (...processes: string[][]) =>
   [
     'BINARY\t/data/ddb/server/dolphindb',

@@ -20,7 +20,7 @@ export interface Before {
   uptime: number;
 }
 
-/** Notes how long the nodes' logs are. */
+/** Records the current sizes of the nodes' logs. */
 export async function markOutputs(ctx: HostContext, nodes: NodeArgs[]): Promise<Before> {
   const files = nodes.flatMap(outputFiles);
   const command = `cat /proc/uptime; stat -c '%s %n' ${quoteAll(files)} 2>/dev/null; true`;
@@ -30,7 +30,7 @@ export async function markOutputs(ctx: HostContext, nodes: NodeArgs[]): Promise<
   return { offsets, uptime: Number.parseInt(uptime, 10) };
 }
 
-/** What the kernel says of DolphinDB's processes, from so many seconds after boot. */
+/** Returns a command that prints kernel messages about DolphinDB processes, from `since` seconds after boot. */
 function kernelCommand(since: number): string {
   return `dmesg 2>/dev/null | awk -F'[][]' -v s=${since} '$2 + 0 >= s && /dolphindb/ && /segfault|[Oo]ut of memory|oom-kill|[Kk]illed process/' | tail -n 3; true`;
 }
@@ -38,7 +38,7 @@ function kernelCommand(since: number): string {
 export interface Evidence {
   /** What the node has written since the start, newest last. */
   output: string;
-  /** Who holds its port. */
+  /** The processes that hold its port. */
   owners: string[];
   /** Mount points of the full disks that it writes to. */
   fullDisks: string[];

@@ -2,7 +2,7 @@ import { TICKS } from '@/lib/commands/processes';
 import { quote } from '@/lib/commands/quote';
 import { START_COMPLETE } from '@/lib/diagnosis/start-phase';
 
-/** A controller's own last words before it serves: with Raft, without, and as older builds say it. */
+/** The last log line before a controller starts serving: with Raft, without Raft, and in older builds. */
 const CONTROLLER = [
   'Controller initialization completed',
   'DFSRaftReplayWorker started',
@@ -10,7 +10,10 @@ const CONTROLLER = [
   'DFS master is ready',
 ];
 
-/** Returns shell lines that set `t` to when a process began, in seconds since 1970, and `s` to that in the words of a log; `ticks` count from boot. */
+/**
+ * Returns shell lines that set `t` to a process's start time in seconds since 1970, and `s` to that time in log
+ * format. `ticks` count from boot.
+ */
 export function startClock(ticks: string): string {
   return [
     `b=$(awk '/^btime/ {print $2}' /proc/stat); t=$((b + ${Math.floor(Number(ticks) / TICKS)}))`,
@@ -19,7 +22,7 @@ export function startClock(ticks: string): string {
   ].join('\n');
 }
 
-/** Returns a command that looks for the start marker in a node's log, not older than the process: a line of an earlier start proves nothing. */
+/** Returns a command that searches a node's log for a start marker no older than the process, so that earlier starts are ignored. */
 export function markerCommand(log: string, role: string, ticks: string): string {
   const phrases = role === 'controller' ? [...START_COMPLETE, ...CONTROLLER] : START_COMPLETE;
   return [

@@ -13,7 +13,7 @@ const log = () => logOf({ dir, role: 'datanode', alias: 'datanode1' });
 const errors = () => outputFiles(node())[1] ?? '';
 const sh = (command: string) => execFileSync('sh', ['-c', command], { encoding: 'utf8' });
 
-/** A process that begins now: ticks since boot, and its time in the words of a log with `seconds` added. */
+/** A process that starts now: ticks since boot, and its time in log format with `seconds` added. */
 const HZ = 100;
 const boot = Number(/^btime (\d+)$/m.exec(readFileSync('/proc/stat', 'utf8'))?.[1]);
 const began = Math.floor(Date.now() / 1000);
@@ -78,7 +78,7 @@ describe('the output of the present start', () => {
 });
 
 describe('full disks', () => {
-  /** Puts a `df` that answers with these lines in front of the host's own. */
+  /** Replaces the host's `df` with a stub that prints these lines. */
   function answered(kilobytes: string, inodes: string): string[] {
     const bin = join(dir, 'bin');
     mkdirSync(bin, { recursive: true });

@@ -4,7 +4,7 @@ import { logOf, outputsOf, pathsOf } from '../paths';
 import { startClock } from './start-marker';
 
 const LINES = 60;
-/** Below this a disk takes no more log lines, whatever it keeps back for root. */
+/** Below this much free space a disk counts as full for logging, regardless of the space reserved for root. */
 const FULL_KB = 64;
 
 interface Node extends InstalledAt {
@@ -31,7 +31,10 @@ function fromOffset(file: string, offset: number): string {
 
 const DATED = '/^[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9] /';
 
-/** Lines of the process's time; lines without a time belong to the one before, and at the head of a file to the process only where it has written that file. */
+/**
+ * Selects the lines written since the process started. A line without a timestamp goes with the previous line. At
+ * the top of a file, such lines count only if the process has written to that file.
+ */
 function fromTime(file: string, isLog: boolean): string {
   const path = quote(file);
   const head = isLog
@@ -45,7 +48,7 @@ function fromLastEnd(file: string): string {
   return `tail -c 4000000 ${quote(file)} 2>/dev/null | awk 'ended {n = 0; ended = 0} {line[n++] = $0} /MainServer shutdown/ {ended = 1} END {for (i = 0; i < n; i++) print line[i]}'`;
 }
 
-/** Returns a command that prints the last lines which a node has written since its present start; what earlier processes wrote says nothing about it. */
+/** Returns a command that prints the last lines that a node has written since its current start. Output of earlier processes is excluded. */
 export function startOutputCommand(node: Node, { offsets, startedAt }: StartEvidence): string {
   const parts = outputFiles(node).map((file, at) => {
     if (offsets) return fromOffset(file, offsets.get(file) ?? 0);

@@ -6,22 +6,22 @@ import { belongingTo, findNode, parseScan, pathsCommand } from './process-scan';
 import { parseUnitState, parseUnits, type UnitState, unitStateCommand, unitsCommand } from './systemd-scan';
 import { unitFile, unitName, unitPath } from './systemd-unit';
 
-/** What a host shows of one controller or agent and its unit. */
+/** The state of one controller or agent and its unit on a host. */
 export interface ServiceState {
   alias: string;
   role: 'controller' | 'agent';
   unit: string;
-  /** `not-installed`, or as systemd says it: `enabled`, `disabled`, `masked`, … */
+  /** `not-installed`, or systemd's value: `enabled`, `disabled`, `masked`, … */
   file: string;
   /** `active`, `inactive`, `failed`, `activating`, … */
   active: string;
   /** The unit file is not what Deck would write. */
   differs: boolean;
-  /** The process, when it runs; `outside` = systemd does not watch it. */
+  /** The process, if running. `outside` means that systemd does not supervise it. */
   process?: { pid: number; outside: boolean };
-  /** A unit of another name that runs the same installation. */
+  /** A unit with a different name that runs the same installation. */
   other?: string;
-  /** Who owns the installation's program; absent when it is not there. */
+  /** The owner of the installation's binary; absent if the binary is missing. */
   owner?: string;
 }
 

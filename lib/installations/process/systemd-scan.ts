@@ -19,7 +19,7 @@ export function unitsCommand(at: InstalledAt): string {
   ].join('\n');
 }
 
-/** Reads the output of `unitsCommand`; units that run neither are left out. */
+/** Parses the output of `unitsCommand`. Skips units that run neither a controller nor an agent. */
 export function parseUnits(output: string): FoundUnit[] {
   return output.split('\n').flatMap((line): FoundUnit[] => {
     const [kind, unit = '', exec = ''] = line.split('\t');
@@ -29,7 +29,7 @@ export function parseUnits(output: string): FoundUnit[] {
   });
 }
 
-/** What systemd says of a unit. */
+/** A unit's state, as reported by systemd. */
 export interface UnitState {
   /** `loaded`, `not-found`, `masked`, … */
   load: string;

@@ -8,7 +8,7 @@ const LOG_FILES = { controller: 'controller.nohup', agent: 'agent.nohup' } as co
 /** A number, because systemd 219 (CentOS 7) turns `infinity` into 65536. */
 const OPEN_FILES = 1_048_576;
 
-/** What the package's start scripts begin. */
+/** The command-line options that the package's start scripts use. */
 export const usualOptions = {
   controller:
     '-console 0 -mode controller -home data -script dolphindb.dos -config config/controller.cfg -logFile log/controller.log -nodesFile config/cluster.nodes -clusterConfig config/cluster.cfg',
@@ -21,7 +21,7 @@ export function holdPath(dir: string): string {
   return `${ownPathsOf(dir).staging}/hold`;
 }
 
-/** Returns the name of the unit for the controller or agent of an installation; several installations on one host have different ones. */
+/** Returns the unit name for an installation's controller or agent. Each installation on a host gets different names. */
 export function unitName({ dir, role }: Pick<NodeArgs, 'dir' | 'role'>): string {
   const slug = dir
     .replace(/^\//, '')
@@ -32,7 +32,7 @@ export function unitName({ dir, role }: Pick<NodeArgs, 'dir' | 'role'>): string 
   return `ddb${role}-${slug}${hash}.service`;
 }
 
-/** A value in a unit file: on its line, and without systemd's specifiers. */
+/** Escapes a value for a unit file: keeps it on one line and disables systemd's specifiers. */
 const plain = (text: string) => oneLine(text).replaceAll('%', '%%');
 
 /** Returns the unit file for a controller or agent. Unlike DolphinDB's example unit, systemd watches the process itself, not a script that exits at once. TERM goes to that process only, so data nodes outlive their agent. KILL is never sent, because a safe shutdown can take minutes. The user is explicit. */

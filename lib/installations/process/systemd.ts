@@ -16,7 +16,7 @@ export function needsRoot(address: string, seen: string | undefined): AppError {
   });
 }
 
-/** Runs a command as root; throws SYSTEMD-NEEDS-ROOT where the credential does not allow it. */
+/** Runs a command as root. Throws SYSTEMD-NEEDS-ROOT if the credential does not allow it. */
 export async function asRoot(ctx: HostContext, command: string): Promise<void> {
   try {
     await ctx.conn.exec(command, { timeoutMs: 60_000, signal: ctx.signal, root: true, label: command });
@@ -25,7 +25,7 @@ export async function asRoot(ctx: HostContext, command: string): Promise<void> {
   }
 }
 
-/** Returns what systemd says of a unit; a host without systemd has no unit. */
+/** Returns a unit's state from systemd. A host without systemd has no unit. */
 export async function unitState(ctx: HostContext, unit: string): Promise<UnitState> {
   const { stdout } = await ctx.conn.exec(unitStateCommand(unit), { ...briefly(ctx), check: false });
   return parseUnitState(stdout);

@@ -13,7 +13,7 @@ export async function terminate(ctx: HostContext, processes: ServerProcess[]): P
   if (plain.exitCode !== 0) await ctx.conn.exec(command, { ...options, root: true });
 }
 
-/** Returns the error for a node that did not end in time. */
+/** Returns the error for a node that did not exit in time. */
 export function stillRunning(node: NodeArgs, pid: number, seen: string): AppError {
   return new AppError('STOP-STILL-RUNNING', {
     en: `${node.alias} on ${node.address} (process ${pid}) was asked to stop but is still running.`,

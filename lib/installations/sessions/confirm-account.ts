@@ -32,7 +32,7 @@ async function store(
   });
 }
 
-/** Lets the stored password of a cluster's account be sent to these addresses too; for administrators. */
+/** Allows the stored password of a cluster's account to be sent to these addresses too. Administrators only. */
 export async function confirmAccount(input: ConfirmAccountInput, actor: Actor): Promise<void> {
   const { clusterId, addresses } = ConfirmAccountInput.parse(input);
   await db().$transaction(async (tx) => {
@@ -49,7 +49,10 @@ export interface JoiningAccount {
   password?: string;
 }
 
-/** Returns the account whose password would go to new addresses with these nodes; undefined when there are none. A typed password is tried on the cluster: throws what a refused sign-in throws. */
+/**
+ * Returns the account whose password would be sent to new addresses for these nodes, or undefined if there are
+ * none. A password that the user entered is tested on the cluster, and throws if the login is rejected.
+ */
 export async function joiningAccount(
   cluster: ResolvedCluster,
   nodes: readonly { host: string }[],
@@ -66,7 +69,10 @@ export async function joiningAccount(
   return { user, addresses, password };
 }
 
-/** Stores with a run that brings nodes to new addresses that the password may go there: an administrator says so by starting the run, others have typed it. Throws CLUSTER-ACCOUNT-ADDRESS. */
+/**
+ * For a run that puts nodes on new addresses, records that the password may be sent there. An administrator
+ * confirms this by starting the run; other users must have entered the password. Throws CLUSTER-ACCOUNT-ADDRESS.
+ */
 export async function confirmJoining(
   tx: Tx,
   clusterId: string,

@@ -13,15 +13,15 @@ import { askLeader, onProvenLeader } from './leader';
 const ASK_MS = 3000;
 /** After this long without a response, a controller is checked over SSH. */
 const CHECK_AFTER_MS = 4000;
-/** One whose process is there but does not answer for so long counts as down. */
+/** A controller whose process is running but does not respond for this long counts as down. */
 const SILENT_MS = 45_000;
 
-/** Asks all controllers who leads. */
+/** Queries all controllers for the leader. */
 export function askControllers(controllers: NodeArgs[]): Promise<LeaderView> {
   return askLeader(controllers, ASK_MS);
 }
 
-/** Runs work on the leader, signed in with the cluster's console account; a change of leader is followed. */
+/** Runs work on the leader, signed in with the cluster's console account. Follows leader changes. */
 export async function onLeader<T>(
   ctx: ActionContext,
   clusterId: string,
@@ -60,7 +60,7 @@ function controllerDown(node: NodeArgs, view: LeaderView, running: boolean, seen
   });
 }
 
-/** Notices during a wait that a controller has died, also while the others still have a majority. */
+/** Detects that a controller has died during a wait, even if the others still have a majority. */
 export class ControllerGuard {
   private readonly silentSince = new Map<string, number>();
 
@@ -69,7 +69,7 @@ export class ControllerGuard {
     private readonly controllers: NodeArgs[],
   ) {}
 
-  /** Throws DEPLOY-CONTROLLER-DOWN with the evidence of the host when a controller is gone. */
+  /** Throws DEPLOY-CONTROLLER-DOWN, with evidence from the host, if a controller is down. */
   async check(view: LeaderView): Promise<void> {
     for (const [at, node] of this.controllers.entries()) {
       if (view.controllers[at]?.reachable) this.silentSince.delete(node.alias);
@@ -77,7 +77,7 @@ export class ControllerGuard {
     }
   }
 
-  /** True when every controller answers. */
+  /** True if every controller responds. */
   complete(view: LeaderView): boolean {
     return view.controllers.every(({ reachable }) => reachable);
   }

@@ -93,7 +93,7 @@ export async function retryLogin({ kind, targetId }: RetryLoginInput, actor: Act
   await writeAudit(db(), actor, record);
 }
 
-/** Stores the password that a cluster's account has now, once the cluster has accepted it. Changes nothing on the cluster. */
+/** Stores the current password of a cluster's account, once the cluster has accepted it. Changes nothing on the cluster. */
 export async function enterClusterPassword(
   { targetId: id, password }: Omit<NewPasswordInput, 'kind'>,
   actor: Actor,

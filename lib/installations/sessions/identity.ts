@@ -1,7 +1,7 @@
 import type { InstalledAt } from '@/lib/clusters/node';
 import { pathsOf } from '../paths';
 
-/** What a node says of itself over the connection that will be used. */
+/** The identity that a node reports over the connection that will be used. */
 export interface Said {
   alias: string;
   /** Absent if the server does not report it to guests. */

@@ -5,12 +5,12 @@ import type { DdbSession } from '@/lib/dolphindb/session';
 import { type DdbCredentials, type WithLeaderOptions, withLeader } from '@/lib/dolphindb/with-leader';
 import { openNode } from './open-node';
 
-/** Returns where a node listens. */
+/** Returns a node's address and alias. */
 export const siteOf = ({ address, port, alias }: NodeArgs): Site => ({ host: address, port, alias });
 
 /**
- * Returns how sessions with these controllers are opened: each proves first that it is the one. A site that is not among them was named as the leader by one
- * that has, and is taken at its word.
+ * Returns a function that opens sessions with these controllers, verifying each one's identity first. A site
+ * outside the list was named as leader by a verified controller, so it is trusted.
  */
 export function opener(controllers: NodeArgs[]): OpenSite {
   return (site, timeoutMs) => {
@@ -21,7 +21,10 @@ export function opener(controllers: NodeArgs[]): OpenSite {
   };
 }
 
-/** Asks all controllers of a cluster at once who leads, as guest; a stranger at one of their addresses counts as no answer. Never throws for what the network does. */
+/**
+ * Queries all of a cluster's controllers for the leader at once, as guest. A different node at one of their
+ * addresses counts as no response. Never throws on network errors.
+ */
 export function askLeader(controllers: NodeArgs[], timeoutMs: number): Promise<LeaderView> {
   return findLeader(controllers.map(siteOf), { timeoutMs, open: opener(controllers) });
 }
@@ -32,7 +35,7 @@ export function strangerIn({ leader, controllers }: LeaderView): DdbError | unde
   return controllers.find(({ error }) => isDdbError(error, 'DDB-OTHER-NODE'))?.error;
 }
 
-/** Runs `work` on the proven leader of a cluster, signed in; as `withLeader`. */
+/** Like `withLeader`, but verifies the leader's identity. Runs `work` signed in. */
 export function onProvenLeader<T>(
   controllers: NodeArgs[],
   credentials: DdbCredentials,

@@ -4,7 +4,7 @@ import type { DdbSession } from '@/lib/dolphindb/session';
 import type { DdbCredentials } from '@/lib/dolphindb/with-leader';
 import { openNode } from './open-node';
 
-/** Opens a session with a proven node, signed in; `timeoutMs` is the deadline of each question. Throws as `openNode` and `DdbSession.login`. */
+/** Opens a signed-in session with a verified node. `timeoutMs` applies to each request. Throws like `openNode` and `DdbSession.login`. */
 export async function openSignedIn(
   node: NodeArgs,
   { user, password }: DdbCredentials,
@@ -16,7 +16,7 @@ export async function openSignedIn(
   return session;
 }
 
-/** Runs `work` in such a session and closes it. */
+/** Runs `work` in a session from `openSignedIn`, then closes it. */
 export async function onNode<T>(
   node: NodeArgs,
   account: DdbCredentials,

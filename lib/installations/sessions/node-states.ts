@@ -12,7 +12,7 @@ export interface NodeStates {
 
 const askMs = 3000;
 
-/** Asks all controllers once for the leader and the nodes' states; never throws for a network that is down. */
+/** Queries all controllers once for the leader and the nodes' states. Never throws on network errors. */
 export async function nodeStates(clusterId: string): Promise<NodeStates> {
   const cluster = await resolveCluster(clusterId);
   const controllers = controllersOf(cluster);

@@ -33,7 +33,7 @@ export async function onNode<T>(
   });
 }
 
-/** Returns all tables but those of the database `except`, sorted. */
+/** Returns all tables outside the database `except`, sorted. */
 export async function tablesNow(session: DdbSession, except: string): Promise<OldTable[]> {
   const tree = await databaseTree(session, { timeoutMs: ASK_MS });
   return tree
@@ -48,7 +48,10 @@ export async function readRow(session: DdbSession, { path, name }: OldTable): Pr
   });
 }
 
-/** Returns the full names of up to five tables that can be read; one that cannot is said in the log, and ends the look where it has cost the session. */
+/**
+ * Tries up to five tables and returns the full names of the readable ones. Logs each unreadable table, and stops if
+ * the failure closed the session.
+ */
 export async function readableNow(
   ctx: ActionContext,
   session: DdbSession,

@@ -11,7 +11,7 @@ const DIR = '/opt/solo';
 const ours = `${DIR}/server/clusterDemo/data`;
 const checks: string[] = [];
 
-/** A node that says this of itself, and what Deck asked it. */
+/** Starts a mock node that reports this alias and home, and records Deck's requests. */
 async function peer(alias: string, home: string | undefined) {
   const asked: string[] = [];
   const found = await testPeer(({ text }) => {

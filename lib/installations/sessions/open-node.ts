@@ -17,7 +17,7 @@ async function said(session: DdbSession, timeoutMs: number): Promise<Said> {
     try {
       return String(scalar(await session.call(name, args, options))).replace(/\/+$/, '');
     } catch (error) {
-      // Refused to guests, or unknown to this version; a lost connection proves nothing.
+      // Denied to guests, or unknown to this version. A lost connection is inconclusive.
       if (!isDdbError(error) || !session.open) throw error;
       return undefined;
     }
@@ -74,7 +74,7 @@ function unproven(node: NodeArgs): DdbError {
   });
 }
 
-/** Asks others where the node's own words do not decide. */
+/** Uses the port verifier when the node's reported identity is inconclusive. */
 async function isOwnProcess(node: NodeArgs, home: string | undefined): Promise<boolean> {
   const location = `${node.hostId} ${node.dir}`;
   if (home && links().get(location) === home) return true;

@@ -6,16 +6,19 @@ import type { Said } from './identity';
 export interface Witness {
   /** True if the process on the node's port belongs to its installation; undefined without SSH. With `remember`, a true result is cached while that process lives. */
   ownsPort(node: NodeArgs, options: { remember: boolean }): Promise<boolean | undefined>;
-  /** Returns the name of the cluster in the inventory to which the node that answered belongs. */
+  /** Returns the name of the inventory cluster that the responding node belongs to. */
   clusterOf(node: NodeArgs, said: Said): Promise<string | undefined>;
 }
 
 const held = () => singleton<{ witness?: Witness }>('installation-witness', () => ({}));
 
-/** Says who is asked where a node's own words do not decide; without one such a node is not believed. */
+/**
+ * Sets the verifier for nodes whose reported identity is inconclusive. Without a verifier, such nodes are not
+ * trusted.
+ */
 export function setPortVerifier(witness: Witness): void {
   held().witness = witness;
 }
 
-/** Returns the witness, if there is one. */
+/** Returns the port verifier, if one is set. */
 export const witness = (): Witness | undefined => held().witness;

@@ -22,8 +22,8 @@ export const RenewAccountInput = z.object({
 export type RenewAccountInput = z.infer<typeof RenewAccountInput>;
 
 /**
- * Returns the account with which Deck signs in to a cluster another password there, and stores it sealed, for the cluster's nodes only. Throws what `consoleAccount`
- * and the leader throw; the old password holds then.
+ * Changes the password of the account that Deck uses on a cluster, and stores it encrypted, allowed for the
+ * cluster's nodes only. Throws the errors of `consoleAccount` and the leader; the old password then remains valid.
  */
 export async function renewAccount(input: RenewAccountInput, actor: Actor): Promise<void> {
   const { clusterId, password } = RenewAccountInput.parse(input);
@@ -42,7 +42,7 @@ export async function renewAccount(input: RenewAccountInput, actor: Actor): Prom
     );
   await change(old.password, password).catch((error: unknown) => {
     if (!isDdbError(error, 'DDB-AUTH')) throw error;
-    // An earlier try may have changed it and never heard so.
+    // An earlier attempt may have changed the password without receiving the response.
     return onProvenLeader(controllers, { user: old.user, password }, async () => undefined, options);
   });
   try {
@@ -68,12 +68,12 @@ export async function renewAccount(input: RenewAccountInput, actor: Actor): Prom
   }
 }
 
-/** Returns whether a cluster still has the account that its draft began with: no password was typed or set. */
+/** Returns whether a cluster still has its draft's initial account: no password was entered or set. */
 export async function hasFirstAccount(id: string): Promise<boolean> {
   return (await db().cluster.count({ where: { id, consoleAddresses: EVERYWHERE } })) > 0;
 }
 
-/** Sets the password that was chosen for a deployment, in the name of who began it; throws as `renewAccount`. */
+/** Sets the password chosen for a deployment, on behalf of the user who started it. Throws like `renewAccount`. */
 export async function renewForRun(id: string): Promise<void> {
   const { clusterId, ...run } = await db().run.findUniqueOrThrow({ where: { id }, omit: { plan: true } });
   const password = await nextPassword(clusterId);

@@ -21,8 +21,9 @@ function drop(key: string): void {
 }
 
 /**
- * Runs the SSH check of a node's process once for as long as that process lives. With `enableClientAuth` a node may not tell guests its home directory, and
- * every session would need the check. An idle session is kept instead: while it answers, the same process holds the port.
+ * Runs the SSH check of a node's process only once per process lifetime. With `enableClientAuth` a node may not
+ * report its home directory to guests, so every session would need the check. An idle session is kept instead:
+ * while it responds, the same process holds the port.
  */
 export async function verifyOnce(
   { address: host, port, alias, hostId, dir }: NodeArgs,

@@ -19,7 +19,7 @@ const SCAN_MS = 4000;
 
 const pool = () => singleton('witness-ssh', () => new SshPool({ idleMs: 60_000 }));
 
-/** Looks on the host whether the process that holds the node's port runs from its installation directory. */
+/** Checks on the host whether the process that holds the node's port runs from its installation directory. */
 async function ownsPort(node: NodeArgs): Promise<boolean | undefined> {
   const { hostId, port } = node;
   try {

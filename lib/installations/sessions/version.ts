@@ -7,13 +7,13 @@ import { openNode } from './open-node';
 
 const ASK_MS = 5000;
 
-/** Asks a node for the number of its version; throws what the connection throws. */
+/** Returns a node's version number. Throws connection errors. */
 export async function versionOf(node: NodeArgs, timeoutMs = ASK_MS): Promise<string> {
   const session = await openNode(node, timeoutMs);
   return (await closeAfter(session, () => version(session, { timeoutMs }))).number;
 }
 
-/** Asks every node for its version; throws VERIFY-VERSION with those that run another one. */
+/** Queries every node's version. Throws VERIFY-VERSION, listing the nodes that run a different one. */
 export async function requireVersion({
   controllers,
   nodes,
