@@ -3,7 +3,7 @@ import pino from 'pino';
 import { env } from './env';
 import { singleton } from './singleton';
 
-/** Returns the process's structured logger; fields that could hold secrets are cut. */
+/** Returns the process's structured logger. Fields that could hold secrets are redacted. */
 export function logger() {
   return singleton('logger', () =>
     pino({

@@ -13,10 +13,10 @@ export interface Login {
   secret: string;
 }
 
-/** A login that the other side rejected. It holds a keyed hash of the secret, never the secret. */
+/** A login that the cluster or host rejected. It holds a keyed hash of the secret, never the secret. */
 export interface Rejection extends Omit<Login, 'secret'> {
   id: string;
-  /** What the other side said. */
+  /** The error message from the cluster or host. */
   seen: string;
   at: Date;
 }
@@ -38,7 +38,7 @@ export interface LoginTurn {
   reject(seen: string): Promise<void>;
 }
 
-/** A peer that never answers must not hold up every other login. */
+/** A peer that never responds must not block every other login. */
 const LONGEST_TURN_MS = 30_000;
 
 export const pausedRemedy: Text = {
@@ -75,7 +75,7 @@ export const allRejections = (): Rejection[] => [...state().rejections.values()]
 
 async function forget(ids: string[]): Promise<void> {
   if (ids.length === 0) return;
-  // The row goes first, or its removal could take the next rejection with it.
+  // Delete the row first. Otherwise its deletion could also remove the next rejection.
   await state().store?.remove(ids);
   for (const id of ids) state().rejections.delete(id);
 }
@@ -84,7 +84,7 @@ async function forget(ids: string[]): Promise<void> {
 export const forgetRejection = (login: Login): Promise<void> =>
   forget(rejectionOf(login) ? [idOf(login)] : []);
 
-/** The same for every secret that these clusters or hosts rejected. */
+/** Allows one more attempt with every secret that these clusters or hosts rejected. */
 export const allowRetry = (...scopes: string[]): Promise<void> =>
   forget(allRejections().flatMap(({ id, scope }) => (scopes.includes(scope) ? [id] : [])));
 

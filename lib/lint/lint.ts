@@ -48,7 +48,7 @@ const CLUSTER_RULES: Rules[] = [
   streamingRules,
 ];
 
-/** Most findings of one rule in one file; the rest is counted. */
+/** Maximum findings per rule and file. The rest are only counted. */
 const MOST_ALIKE = 50;
 
 /** Returns the findings for files or a spec, ordered by file, line and rule (see docs/checks.md). Rules that need the licence, version or host facts are skipped without them. Never throws. */
@@ -78,7 +78,10 @@ function distinct(sorted: readonly Finding[]): Finding[] {
   });
 }
 
-/** Returns the files of a spec that may still be wrong: the rules shall see it as it is, so a text that would break a line is made visible instead. */
+/**
+ * Returns the files of a spec that may be invalid. The rules must see it uncorrected, so line breaks in values are
+ * replaced with a marker character.
+ */
 function specFiles(spec: ClusterSpec): Record<string, string> {
   const safe = visible(spec);
   const files = filesOf(uncheckedInstallations(safe));

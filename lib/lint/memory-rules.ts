@@ -67,7 +67,7 @@ const round = (gb: number) => Math.round(gb * 100) / 100;
 
 const CACHES = ['OLAPCacheEngineSize', 'TSDBCacheEngineSize'];
 
-/** Data nodes of 3.00.5 end at every start with dataSync=1 and no cache engine, although one has a default. */
+/** Data nodes of 3.00.5 exit at every start with dataSync=1 and no cache engine set, even though one has a default. */
 function* needsCache(model: Model, node: Process): Iterable<Finding> {
   if (CACHES.some((name) => (numberOf(model.given(node, name)) ?? 0) > 0)) return;
   const [own] = model.controllers;

@@ -16,12 +16,12 @@ import type { SourceLocation } from './finding-parts';
 export interface OwnCfg {
   role: 'controller' | 'agent';
   file: ConfigFile;
-  /** Entries by key, the last of equals. */
+  /** Entries by key. For a repeated key, the last one wins. */
   entries: Map<string, CfgEntry>;
   site?: Site;
 }
 
-/** One DolphinDB process of the cluster, from cluster.nodes or, where that lacks it, from its own file. */
+/** One DolphinDB process of the cluster, from cluster.nodes or, if it is not listed there, from its own file. */
 export interface Process extends SourceLocation {
   alias: string;
   role: Role;
@@ -33,14 +33,14 @@ export interface Process extends SourceLocation {
   own?: OwnCfg;
 }
 
-/** A value that one process gets, and where it is written. */
+/** The value that applies to one process, and where it is set. */
 export interface Given extends SourceLocation {
   value: string;
   /** Form of the line in cluster.cfg. */
   match?: Effective['match'];
 }
 
-/** The parsed cluster that the rules look at. */
+/** The parsed cluster that the rules check. */
 export interface Model {
   input: LintInput;
   tree: ConfigFile[];
@@ -61,14 +61,14 @@ export interface Model {
   /** Lines of the reference cluster.cfg. */
   settings: (Setting & { line: number })[];
   facts: Map<string, HostFacts>;
-  /** What a process gets for a parameter, by the parameter's current name; nothing when no line sets it. */
+  /** Returns a process's value for a parameter, by the parameter's current name; undefined if no line sets it. */
   given(process: Process, name: string): Given | undefined;
 }
 
-/** The copies of `cluster.nodes` and `cluster.cfg` that a model takes for the cluster's. */
+/** The copies of `cluster.nodes` and `cluster.cfg` that a model treats as authoritative. */
 export type Copies = Pick<Model, 'nodesFile' | 'clusterFile'>;
 
-/** Returns the model of a tree of files, with the copies that most controllers have unless others are chosen; never throws. */
+/** Returns the model of a file tree. Uses the copies that most controllers have, unless `chosen` names others. Never throws. */
 export function modelOf(input: LintInput, tree: ConfigFile[], chosen: Copies = {}): Model {
   const nodesCopies = controllerCopies(tree, 'nodes');
   const clusterCopies = controllerCopies(tree, 'cluster');
@@ -141,7 +141,7 @@ export function sited(list: readonly OwnCfg[]): Sited[] {
   return list.filter((own): own is Sited => own.site !== undefined);
 }
 
-/** Returns file and line of an entry of a controller.cfg or agent.cfg; the file alone when it lacks the entry. */
+/** Returns the file and line of an entry in a controller.cfg or agent.cfg, or only the file if the entry is missing. */
 export function locationOf(own: OwnCfg, key: string): SourceLocation {
   return { file: own.file.path, line: own.entries.get(key)?.line };
 }
@@ -181,14 +181,14 @@ function givenInOwn({ own }: Process, name: string): Given | undefined {
   return own && entry ? { value: entry.value, file: own.file.path, line: entry.line } : undefined;
 }
 
-/** Returns a value as a number, or nothing when it is absent or not a number. */
+/** Returns a value as a number, or undefined if it is absent or not a number. */
 export function numberOf(given: { value: string } | undefined): number | undefined {
   return given && /^[+-]?(\d{1,15}(\.\d{1,9})?|\.\d{1,9})$/.test(given.value)
     ? Number(given.value)
     : undefined;
 }
 
-/** Returns a value as yes or no (1, 0, true, false), or nothing. */
+/** Returns a value (1, 0, true, false) as a boolean, or undefined. */
 export function flagOf(given: { value: string } | undefined): boolean | undefined {
   const text = given?.value.toLowerCase();
   return text === '1' || text === 'true' ? true : text === '0' || text === 'false' ? false : undefined;

@@ -9,7 +9,7 @@ import { locationOf, type Model } from './model';
 
 const MACRO = '<ALIAS>';
 const CACHE_DIRS = new Set(['computeNodeCacheDir', 'computeNodeCacheMeta']);
-/** Directories that hold data besides those that must differ between nodes. */
+/** Data directories in addition to those that must differ between nodes. */
 const DATA_DIRS = new Set(['volumes', 'dfsMetaDir', 'TDEKeyDir']);
 
 /** Checks each path setting by itself and the qualifiers of cluster.cfg: V-PTH-01 to 03 and 05 to 08. */
@@ -24,7 +24,7 @@ export function isDataDir(name: string): boolean {
   return DATA_DIRS.has(name) || parameter(name)?.mustDifferPerNodeOnHost === true;
 }
 
-/** Returns the paths of a value that lists them with commas, at most 64 of them. */
+/** Returns the paths in a comma-separated value, at most 64. */
 export function pathsIn(value: string): string[] {
   return value
     .split(',', 64)
@@ -34,11 +34,11 @@ export function pathsIn(value: string): string[] {
 
 /** True if nodes of this role use the parameter. */
 export function uses(name: string, { role }: { role: Role }): boolean {
-  // Stream tables are persisted on compute nodes too, whatever the catalogue's table says.
+  // Stream tables are persisted on compute nodes too, although the catalogue does not list that role.
   return name === 'persistenceDir' || parameter(name)?.roles.includes(role) === true;
 }
 
-/** Returns the absolute paths in a parameter's value that a node must have for itself; none for other parameters. */
+/** Returns the absolute paths in a parameter's value that a node must not share. Empty for other parameters. */
 export function dataPaths(node: { role: Role }, name: string, value: string): string[] {
   if (parameter(name)?.mustDifferPerNodeOnHost !== true || !uses(name, node)) return [];
   return pathsIn(value)
@@ -144,7 +144,7 @@ function* controllerDirs({ controllers }: Model): Iterable<Finding> {
     if (!entry || entry.value === '') continue;
     const location = locationOf(own, 'dfsMetaDir');
     yield* pathFindings(location, 'dfsMetaDir', entry.value);
-    // `<ALIAS>` is documented for cluster.cfg; where it works it keeps controllers apart.
+    // `<ALIAS>` is documented for cluster.cfg. Where it works, it gives each controller its own path.
     if (!own.site || entry.value.includes(MACRO)) continue;
     const key = `${own.site.host.toLowerCase()}\n${normalPath(entry.value)}`;
     const other = first.get(key);

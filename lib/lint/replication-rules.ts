@@ -5,7 +5,7 @@ import { mostFrequent } from '@/lib/topology/common';
 import { locationIn, shown } from './finding-parts';
 import { flagOf, locationOf, type Model, numberOf, type OwnCfg } from './model';
 
-/** What a controller takes when a key is absent (dolphindb-params.json). */
+/** A controller's defaults for absent keys (dolphindb-params.json). */
 const DEFAULTS: Record<string, string> = {
   dfsReplicationFactor: '2',
   dfsReplicaReliabilityLevel: '0',
@@ -24,7 +24,7 @@ export function* replicationRules(model: Model): Iterable<Finding> {
 const text = (own: OwnCfg, key: string) => own.entries.get(key)?.value ?? DEFAULTS[key] ?? '';
 const figure = (own: OwnCfg, key: string) => numberOf({ value: text(own, key) });
 
-/** One controller of each different pair of factor and level: the others would only repeat its findings. */
+/** Returns one controller per distinct pair of factor and level. The others would only repeat its findings. */
 function distinct(controllers: readonly OwnCfg[]): OwnCfg[] {
   const keys = ['dfsReplicationFactor', 'dfsReplicaReliabilityLevel', 'dfsRecoveryWaitTime'];
   const byValues = new Map(

@@ -10,7 +10,7 @@ interface Check {
   rule: string;
   severity: Severity;
   name: string;
-  /** Whether the value is fine. */
+  /** True if the value is acceptable. */
   good: (value: Given, model: Model, node: Process) => boolean;
   en: (value: string) => string;
   zh: (value: string) => string;
@@ -121,7 +121,7 @@ const CHECKS: Check[] = [
 
 function remoteExecutorsFit(given: Given, { processes, workers }: Model): boolean {
   const value = numberOf(given);
-  // The documents do not say which roles count.
+  // The documentation does not specify which roles count.
   return value === undefined || value === workers.length - 1 || value === processes.length - 1;
 }
 

@@ -45,7 +45,7 @@ const groupColumn = every('cluster.nodes', 'localSite,mode', 'localSite,mode,com
 const zoneColumn = every('cluster.nodes', 'localSite,mode', 'localSite,mode,computeGroup,zone');
 const oneZone = all(zoneColumn, every('cluster.nodes', /(datanode|computenode)$/gm, '$1,,z1'));
 
-/** One small fault per rule, and the rules that it shows. */
+/** One small fault per rule, and the rules that it triggers. */
 const FAULTS: [string, Edit, string[]?][] = [
   ['V-TOP-01', every('cluster.nodes', '10.0.0.82:8803:computenode3', '10.0.0.82:8803:datanode1')],
   ['V-TOP-02', every('cluster.nodes', ':computenode3', ':compute node3')],

@@ -22,7 +22,7 @@ const SEPARATE = [
 const FAST = ['redoLogDir', 'TSDBRedoLogDir', 'chunkMetaDir'];
 const DIRECTORIES = [...SEPARATE, 'batchJobDir', 'tempResultsSpillDir', 'persistenceOffsetDir'];
 
-/** Checks the paths of nodes against each other: V-PTH-03, 04, 09, 11, 13 (with the former files) and 14. */
+/** Checks the paths of nodes against each other: V-PTH-03, 04, 09, 11, 13 (given the previous files) and 14. */
 export function* sharingRules(model: Model): Iterable<Finding> {
   for (const name of SEPARATE) yield* shared(model, name);
   yield* model.workers.flatMap((node) => [...ofNode(model, node)]).filter(once());
@@ -142,7 +142,7 @@ function inside(path: string, directory: string): boolean {
   return path === directory || directory === '/' || path.startsWith(`${directory}/`);
 }
 
-/** Checks a change of configuration: V-PTH-11 (old volumes stay) and V-PTH-13 (TSDBMeta moves with its redo log). */
+/** Checks a configuration change: V-PTH-11 (old volumes must stay) and V-PTH-13 (TSDBMeta moves with its redo log). */
 export function* changeRules(before: Model, after: Model): Iterable<Finding> {
   const former = new Map(before.workers.map((node) => [node.alias, node]));
   for (const node of after.workers) {

@@ -8,7 +8,7 @@ import { inFile, locationIn } from './finding-parts';
 import { isUtf16 } from './form-rules';
 import type { Model } from './model';
 
-/** Checks the text of every file, whatever it means: V-FIL-01 to 05, 10 and 15. */
+/** Checks the raw text of every file, regardless of its meaning: V-FIL-01 to 05, 10 and 15. */
 export function* textRules({ tree, input }: Model): Iterable<Finding> {
   for (const file of tree) {
     const source = file.cfg ?? file.nodes;
@@ -87,7 +87,7 @@ function* lineFindings(file: ConfigFile, line: SourceLine): Iterable<Finding> {
       },
     });
   }
-  // Comments in another encoding than UTF-8 do no harm.
+  // Comments that are not UTF-8 are harmless.
   if (trimmed.startsWith('#')) return;
   if (hasUndecodable(text)) {
     yield finding.error('V-FIL-15', {

@@ -20,7 +20,7 @@ export function topologyRules(model: Model): Finding[] {
 }
 
 function* agentsOfHosts({ processes, rows, nodesFile }: Model): Iterable<Finding> {
-  // Controllers know the agents of cluster.nodes only.
+  // Controllers know only the agents listed in cluster.nodes.
   const byHost = groupBy(nodesFile ? rows : processes, ({ host }) => host.toLowerCase());
   for (const nodes of byHost.values()) {
     const agents = nodes.filter(({ role }) => role === 'agent');
@@ -57,7 +57,7 @@ function* controllerCount(model: Model): Iterable<Finding> {
   if (count === 0 && !nodesFile) return;
   const location = controllers[count - 1] ?? inFile(nodesFile);
   if (!ha) {
-    // Without any controller.cfg this is a part of a cluster whose controller need not be listed.
+    // Without any controller.cfg, the input is only part of a cluster, and its controller need not be listed.
     if (count === 1 || (input.files && files.length === 0 && count === 0)) return;
     yield finding.error('V-TOP-10', {
       ...locationIn(location),

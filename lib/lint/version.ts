@@ -9,7 +9,7 @@ export function below(a: string, b: string): boolean {
   return false;
 }
 
-/** Returns whether `version` is above a licence's `limit`, which counts only the numbers it has: limit `2` allows 2.00.11. */
+/** Returns whether `version` is above a licence's `limit`. Only the components in the limit count: limit `2` allows 2.00.11. */
 export function above(version: string, limit: string): boolean {
   const length = numbers(limit).length;
   return below(limit, numbers(version).slice(0, length).join('.'));

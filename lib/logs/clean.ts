@@ -23,13 +23,16 @@ async function secretsOf(clusterId: string): Promise<string[]> {
 
 const withoutCredentials = (line: string) => (CREDENTIAL.test(line) ? redact(line) : line);
 
-/** Returns the function through which every line goes before it leaves the server: secrets of the cluster and its hosts masked, arguments of login and its kin cut, control characters written out. */
+/**
+ * Returns the function that cleans every line before it leaves the server. It masks the secrets of the cluster and
+ * its hosts, removes the arguments of login and similar calls, and escapes control characters.
+ */
 export async function lineCleaner(clusterId: string): Promise<Clean> {
   const mask = makeRedactor(await secretsOf(clusterId));
   return (text) => visible(mask(text).split('\n').map(withoutCredentials).join('\n'));
 }
 
-/** As `lineCleaner`, for whole files: bytes stay what they are where there is nothing to hide. */
+/** Like `lineCleaner`, but for whole files. Bytes with nothing to mask are unchanged. */
 export async function byteCleaner(clusterId: string): Promise<(bytes: Buffer) => Buffer> {
   const secrets = await secretsOf(clusterId);
   const mask = makeRedactor([...secrets, ...secrets.map((s) => Buffer.from(s).toString('latin1'))]);

@@ -1,13 +1,13 @@
 import type { LogCursor } from './types';
 
-/** Writes places in several nodes' logs as `alias@offset@file` joined by commas, for addresses and event ids. */
+/** Serializes positions in several nodes' logs as comma-separated `alias@offset@file`, for URLs and event ids. */
 export function writeCursors(cursors: Record<string, LogCursor>): string {
   return Object.entries(cursors)
     .map(([alias, { offset, file }]) => `${alias}@${offset}@${file}`)
     .join(',');
 }
 
-/** Reads what `writeCursors` wrote; unreadable parts are left out. */
+/** Parses the output of `writeCursors`. Invalid parts are skipped. */
 export function readCursors(text: string): Record<string, LogCursor> {
   const found = text.split(',').flatMap((part): [string, LogCursor][] => {
     const [, alias, offset, file] = /^(.+)@(\d{1,16})@([\d.]{0,40})$/.exec(part) ?? [];

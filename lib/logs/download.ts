@@ -9,7 +9,7 @@ import type { LogReader } from './reader';
 import type { DownloadQuery } from './request';
 
 const CHUNK_BYTES = 1024 * 1024;
-/** The newest part of a longer log; maxLogSize is 1 GiB by default. */
+/** A longer log is truncated to its newest part. maxLogSize is 1 GiB by default. */
 const MOST_BYTES = 1024 * CHUNK_BYTES;
 const GZIP_FROM_BYTES = 4 * CHUNK_BYTES;
 /** Longer lines are masked in pieces. */
@@ -24,7 +24,7 @@ export interface LogDownload {
 
 type CleanBytes = (bytes: Buffer) => Buffer;
 
-/** Returns the file's lines from `from` to what its end was at the beginning, cleaned, some at a time. */
+/** Yields the file's cleaned lines in batches, from `from` to where the file ended when the download started. */
 async function* cleanedLines(
   reader: LogReader,
   file: string,
@@ -55,7 +55,7 @@ async function* closing(reader: LogReader, parts: AsyncGenerator<Buffer>): Async
   }
 }
 
-/** An error on the host's side must end the browser's download as failed, not as short; a reader who leaves must end the reading. */
+/** An error on the host must fail the browser's download, not truncate it. Reading must stop when the client disconnects. */
 function compressed(lines: Readable): Readable {
   const zip = createGzip();
   lines.on('error', (error) => zip.destroy(error));
@@ -63,7 +63,7 @@ function compressed(lines: Readable): Readable {
   return lines.pipe(zip);
 }
 
-/** Returns a node's log as it is now, at most its newest GiB, compressed when it is longer than 4 MiB; throws NOT-FOUND and as `openLog`. */
+/** Returns a node's current log, at most its newest GiB, compressed if it exceeds 4 MiB. Throws NOT-FOUND and the errors of `openLog`. */
 export async function logDownload(
   clusterId: string,
   { node: alias, kind, via }: DownloadQuery,

@@ -11,13 +11,13 @@ export interface RawLine {
   at: number;
   end: number;
   bytes: Uint8Array;
-  /** It ends with a line end. */
+  /** True if the line ends with a newline. */
   whole: boolean;
-  /** A run of NUL bytes, as `copytruncate` or a crash leaves it. */
+  /** A run of NUL bytes, left by `copytruncate` or a crash. */
   padding?: true;
 }
 
-/** Cuts bytes that begin at offset `from` of a file into lines. */
+/** Splits bytes that start at file offset `from` into lines. */
 export function linesOf(bytes: Uint8Array, from: number): RawLine[] {
   const lines: RawLine[] = [];
   for (let start = 0; start < bytes.length; ) {
@@ -40,13 +40,13 @@ export function linesOf(bytes: Uint8Array, from: number): RawLine[] {
 
 const headOf = (kind: LogKind) => (kind === 'job' ? jobHead : lineHead);
 
-/** Cheap test before a line is decoded: stamps begin with a digit. */
+/** Cheap test before a line is decoded: timestamps start with a digit. */
 const mayBeHead = (line: RawLine) => {
   const first = line.bytes[0] ?? 0;
   return first >= 0x30 && first <= 0x39;
 };
 
-/** Reads the head of a line of this kind of log. */
+/** Parses the header of a line for this kind of log. */
 export function headOfLine(line: RawLine, kind: LogKind): LineHead | undefined {
   if (kind !== 'job' && !mayBeHead(line)) return undefined;
   return headOf(kind)(decodeLine(line.bytes.subarray(0, 400)));
@@ -66,7 +66,7 @@ function append(entry: LogEntry, line: RawLine): void {
   if (omitted > 0) entry.omitted = (entry.omitted ?? 0) + omitted;
 }
 
-/** Groups lines into entries: lines without a time stay with the line before them, up to 500 lines; in a job log each line is one. */
+/** Groups lines into entries. Lines without a timestamp join the previous line, up to 500 lines. In a job log, each line is an entry. */
 export function entriesOf(lines: RawLine[], kind: LogKind = 'log'): LogEntry[] {
   const entries: LogEntry[] = [];
   let count = 0;

@@ -21,7 +21,7 @@ export function missing(location: string, address: string): AppError {
   });
 }
 
-/** Returns LOG-DENIED for a file that the login of the host may not read. */
+/** Returns LOG-DENIED for a file that the host's SSH user cannot read. */
 export function denied(location: string, address: string): AppError {
   return new AppError('LOG-DENIED', {
     en: `The SSH user has no permission to read ${location} on ${address}.`,
@@ -33,7 +33,7 @@ export function denied(location: string, address: string): AppError {
   });
 }
 
-/** Returns LOG-SEARCH-SLOW: the host did not get through the file in time. */
+/** Returns LOG-SEARCH-SLOW: the search on the host timed out. */
 export function searchSlow(address: string, seconds: number): AppError {
   return new AppError('LOG-SEARCH-SLOW', {
     en: `The log search on ${address} did not finish within ${seconds} s.`,
@@ -45,7 +45,7 @@ export function searchSlow(address: string, seconds: number): AppError {
   });
 }
 
-/** Returns LOG-NO-FILE: the server itself does not know of a log file. */
+/** Returns LOG-NO-FILE: the server reports no log file. */
 export function noServerLog(alias: string): AppError {
   return new AppError('LOG-NO-FILE', {
     en: `DolphinDB reports that node ${alias} has no log file.`,

@@ -8,8 +8,8 @@ import type { FollowQuery } from './request';
 const BUFFER_BYTES = 512 * 1024;
 
 /**
- * Returns the server-sent events of following several logs (`FollowEvents`), until the reader leaves, at most
- * 10 minutes; a browser reconnects with the last id.
+ * Returns a stream of server-sent events (`FollowEvents`) that follows several logs until the client disconnects,
+ * for at most 10 minutes. The browser reconnects with the last event id.
  */
 export function followStream(
   clusterId: string,

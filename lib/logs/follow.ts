@@ -12,7 +12,7 @@ import { type FollowQuery, filterOf } from './request';
 import type { FollowEvents, LogCursor } from './types';
 
 const PERIOD_MS = 1000;
-/** A node whose log cannot be had is tried again after this. */
+/** Delay before retrying a node whose log cannot be read. */
 const RETRY_MS = 4000;
 
 export type SendEvent = <E extends keyof FollowEvents>(name: E, data: FollowEvents[E]) => void;
@@ -21,14 +21,14 @@ export interface FollowOptions {
   clusterId: string;
   query: FollowQuery;
   send: SendEvent;
-  /** Where each node is followed from now on. */
+  /** The position from which to follow each node's log. */
   cursors: Record<string, LogCursor>;
-  /** Settles when the reader has taken what was sent. */
+  /** Settles when the client has consumed what was sent. */
   ready: () => Promise<void>;
   signal: AbortSignal;
 }
 
-/** Follows one node: opens its log, reads on every second, and opens it another way when that fails. */
+/** Follows one node: opens its log, polls it every second, and tries another way to open it after a failure. */
 class NodeFollower {
   private opened: OpenedLog | undefined;
   private follower: Follower | undefined;
@@ -70,7 +70,7 @@ class NodeFollower {
     const { reader } = this.opened;
     const known = cursors[alias];
     const cursor = known ?? { offset: (await reader.read(0, 0, '')).size, file: '' };
-    // The server cannot say which file it reads, so a place in a certain file means only its offset there.
+    // The server cannot identify the file that it reads, so only the cursor's offset is used.
     const from = this.opened.source.via === 'server' ? { ...cursor, file: '' } : cursor;
     this.follower = new Follower(reader, from, kind, filterOf(query));
     return this.follower;

@@ -4,7 +4,7 @@ import type { LogChunk, LogReader } from './reader';
 import type { LogCursor, LogEntry, LogFilter, LogKind } from './types';
 
 const STEP_BYTES = 256 * 1024;
-/** More than this unread is skipped: a reader who follows wants the present. */
+/** A larger backlog is skipped, because a user who follows a log wants the latest lines. */
 const BEHIND_BYTES = 2 * 1024 * 1024;
 /** The server does not identify files, so the bytes before the cursor serve as a fingerprint. */
 const PRINT_BYTES = 64;
@@ -12,7 +12,7 @@ const PRINT_BYTES = 64;
 export interface FollowStep {
   entries: LogEntry[];
   gap?: { what: 'rotated' | 'skipped'; bytes: number };
-  /** There is more to read at once. */
+  /** More data can be read immediately. */
   more: boolean;
 }
 
@@ -28,7 +28,7 @@ export class Follower {
     private readonly filter: LogFilter,
   ) {}
 
-  /** Returns the complete lines written since the last step that pass the filter. Throws as the reader, but never for a rotation. */
+  /** Returns the complete lines written since the last step that pass the filter. Throws the reader's errors, except for a rotation. */
   async step(): Promise<FollowStep> {
     const back = this.cursor.file === '' ? (this.print?.length ?? 0) : 0;
     const chunk = await this.readFrom(this.cursor.offset - back);
@@ -74,7 +74,7 @@ export class Follower {
   private take(chunk: LogChunk): FollowStep {
     const lines = linesOf(chunk.bytes, chunk.from);
     const full = chunk.bytes.length >= STEP_BYTES;
-    // the last line of a file that has a successor is as whole as it will ever be
+    // A rotated file no longer grows, so its last line counts as complete.
     const ended = chunk.successor !== undefined && !full;
     const whole = lines.filter((line) => line.whole || ended || (full && lines.length === 1));
     const end = whole.at(-1)?.end ?? this.cursor.offset;

@@ -1,7 +1,7 @@
 import { type LogLevel, logLevels } from './types';
 
 const HEAD = /^(\d{4}-\d{2}-\d{2})[ T](\d{2}:\d{2}:\d{2}(?:\.\d{1,9})?)\s*(?:<(\w+)>)?/;
-/** Job logs write times inside the line, with points or dashes. */
+/** Job logs have timestamps inside the line, with dots or dashes in the date. */
 const ANYWHERE = /\b(\d{4})[.-](\d{2})[.-](\d{2})[ T](\d{2}:\d{2}:\d{2}(?:\.\d{1,9})?)/;
 const FIRST_CHARS = 400;
 
@@ -15,7 +15,10 @@ function levelOf(word: string | undefined): LogLevel | undefined {
   return logLevels.find((level) => level === word);
 }
 
-/** Reads the time and level at the beginning of a line; undefined for a line without a time, which belongs to the one before. */
+/**
+ * Parses the time and level at the start of a line. Returns undefined for a line without a timestamp, which
+ * continues the previous line.
+ */
 export function lineHead(line: string): LineHead | undefined {
   const found = HEAD.exec(line.slice(0, 60));
   if (!found) return undefined;
@@ -23,13 +26,13 @@ export function lineHead(line: string): LineHead | undefined {
   return { stamp: `${found[1]} ${found[2]}`, ...(level && { level }) };
 }
 
-/** Reads the first time in a line of the job log, which is when the job began. */
+/** Parses the first timestamp in a job log line, which is the job's start time. */
 export function jobHead(line: string): LineHead | undefined {
   const found = ANYWHERE.exec(line.slice(0, FIRST_CHARS));
   return found ? { stamp: `${found[1]}-${found[2]}-${found[3]} ${found[4]}` } : undefined;
 }
 
-/** Returns the message without time, level and colon, for showing them in columns of their own. */
+/** Returns the message without time, level and colon, so that time and level can have their own columns. */
 export function messageOf(text: string): string {
   return text.replace(
     /^\d{4}-\d{2}-\d{2}[ T]\d{2}:\d{2}:\d{2}(?:\.\d{1,9})?\s*(?:<(?:DEBUG|INFO|WARNING|ERROR)>)?\s*:?/,
@@ -37,14 +40,14 @@ export function messageOf(text: string): string {
   );
 }
 
-/** Returns microseconds since 1970 of a stamp in a clock `zoneMinutes` ahead of UTC; NaN when it is not a time. */
+/** Returns a timestamp in epoch microseconds, for a clock `zoneMinutes` ahead of UTC. NaN if it is invalid. */
 export function microsOf(stamp: string, zoneMinutes = 0): number {
   const seconds = Date.parse(`${stamp.slice(0, 10)}T${stamp.slice(11, 19)}Z`);
   const micros = Number(stamp.slice(20, 26).padEnd(6, '0'));
   return (seconds - zoneMinutes * 60_000) * 1000 + micros;
 }
 
-/** Returns the stamp of an instant (ms since 1970) in a clock `zoneMinutes` ahead of UTC and `aheadMs` ahead of the true time. */
+/** Returns the timestamp of an instant (epoch ms) on a clock `zoneMinutes` ahead of UTC and `aheadMs` ahead of the true time. */
 export function stampOf(
   at: number,
   { zoneMinutes, aheadMs }: { zoneMinutes: number; aheadMs: number },
@@ -55,8 +58,8 @@ export function stampOf(
 const WALL = /^(\d{4}-\d{2}-\d{2})[ T](\d{2}:\d{2}(?::\d{2}(?:\.\d{1,6})?)?)$/;
 
 /**
- * Reads a moment that a user or a link gives: a time of the node's own clock, or an instant with zone (ISO
- * 8601 or ms since 1970); undefined when it is neither.
+ * Parses a time from a user or a link: either the node's local time, or an absolute instant (ISO 8601 with a zone,
+ * or epoch ms). Returns undefined for anything else.
  */
 export function readMoment(text: string): { wall: string } | { instant: number } | undefined {
   const wall = WALL.exec(text);

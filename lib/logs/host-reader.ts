@@ -22,7 +22,7 @@ type Found = Extract<LogFileState, { state: 'found' }>;
 
 /** Reads and searches one log file over SSH, even after it is rotated. */
 export class HostLogReader implements LogReader {
-  /** Of the last answer. */
+  /** The host's clock, from the last response. */
   clock?: { zoneMinutes: number; aheadMs: number };
 
   constructor(
@@ -73,7 +73,7 @@ export class HostLogReader implements LogReader {
     this.conn.close();
   }
 
-  /** The first line says which file it is; what follows belongs to the question. */
+  /** Runs a command. The first output line identifies the file, and the rest is the command's result. */
   private async ask(command: string, timeoutMs: number): Promise<{ found: Found; lines: string[] }> {
     const lines: string[] = [];
     const started = Date.now();

@@ -4,13 +4,13 @@ import type { LogEntry, LogPart } from './types';
 /** An entry with the node it comes from. */
 export interface NodeEntry extends LogEntry {
   alias: string;
-  /** Microseconds since 1970; entries without a time have that of the one before them. */
+  /** Epoch microseconds. An entry without a timestamp takes the time of the previous one. */
   micros: number;
-  /** Not a line but something that happened to the file between the lines. */
+  /** Marks a rotation or skipped bytes between lines. Such an entry is not a log line. */
   gap?: { what: 'rotated' | 'skipped'; bytes: number };
 }
 
-/** Returns entries of one node with their place in time, never going back, so that a merge keeps their order. */
+/** Returns one node's entries with times that never decrease, so that a merge keeps their order. */
 export function withTimes(alias: string, entries: LogEntry[], zoneMinutes = 0, from = 0): NodeEntry[] {
   let last = from;
   return entries.map((entry) => {
@@ -20,7 +20,7 @@ export function withTimes(alias: string, entries: LogEntry[], zoneMinutes = 0, f
   });
 }
 
-/** Merges lists that are each in order of time; entries of the same time come in the order of the lists. */
+/** Merges lists that are each sorted by time. Entries with the same time keep the order of the lists. */
 export function mergeByTime(lists: NodeEntry[][]): NodeEntry[] {
   const left = lists.filter((list) => list.length > 0);
   if (left.length <= 1) return left[0] ?? [];
@@ -45,7 +45,7 @@ function mergeTwo(one: NodeEntry[], two: NodeEntry[]): NodeEntry[] {
   return merged.concat(one.slice(i), two.slice(j));
 }
 
-/** What a merge needs of one node: its entries in order, and whether there are more on either side. */
+/** One node's input to a merge: its sorted entries, and whether more exist before or after them. */
 export interface MergeInput {
   alias: string;
   entries: NodeEntry[];
@@ -55,12 +55,12 @@ export interface MergeInput {
 
 export interface Merged {
   entries: NodeEntry[];
-  /** Nodes of which older or newer lines are needed before more can be shown there. */
+  /** Nodes whose older or newer lines must be loaded before more can be shown in that direction. */
   askOlder: string[];
   askNewer: string[];
 }
 
-/** A node with more than this held back has enough for the next step. */
+/** A node with this many entries held back has enough for the next step. */
 const HELD_ENOUGH = 100;
 
 /** Merges the loaded lines of several nodes. It holds back lines outside the range that all have loaded, so that later pages never insert lines in between. */

@@ -14,7 +14,7 @@ export interface ResolvedNode extends NodeArgs {
   teller?: NodeArgs;
 }
 
-/** Returns all nodes of a cluster with their places; throws NOT-FOUND and as `locate`. */
+/** Returns all nodes of a cluster with their locations. Throws NOT-FOUND and the errors of `locate`. */
 export async function resolveNodes(clusterId: string): Promise<ResolvedNode[]> {
   const cluster = await db().cluster.findUnique({ where: { id: clusterId }, include: layoutInclude });
   if (!cluster) throw noSuchCluster();
@@ -27,7 +27,7 @@ export async function resolveNodes(clusterId: string): Promise<ResolvedNode[]> {
   );
 }
 
-/** Returns the nodes of these aliases in their order; throws NOT-FOUND for one that the cluster does not have. */
+/** Returns the nodes with these aliases, in the same order. Throws NOT-FOUND for an unknown alias. */
 export async function nodesByAlias(clusterId: string, aliases: string[]): Promise<ResolvedNode[]> {
   const all = new Map((await resolveNodes(clusterId)).map((node) => [node.alias, node]));
   return aliases.map((alias) => {
@@ -40,7 +40,7 @@ export async function nodesByAlias(clusterId: string, aliases: string[]): Promis
   });
 }
 
-/** Returns the path of a node's log file of this kind; undefined when such nodes have none. */
+/** Returns the path of a node's log file of this kind, or undefined if such nodes have none. */
 export function logPath(node: ResolvedNode, kind: LogKind): string | undefined {
   const outputs = outputsOf(node);
   if (kind === 'log') return logOf(node);

@@ -23,7 +23,7 @@ export interface OpenLogOptions {
   clusterId: string;
   kind: LogKind;
   way: LogWay;
-  /** The log is to be looked through, which the host does best. */
+  /** The log will be searched, which works best on the host. */
   searching: boolean;
   signal?: AbortSignal;
 }
@@ -118,7 +118,10 @@ async function fromHost(
   });
 }
 
-/** Names both failures; the remedy is that of the host's, which is the last resort. */
+/**
+ * Returns an error that reports both failures. The remedy comes from the host's error, because SSH is the last
+ * resort.
+ */
 function neither(node: ResolvedNode, server: unknown, host: unknown): AppError {
   const [first, second] = [toAppError(server), toAppError(host)];
   const text = {
@@ -157,8 +160,8 @@ export function openRotated(node: ResolvedNode, options: OpenLogOptions): Promis
 }
 
 /**
- * Opens a node's log where it can be had, and says where that is and why; throws LOG-UNREAD when neither
- * the server nor the host gives it, else as the way chosen.
+ * Opens a node's log through the server or on its host, and reports which was used and why. Throws LOG-UNREAD if
+ * both fail. If the caller chose one of them, throws its errors.
  */
 export async function openLog(node: ResolvedNode, options: OpenLogOptions): Promise<OpenedLog> {
   if (options.way === 'server') return throughServer(node, options, reasons.chosen);

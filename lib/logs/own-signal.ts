@@ -1,2 +1,5 @@
-/** Returns one of many nodes a signal of its own that follows the reader's: everything that waits for any of them would otherwise listen to that one at the same time. */
+/**
+ * Returns a separate signal for one node that aborts with `reader`. Otherwise the pending calls of all nodes would
+ * listen to one signal at once.
+ */
 export const ownSignal = (reader: AbortSignal): AbortSignal => AbortSignal.any([reader]);

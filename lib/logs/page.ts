@@ -13,7 +13,7 @@ import type { LogEntry, LogFilter, LogPage, LogPart, LogSource } from './types';
 
 const UTC = { zoneMinutes: 0, aheadMs: 0 };
 
-/** The moment asked for in the node's own clock. */
+/** Returns the requested time on the node's clock. */
 function wallTime(at: string, clock: LogSource['clock']): string {
   const moment = readMoment(at);
   if (!moment) return '';
@@ -37,7 +37,7 @@ async function partOf(
   const filter = filterOf(query);
   try {
     const options = { clusterId, kind: query.kind, way: query.via, searching: isFiltering(filter), signal };
-    // Only the host can tell one file of a log from another.
+    // Only the host can distinguish the files of a log.
     const onHost = query.via === 'auto' && Boolean(query.cursors?.[alias]?.file);
     const { reader, source } = await openLog(node, onHost ? { ...options, way: 'ssh' } : options);
     return await closeAfter(reader, async () => {

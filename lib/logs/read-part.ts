@@ -17,7 +17,7 @@ export interface WantedPart extends Pick<PageQuery, 'to' | 'kind'> {
   filter: LogFilter;
 }
 
-/** Reads parts of one log, and turns to its rotated files only when a part reaches the edge of a file. */
+/** Reads parts of one log. Uses its rotated files only when a part reaches the start or end of a file. */
 class PartReader {
   note: Text | undefined;
   private host: LogReader | undefined;

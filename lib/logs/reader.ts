@@ -4,18 +4,18 @@ export interface LogChunk {
   /** Offset of the first byte. */
   from: number;
   bytes: Uint8Array;
-  /** Of the file that was read. */
+  /** Size of the file that was read. */
   size: number;
   /** Identifies the file. Empty if the source cannot. */
   file: string;
-  /** The file that the node writes to now, when it is another one. */
+  /** The file that the node now writes to, if it is a different one. */
   successor?: string;
 }
 
 export interface SearchRange {
   from: number;
   to: number;
-  /** Which matches to give when there are more than `limit`. */
+  /** Which matches to return when there are more than `limit`. */
   keep: 'newest' | 'oldest';
   limit: number;
   file: string;
@@ -24,7 +24,7 @@ export interface SearchRange {
 export interface SearchHits {
   /** Offsets of lines that match, ascending. */
   offsets: number[];
-  /** All lines that match in the range. */
+  /** The number of matching lines in the range. */
   matches: number;
   file: string;
   size: number;
@@ -39,7 +39,7 @@ export interface LogReader {
   readMany(ranges: { from: number; length: number }[], file: string): Promise<LogChunk[]>;
   /** Searches the file on its host. Absent if unsupported. */
   search?(filter: LogFilter, range: SearchRange): Promise<SearchHits>;
-  /** Lists the identities of the log's files, oldest first and the current one last; absent where only that one can be read. */
+  /** Lists the ids of the log's files, from the oldest to the current one. Absent if only the current one can be read. */
   files?(): Promise<string[]>;
   close(): void;
 }

@@ -4,7 +4,7 @@ import { readCursors } from './cursors';
 import { readMoment } from './format';
 import { type LogFilter, logKinds, logLevels, logWays } from './types';
 
-/** More would fetch more than anybody can read at once. */
+/** More nodes would fetch more lines than a user can read at once. */
 export const MOST_NODES = 12;
 
 const list = z.string().transform((text) => text.split(',').filter(Boolean));
@@ -13,7 +13,7 @@ const flag = z.enum(['0', '1']).transform((value) => value === '1');
 
 const whichLog = { kind: z.enum(logKinds).default('log'), via: z.enum(logWays).default('auto') };
 
-/** What following is asked for with. */
+/** The query for following logs. */
 export const FollowQuery = z.object({
   nodes,
   ...whichLog,
@@ -24,7 +24,7 @@ export const FollowQuery = z.object({
 });
 export type FollowQuery = z.output<typeof FollowQuery>;
 
-/** What a page of a log is asked for with. */
+/** The query for a page of a log. */
 export const PageQuery = FollowQuery.extend({
   /** The direction: `older` and `newer` need cursors, `at` needs a time. */
   to: z.enum(['newest', 'older', 'newer', 'at']).default('newest'),
@@ -36,11 +36,11 @@ export const PageQuery = FollowQuery.extend({
 });
 export type PageQuery = z.output<typeof PageQuery>;
 
-/** What a download is asked for with. */
+/** The query for a download. */
 export const DownloadQuery = z.object({ node: z.string().max(200), ...whichLog });
 export type DownloadQuery = z.output<typeof DownloadQuery>;
 
-/** Returns the filter of a query; text with a line end or NUL cannot be found in one line and is refused with LOG-TEXT. */
+/** Returns the filter of a query. Throws LOG-TEXT for text with a newline or NUL, which cannot match a single line. */
 export function filterOf(query: { levels: LogFilter['levels']; text: string; case: boolean }): LogFilter {
   if (/[\n\r\0]/.test(query.text)) {
     throw new AppError('LOG-TEXT', {

@@ -7,7 +7,7 @@ import { type LogWindow, readOlder } from './window';
 
 export type Found = LogWindow & { search?: LogSearch };
 
-/** A log on its host, with the files that rotation has left. */
+/** A log on its host, with its rotated files. */
 export interface LogHistory {
   reader: LogReader;
   /** Identities of the files, oldest first; the last is the current one. */
@@ -29,7 +29,7 @@ function readerOf(reader: LogReader, file: string): LogReader {
   };
 }
 
-/** Offsets repeat from file to file, so each entry says which one it is from. */
+/** Offsets are unique only within a file, so each entry is tagged with its file. */
 function tagged(found: Found): Found {
   const { file } = found.start;
   return file === '' ? found : { ...found, entries: found.entries.map((entry) => ({ ...entry, file })) };

@@ -4,17 +4,17 @@ import type { LogReader, SearchHits } from './reader';
 import type { LogCursor, LogEntry, LogFilter, LogKind, LogSearch } from './types';
 import { type LogWindow, readNewer, readOlder, windowOf } from './window';
 
-/** Around a hit: the beginning of its entry before it, its further lines after it. */
+/** Bytes to read around a hit, to include the start of its entry and the entry's remaining lines. */
 const BEFORE_BYTES = 4 * 1024;
 const AFTER_BYTES = 12 * 1024;
 const SCAN_PAGE_BYTES = 256 * 1024;
-/** How much of a log is fetched to look through it here, when the host cannot do it. */
+/** How much of a log Deck fetches and searches itself when the host cannot search it. */
 const SCAN_BYTES = 8 * 1024 * 1024;
 
 export interface SearchOptions {
   kind: LogKind;
   filter: LogFilter;
-  /** Entries wanted at most. */
+  /** Maximum number of entries. */
   limit: number;
 }
 
@@ -22,7 +22,10 @@ export interface FoundWindow extends LogWindow {
   search: LogSearch;
 }
 
-/** Returns the newest entries before `before` (or of all) that pass the filter, by the host where it can, else by paging back through up to 8 MiB. */
+/**
+ * Returns the newest entries that pass the filter, before `before` if given. Searches on the host if possible,
+ * otherwise pages back through up to 8 MiB.
+ */
 export async function searchOlder(
   reader: LogReader,
   before: LogCursor | undefined,
@@ -90,7 +93,7 @@ async function entriesAt(
   return { entries: hits.filter((entry) => passes(entry, filter)), from, to };
 }
 
-/** Pages through the log and keeps what passes, until enough is found or the bound is reached. */
+/** Pages through the log and collects matching entries, until it has enough or reaches the scan limit. */
 async function scan(
   reader: LogReader,
   begin: LogCursor | undefined,
@@ -122,7 +125,7 @@ async function scan(
   }
 }
 
-/** Returns the entries before a place, filtered or not. */
+/** Returns the entries before a position, with or without a filter. */
 export async function older(
   reader: LogReader,
   before: LogCursor | undefined,
@@ -133,7 +136,7 @@ export async function older(
     : readOlder(reader, before, { kind: options.kind });
 }
 
-/** Returns the entries from a place on, filtered or not. */
+/** Returns the entries from a position on, with or without a filter. */
 export async function newer(
   reader: LogReader,
   after: LogCursor,

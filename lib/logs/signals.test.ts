@@ -11,7 +11,7 @@ vi.mock('./nodes', () => ({
   nodesByAlias: async (_: string, aliases: string[]) => aliases.map((alias) => ({ alias })),
 }));
 vi.mock('./clean', () => ({ lineCleaner: async () => (text: string) => text }));
-/** Each read waits for the reader to leave, as calls of nodes and commands on hosts do. */
+/** Each read waits until the client disconnects, like node calls and host commands do. */
 vi.mock('./open', () => ({
   openLog: async ({ alias }: { alias: string }, { signal }: { signal: AbortSignal }) => {
     const read: LogReader['read'] = async (from) => {

@@ -3,9 +3,9 @@ import type { LogChunk, LogReader } from './reader';
 import type { LogCursor, LogKind } from './types';
 
 const PROBE_BYTES = 8 * 1024;
-/** Below this it is quicker to read everything than to halve further. */
+/** Below this size, reading everything is faster than bisecting further. */
 const BLOCK_BYTES = 64 * 1024;
-/** A stretch without any time stamp is not looked through further. */
+/** The search gives up after this many bytes without a timestamp. */
 const MOST_PROBE_BYTES = 2 * 1024 * 1024;
 
 interface Head {
@@ -13,7 +13,7 @@ interface Head {
   stamp: string;
 }
 
-/** Returns the beginnings of entries in a chunk; a chunk inside the file begins inside a line. */
+/** Returns the entry starts in a chunk. A chunk from the middle of a file starts mid-line. */
 function headsIn(chunk: LogChunk, kind: LogKind): Head[] {
   const lines = linesOf(chunk.bytes, chunk.from);
   return (chunk.from === 0 ? lines : lines.slice(1)).flatMap((line) => {
@@ -22,7 +22,7 @@ function headsIn(chunk: LogChunk, kind: LogKind): Head[] {
   });
 }
 
-/** Looks from `from` on, in growing steps, for the first beginning of an entry before `to`. */
+/** Finds the first entry start between `from` and `to`, with reads of increasing size. */
 async function headAfter(
   reader: LogReader,
   file: string,
@@ -41,8 +41,9 @@ async function headAfter(
 }
 
 /**
- * Returns the place of the first entry that is not older than `stamp`, or the end of the file: binary search by byte offset, about
- * log2(size / 64 KiB) reads. Where the clock went back, one of the places at which the times cross. Throws as the reader.
+ * Returns the position of the first entry that is not older than `stamp`, or the end of the file. Uses binary
+ * search by byte offset, about log2(size / 64 KiB) reads. If the clock went back, returns one of the positions
+ * where the times cross `stamp`. Throws the reader's errors.
  */
 export async function findTime(reader: LogReader, stamp: string, kind: LogKind): Promise<LogCursor> {
   const { size, file } = await reader.read(-1, 1, '');

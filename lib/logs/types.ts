@@ -3,7 +3,7 @@ import type { Text } from '@/lib/text';
 export const logLevels = ['DEBUG', 'INFO', 'WARNING', 'ERROR'] as const;
 export type LogLevel = (typeof logLevels)[number];
 
-/** The run log, what the process printed outside it, its standard error where that is a file of its own, and the finished jobs. */
+/** The run log, the process's other output, its standard error if that has its own file, and the log of finished jobs. */
 export const logKinds = ['log', 'output', 'errors', 'job'] as const;
 export type LogKind = (typeof logKinds)[number];
 
@@ -19,10 +19,10 @@ export interface LogCursor {
 
 /** One entry: a line with a time stamp and the lines without one that follow it. */
 export interface LogEntry {
-  /** Byte offsets in the file: of its first byte and of the first byte after it. */
+  /** Byte offsets of the entry in the file: start (inclusive) and end (exclusive). */
   at: number;
   end: number;
-  /** The file that the offsets refer to, where the host was asked. */
+  /** The file that the offsets refer to, if it was read on the host. */
   file?: string;
   /** `YYYY-MM-DD HH:MM:SS.ffffff`, the node's own clock. */
   stamp?: string;
@@ -31,14 +31,14 @@ export interface LogEntry {
   text: string;
   /** Bytes left out at the end of a very long entry. */
   omitted?: number;
-  /** Lines that belong to the entry sent before. */
+  /** These lines continue the previously sent entry. */
   continues?: boolean;
 }
 
-/** Where a node's lines come from, and why from there. */
+/** Where a node's lines come from, and why that source was used. */
 export interface LogSource {
   via: 'server' | 'ssh';
-  /** The node that was asked, or the file that was read. */
+  /** The node that was queried, or the file that was read. */
   place: string;
   host: string;
   why: Text;
@@ -55,7 +55,7 @@ export interface LogProblem {
 
 /** The result of searching with a filter. */
 export interface LogSearch {
-  /** Lines that matched, as far as was looked. */
+  /** The number of matching lines in the searched range. */
   matches: number;
   bytes: number;
 }
@@ -64,7 +64,7 @@ export interface LogSearch {
 export interface LogPart {
   alias: string;
   entries: LogEntry[];
-  /** Where the part begins and ends; absent with `problem`. */
+  /** Where the part starts and ends. Absent if `problem` is set. */
   start?: LogCursor;
   end?: LogCursor;
   atStart: boolean;
@@ -79,7 +79,7 @@ export interface LogPart {
 
 export interface LogPage {
   parts: LogPart[];
-  /** The moment asked for, in the clock of each node. */
+  /** The requested time on each node's clock. */
   at?: Record<string, string>;
 }
 
@@ -88,20 +88,20 @@ export interface LogFilter {
   /** Empty: all levels. */
   levels: LogLevel[];
   text: string;
-  /** Upper and lower case of ASCII letters count as the same. */
+  /** Ignores the case of ASCII letters. */
   ignoreCase: boolean;
 }
 
-/** Messages of the event stream by the name of the event. */
+/** Payloads of the event stream, by event name. */
 export interface FollowEvents {
   lines: { alias: string; entries: LogEntry[]; end: LogCursor };
-  /** The file was replaced or cut, or lines were skipped because there were too many. */
+  /** The file was replaced or truncated, or lines were skipped because there were too many. */
   gap: { alias: string; what: 'rotated' | 'skipped'; bytes: number };
   source: { alias: string; source: LogSource };
   problem: { alias: string; problem: LogProblem };
 }
 
-/** A node in the choice of logs. */
+/** A node in the log selector. */
 export interface LogNode {
   alias: string;
   role: 'controller' | 'agent' | 'datanode' | 'computenode';

@@ -14,7 +14,7 @@ export interface LogWindow {
 
 export interface WindowOptions {
   kind: LogKind;
-  /** Bytes to begin with; more are read when they hold no beginning of an entry. */
+  /** Bytes to read first. More are read if no entry starts in them. */
   bytes?: number;
 }
 
@@ -38,7 +38,7 @@ export function windowOf(
   };
 }
 
-/** Returns the lines from the first beginning of an entry on; a chunk that begins inside the file begins inside a line. */
+/** Returns the lines from the first entry start on. A chunk from the middle of a file starts mid-line. */
 function fromFirstHead(chunk: LogChunk, kind: LogKind): RawLine[] {
   const lines = linesOf(chunk.bytes, chunk.from);
   if (chunk.from === 0) return lines;
@@ -47,7 +47,7 @@ function fromFirstHead(chunk: LogChunk, kind: LogKind): RawLine[] {
   return first < 0 ? [] : whole.slice(first);
 }
 
-/** Without a timestamped line, each line is an entry. Without a line end, the whole text is one. */
+/** Without a timestamped line, each line is an entry. Without a newline, the whole text is one entry. */
 function asTheyAre(chunk: LogChunk): RawLine[] {
   const lines = linesOf(chunk.bytes, chunk.from);
   return chunk.from === 0 || lines.length === 1 ? lines : lines.slice(1);
@@ -60,7 +60,10 @@ async function beginsInPadding(reader: LogReader, { bytes, file, from }: LogChun
   return (await reader.readMany(probes, file)).every((probe) => probe.bytes[0] === 0);
 }
 
-/** Returns the entries that end at `before`, or the newest; grows until at least one begins inside, up to 768 KiB. Throws as the reader. */
+/**
+ * Returns the entries that end at `before`, or the newest ones. The window grows, up to 768 KiB, until an entry
+ * starts in it. Throws the reader's errors.
+ */
 export async function readOlder(
   reader: LogReader,
   before: LogCursor | undefined,
@@ -91,7 +94,7 @@ function completeLines(chunk: LogChunk, kind: LogKind): RawLine[] {
   return whole.length > 0 ? whole : lines;
 }
 
-/** Returns the entries that begin at `after`, which is the beginning of a line. Throws as the reader. */
+/** Returns the entries from `after` on, which must be the start of a line. Throws the reader's errors. */
 export async function readNewer(
   reader: LogReader,
   after: LogCursor,

@@ -4,7 +4,7 @@ import pages from './pages.json';
 
 const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
-/** Returns where a link leads inside Deck. Files that Deck does not serve, such as those for developers, have no address. */
+/** Returns a link's URL inside Deck, or undefined for files that Deck does not serve, such as developer docs. */
 function addressOf(href: string): string | undefined {
   if (/^(https?:|#)/.test(href)) return href;
   const [, picture] = /^screenshots\/([\w.-]+)$/.exec(href) ?? [];

@@ -16,7 +16,7 @@ function demand(condition: unknown, text: Text): asserts condition {
   if (!condition) throw new AppError('OFFSITE-LOCATION', text);
 }
 
-/** Returns a location in its standard spelling. Throws OFFSITE-LOCATION. */
+/** Returns a location in normalized form. Throws OFFSITE-LOCATION. */
 export function checkLocation(location: Location): Location {
   if (location.kind === 'host') {
     const directory = location.directory.replace(/\/+$/, '');

@@ -61,7 +61,7 @@ export interface ScanResult {
 const SCAN_MS = 120_000;
 const MOST_UNREADABLE = 20;
 
-/** Brings Deck's index in line with what a target holds, and changes nothing there. A repeat continues a scan that ran out of time. */
+/** Updates Deck's index to match a target, without changing the target. Calling it again continues a scan that timed out. */
 export async function scanTarget({ id: targetId }: { id: string }, actor: Actor): Promise<ScanResult> {
   const target = await targetById(targetId);
   // Read before the listing, so that a copy that finishes during the scan is not taken for a missing one.

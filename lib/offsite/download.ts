@@ -4,7 +4,7 @@ import type { Point } from './read-copy';
 import { type Store, totalBytes, writeWhole } from './store';
 import { transfer } from './transfer';
 
-/** Rebuilds a restore point from its off-site copy. Every file is checked against its hash, and a repeat keeps the good ones. */
+/** Rebuilds a restore point from its off-site copy. Every file is checked against its hash, and a retry keeps the good ones. */
 export async function downloadPoint(
   target: Store,
   point: Point,

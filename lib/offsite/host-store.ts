@@ -72,7 +72,7 @@ export class HostStore implements Store {
         bytes += part.length;
         if (bytes > expected) throw damagedPoint(`${files.at(-1)?.path}: too long`);
       }
-      // The output also ends when the command is stopped, which says nothing about the files.
+      // The output also ends when the command is stopped, which does not mean that the files are damaged.
       const { exitCode, stderr, timedOut, cancelled } = await ended;
       if (timedOut || cancelled) throw fileFailed(this.conn.address, this.root, 'reading did not finish');
       if (exitCode !== 0) throw damagedPoint(stderr.trim().slice(0, 1000));

@@ -16,7 +16,7 @@ export interface Pruned {
 
 /**
  * Deletes the copies of a policy that `expiredOf` names, incomplete copies, and the files that no other copy needs.
- * No upload for the policy may run at the same time. A repeat finishes an interrupted call.
+ * No upload for the policy may run at the same time. A retry finishes an interrupted call.
  */
 export async function pruneCopies(
   target: Store,

@@ -87,7 +87,7 @@ export async function describeCopy(
   return described;
 }
 
-/** Reads the manifest and the file list of a copy. Throws as `describeCopy`. */
+/** Reads the manifest and the file list of a copy. Throws like `describeCopy`. */
 export async function readCopy(
   store: Store,
   listing: Listing,
@@ -102,7 +102,7 @@ export async function readCopy(
   );
 }
 
-/** Reads the manifest and the file list of a restore point on a node's host. Throws as `describeCopy`. */
+/** Reads the manifest and the file list of a restore point on a node's host. Throws like `describeCopy`. */
 export async function readLocalPoint(store: Store, expectedSha256: string): Promise<Point> {
   const listing = await store.list('.');
   return withFiles(

@@ -4,7 +4,10 @@ import type { DatabaseSummary } from '@/lib/restore-points/manifest';
 import { keepReasons } from '@/lib/restore-points/retention';
 import { type Policy, pointsOf } from '@/lib/restore-points/store';
 
-/** Returns the function that picks a policy's expired copies by the rules for restore points. Copies that Deck has not indexed never expire. */
+/**
+ * Returns a function that selects a policy's expired copies, using the rules for restore points. Copies that Deck
+ * has not indexed never expire.
+ */
 export async function expiryFor(
   policy: Policy,
   targetId: string,

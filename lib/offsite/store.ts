@@ -10,7 +10,7 @@ export interface Store {
   list(directory: string): Promise<Map<string, number>>;
   /** Yields the content of the files, one after the other. Throws RESTORE-POINT-DAMAGED for a missing file. */
   read(files: Pick<PointFile, 'path' | 'bytes'>[]): Content;
-  /** Stores what `read` yields. A file appears only when it is whole and has the right hash. */
+  /** Stores what `read` yields. A file appears only when it is complete and has the right hash. */
   write(files: PointFile[], content: Content): Promise<void>;
   /** Reads the stored files again, and returns those whose hash is wrong. */
   findDamaged(files: PointFile[]): Promise<PointFile[]>;

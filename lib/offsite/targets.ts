@@ -27,7 +27,10 @@ export async function targetById(id: string): Promise<Target> {
   });
 }
 
-/** Returns the secret key. It is encrypted together with its endpoint, and opens for no other. Throws OFFSITE-KEY and SECRET-UNREADABLE. */
+/**
+ * Returns the secret key. It is encrypted together with its endpoint and cannot be decrypted for any other. Throws
+ * OFFSITE-KEY and SECRET-UNREADABLE.
+ */
 export function secretKeyFor(
   { id, secretSealed }: Pick<Target, 'id' | 'secretSealed'>,
   { endpoint }: S3Location,
@@ -65,7 +68,7 @@ export async function addressOf(location: Location): Promise<string> {
   return `${host?.address ?? '?'}:${location.directory}`;
 }
 
-/** Creates or changes a target and returns its id. Throws OFFSITE-NAME, and as `targetOf`. */
+/** Creates or changes a target and returns its id. Throws OFFSITE-NAME and the errors of `targetOf`. */
 export async function saveTarget(input: TargetInput, actor: Actor): Promise<string> {
   const { id, ...data } = await targetOf(input);
   const address = await addressOf(data.location);
@@ -89,7 +92,7 @@ export async function saveTarget(input: TargetInput, actor: Actor): Promise<stri
   return id;
 }
 
-/** Forgets a target. Its files stay. Throws OFFSITE-IN-USE and NOT-FOUND. */
+/** Removes a target from Deck but keeps its files. Throws OFFSITE-IN-USE and NOT-FOUND. */
 export async function deleteTarget({ id }: { id: string }, actor: Actor): Promise<void> {
   const { name } = await targetById(id);
   await db().$transaction(async (tx) => {

@@ -4,7 +4,7 @@ import { batchesOf, type Content, type Store } from './store';
 /** A file with its path in the destination, and `from`, its path in the source. */
 export type Transfer = PointFile & { from: string };
 
-/** Streams files from one store to another through Deck. `onBytes` hears the size of each piece that was read. */
+/** Streams files from one store to another through Deck. Calls `onBytes` with the size of each piece read. */
 export async function transfer(
   from: Store,
   to: Store,

@@ -39,12 +39,12 @@ async function writeVerified(target: Store, path: string, data: Buffer): Promise
 }
 
 interface Options {
-  /** Also verifies the files that earlier copies brought, and replaces damaged ones. */
+  /** Also verifies the files uploaded by earlier copies, and replaces damaged ones. */
   verifyAll: boolean;
   onProgress(doneBytes: number, totalBytes: number): void;
 }
 
-/** Copies a restore point to a target and verifies it there. Files that the target has are not sent again, so a repeat resumes. */
+/** Copies a restore point to a target and verifies it there. Files that the target has are not sent again, so a retry resumes. */
 export async function uploadPoint(
   local: Store,
   point: Point,

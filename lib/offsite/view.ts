@@ -29,7 +29,7 @@ export interface OffsiteView {
   /** The cluster's own restore points that can be copied, newest first. */
   points: { id: string; takenAt: string; policyName: string }[];
   dataNodes: string[];
-  /** A suggestion for where to fetch to. */
+  /** A suggested download directory. */
   directory: string;
 }
 

@@ -18,7 +18,7 @@ import { suggestNode } from '@/lib/topology/change-nodes-defaults';
 const actor = { userName: 'anna' };
 const address = '10.0.0.80';
 const pack = { id: 'p', version: '2.00.11.3', variant: '', fileName: 'a.zip', source: 'upload' as const };
-/** The first cluster's node runs, and something that Deck may not see. */
+/** The first cluster's node is running, along with a process that Deck cannot inspect. */
 const seen = {
   hostname: 'db1',
   addresses: [address],
@@ -53,7 +53,7 @@ const end = (runId: string, status: string) => db().run.update({ where: { id: ru
 const errorsOf = async (id: string) =>
   (await lintDraft(id)).filter(({ rule, severity }) => rule === 'V-TOP-22' && severity === 'error').length;
 
-/** Has a draft use the first controller's port of another cluster. */
+/** Makes a draft use the first controller's port of another cluster. */
 async function claim(id: string, port: number): Promise<void> {
   const { spec, revision } = await getCluster(id);
   const nodes = spec.nodes.map((node, at) => (at === 0 ? { ...node, port } : node));

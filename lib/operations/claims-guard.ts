@@ -14,7 +14,7 @@ const Installed = z.object({
   nodes: z.array(z.object({ address: z.string(), port: z.number(), dir: z.string() })),
 });
 
-/** What a plan puts on hosts: the nodes of the installations that it makes, and those that join. */
+/** Returns the ports and directories that a plan uses, for the nodes of new installations and for joining nodes. */
 function locationsOf(plan: Plan) {
   const installed = plan.stages
     .flatMap(({ steps }) => steps)

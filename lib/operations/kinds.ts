@@ -24,7 +24,7 @@ import { finalize } from './upgrade/finalize';
 import { upgrade } from './upgrade/operation';
 import { rollback } from './upgrade/rollback';
 
-/** What pages can ask of a cluster. */
+/** The operations that pages can request for a cluster. */
 export const operations = {
   deploy,
   start: operate('start'),

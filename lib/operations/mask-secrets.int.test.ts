@@ -31,7 +31,7 @@ beforeAll(async () => {
   await db().configDrift.create({ data: { clusterId: id, checkedAt: new Date(), items, problems: [] } });
 });
 
-/** What leaves for each reader; a new way out has to be added. */
+/** The output that each reader gets. Every new export must be added here. */
 const ways: { [name in keyof typeof shown]: (reader: 'viewer' | 'operator') => Promise<unknown> } = {
   shownCluster: () => shown.shownCluster(id),
   editedDraft: (reader) => shown.editedDraft(id, reader),

@@ -14,22 +14,23 @@ import { claimsOn, serverOf } from '@/lib/topology/claims';
 import type { SetupView } from './nodes/schemas';
 import { setupView } from './nodes/view';
 
-// The border: configuration leaves lib for pages and routes through this file alone (biome.json refuses the other ways). Secret values leave it only for
-// somebody who edits or compares them, which takes an operator: who may write a parameter and run scripts on the nodes can read it there anyway.
+// Pages and routes get configuration from lib only through this file (biome.json forbids other imports). Secret
+// values are returned only for editing or comparing, which needs the operator role. An operator can write
+// parameters and run scripts on the nodes, and so could read them there anyway.
 
 const seenBy = <T>(reader: RoleName, view: T): T => (hasRole(reader, 'operator') ? view : hideSecrets(view));
 
-/** Returns one cluster without a secret; throws NOT-FOUND. */
+/** Returns one cluster with secrets masked. Throws NOT-FOUND. */
 export async function shownCluster(id: string): Promise<ClusterView> {
   return hideSecrets(await getCluster(id));
 }
 
-/** Returns a draft as the wizard edits it: whole for operators; throws NOT-FOUND. */
+/** Returns a draft for the wizard to edit, unmasked for operators. Throws NOT-FOUND. */
 export async function editedDraft(id: string, reader: RoleName): Promise<ClusterView> {
   return seenBy(reader, await getCluster(id));
 }
 
-/** Returns what Nodes Setup begins with, without a secret; throws NOT-FOUND. */
+/** Returns the initial data for Nodes Setup, with secrets masked. Throws NOT-FOUND. */
 export async function shownSetup(clusterId: string, access: Access = fullAccess): Promise<SetupView> {
   const view = hideSecrets(await setupView(clusterId));
   if (can(access, 'operator')) return view;
@@ -41,7 +42,7 @@ export async function shownSetup(clusterId: string, access: Access = fullAccess)
   return { ...view, candidates, claims: { servers, ports, directories: [], data: [], begun } };
 }
 
-/** Returns every configuration document as it is now; throws as `configView`. */
+/** Returns the current content of every config file. Throws like `configView`. */
 export async function shownConfig(
   clusterId: string,
   reader: RoleName,
@@ -57,7 +58,7 @@ export async function shownConfig(
   return hideSecrets({ ...view, documents });
 }
 
-/** Returns one revision with its differences and documents; throws NOT-FOUND. */
+/** Returns one revision with its differences and config files. Throws NOT-FOUND. */
 export async function shownRevision(
   clusterId: string,
   number: number,
@@ -66,7 +67,7 @@ export async function shownRevision(
   return seenBy(reader, await getRevision(clusterId, number));
 }
 
-/** Returns what the last comparison found, or with `now` compares first; throws as `checkDrift`. */
+/** Returns the result of the last drift check, or runs a new one if `now` is set. Throws like `checkDrift`. */
 export async function shownDrift(
   clusterId: string,
   reader: RoleName,

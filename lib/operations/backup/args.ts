@@ -3,7 +3,7 @@ import { InstalledAt } from '@/lib/clusters/node';
 import { backupOrigins } from './kinds';
 import { BackupItem, consistencies, Peers } from './manifest';
 
-/** The arguments of the actions on backups: plain JSON, no secrets. */
+/** Arguments of the backup actions: plain JSON, no secrets. */
 
 const Where = z.object({
   id: z.string().regex(/^[\w-]+$/),
@@ -47,7 +47,7 @@ export const RecordBackupArgs = z.object({
   version: z.string(),
   note: z.string(),
   places: z.array(BackupLocationArgs).min(1),
-  /** A rolling upgrade that is taken back may have backed up some of its hosts only: those are listed. */
+  /** A rolling upgrade that is rolled back may have backed up only some of its hosts. Those are recorded. */
   partial: z.boolean().optional(),
 });
 export type RecordBackupArgs = z.infer<typeof RecordBackupArgs>;
@@ -65,7 +65,7 @@ export const VerifyBackupArgs = Where.extend({
   how: z.enum(['hashes', 'proof']),
   /** Hex SHA-256 that the manifest had when the backup was listed. */
   manifestSha256: z.string().optional(),
-  /** Parts that are to be put back: it must have them, and from these places. */
+  /** Parts to restore. The backup must contain them, taken from these paths. */
   fits: z.array(BackupItem).optional(),
   /** As in `RestoreBackupArgs`. */
   untouched: z.string().optional(),

@@ -5,15 +5,15 @@ import type { BackupLocation, Verification } from './types';
 interface ListedBackup extends Omit<RecordBackupArgs, 'places'> {
   runId: string;
   places: BackupLocation[];
-  /** When it was taken, ISO; absent: just now. */
+  /** When it was taken (ISO 8601). Defaults to now. */
   at?: string;
 }
 
-/** Where backups are listed; set at start, because actions know no database. */
+/** Where backups are recorded. It is set at startup, because actions have no database access. */
 export interface BackupStore {
   isRecorded(id: string): Promise<boolean>;
   record(backup: ListedBackup): Promise<void>;
-  /** Notes what a verification of one place has found. */
+  /** Records the verification result for one location. */
   noteVerification(
     id: string,
     runId: string,
@@ -25,7 +25,7 @@ export interface BackupStore {
 
 const held = () => singleton<{ store?: BackupStore }>('backup-store', () => ({}));
 
-/** Says where backups are listed. */
+/** Sets the store that records backups. */
 export function setBackupStore(store: BackupStore): void {
   held().store = store;
 }

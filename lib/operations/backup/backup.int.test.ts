@@ -35,7 +35,7 @@ setBackupStore({
 function input() {
   const base = deployInput();
   const spec = base.cluster.spec;
-  // One data node keeps its chunk metadata elsewhere than by default.
+  // One data node keeps its chunk metadata in a non-default directory.
   spec.nodeSettings.push({
     qualifier: 'datanode2',
     name: 'chunkMetaDir',

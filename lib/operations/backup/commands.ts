@@ -7,7 +7,7 @@ export type Part = Pick<BackupItem, 'path' | 'only' | 'except'>;
 /** Running nodes rotate their logs, so a file that vanishes during the listing is not an error. */
 const FIND = 'find . -ignore_readdir_race -mindepth 1';
 
-/** The part of a `find` command, run in the directory, that chooses what belongs to the part. */
+/** Returns the start of a `find` command that selects a part's entries. It must run in the part's directory. */
 function chosen({ only, except }: Omit<Part, 'path'>, shallow = false): string {
   if (only) {
     const names = only.map((pattern) => `-name ${quote(pattern)}`).join(' -o ');
@@ -17,7 +17,10 @@ function chosen({ only, except }: Omit<Part, 'path'>, shallow = false): string {
   return `${FIND}${shallow ? ' -maxdepth 1' : ''}${left === '' ? '' : ` \\( ${left} \\) -prune -o`}`;
 }
 
-/** Returns the command that prints `none`, or one tab separated line an entry and then the SHA-256 of every file (read by `parseEntries`). */
+/**
+ * Returns a command that prints `none`, or one tab-separated line per entry followed by the SHA-256 of every file.
+ * `parseEntries` parses the output.
+ */
 export function listEntries(part: Part): string {
   const find = chosen(part);
   return [
@@ -32,14 +35,19 @@ export function listEntries(part: Part): string {
 const TYPES: Record<string, BackupEntry['type']> = { f: 'file', d: 'directory', l: 'link' };
 const HASH = /^([0-9a-f]{64}) [ *]\.\/(.*)$/;
 
-/** Reads what `listEntries` printed, sorted by path; nothing when the directory is not there. Throws BACKUP-ODD-FILE for sockets and other things that no backup can hold, and for names with line ends or backslashes. */
+/**
+ * Parses the output of `listEntries`, sorted by path. Returns undefined if the directory does not exist. Throws
+ * BACKUP-ODD-FILE for sockets and other files that a backup cannot hold, and for names with newlines or
+ * backslashes.
+ */
 export function parseEntries(text: string): BackupEntry[] | undefined {
   if (text.trim() === 'none') return undefined;
   const entries = new Map<string, BackupEntry>();
   for (const line of text.split('\n')) {
     if (line === '') continue;
     const hash = HASH.exec(line);
-    // Without an entry it has come since; it is noticed in the copy, if it is still there by then.
+    // A hash without an entry belongs to a file created after the listing. If it still exists, it is detected in
+    // the copy.
     if (hash && !hash[2]?.includes('\t')) {
       const known = entries.get(hash[2] ?? '');
       if (known) known.sha256 = hash[1];
@@ -47,7 +55,7 @@ export function parseEntries(text: string): BackupEntry[] | undefined {
     }
     const [letter = '', mode = '', size = '', path = '', target = ''] = line.split('\t');
     const type = TYPES[letter];
-    // sha256sum writes a name with a backslash in another way, so it would stay without a hash.
+    // sha256sum escapes names that contain a backslash, so such a file would get no hash.
     if (!type || path === '' || path.includes('\\') || !/^\d+$/.test(size)) throw oddFile(line);
     const bytes = type === 'file' ? Number(size) : 0;
     entries.set(path, { path, type, mode, size: bytes, ...(type === 'link' && { target }) });
@@ -63,13 +71,16 @@ function oddFile(line: string): AppError {
   });
 }
 
-/** The first bytes of a file. */
+/** The length and hash of a file's first bytes. */
 export interface Beginning {
   bytes: number;
   sha256: string;
 }
 
-/** Returns the command that hashes the first bytes of files of a directory, absent = all that each has by now (read by `parseBeginnings`). */
+/**
+ * Returns a command that hashes the first `bytes` of each file in a directory, or its current content if `bytes` is
+ * absent. `parseBeginnings` parses the output.
+ */
 export function hashBeginnings(dir: string, files: readonly { path: string; bytes?: number }[]): string {
   return [
     'exec 2>/dev/null',
@@ -82,7 +93,7 @@ export function hashBeginnings(dir: string, files: readonly { path: string; byte
   ].join('\n');
 }
 
-/** Reads what `hashBeginnings` printed, by path; a file that is not there has none. */
+/** Parses the output of `hashBeginnings`, by path. Missing files are omitted. */
 export function parseBeginnings(text: string, files: readonly { path: string }[]): Map<string, Beginning> {
   const found = new Map<string, Beginning>();
   for (const line of text.split('\n')) {
@@ -93,7 +104,7 @@ export function parseBeginnings(text: string, files: readonly { path: string }[]
   return found;
 }
 
-/** Returns the command that prints how many bytes the files of a part take, by whole blocks; it only reads names and sizes. */
+/** Returns a command that prints the size of a part's files in bytes, rounded to whole blocks. It reads only names and sizes. */
 export function bytesOfPart(part: Part): string {
   const sum = `awk '{s+=int(($1+4095)/4096)*4096} END {printf "%.0f\\n", s}'`;
   return `( cd ${quote(part.path)} && ${chosen(part)} -type f -printf '%s\\n' ) 2>/dev/null | ${sum}`;
@@ -122,7 +133,7 @@ export function listAndCopyPart(part: Part, to: string): string {
   ].join('\n');
 }
 
-/** As `copyPart`, from and to directories that are words of a shell script. */
+/** Like `copyPart`, but `from` and `to` are shell words and are inserted unquoted. */
 export function copyWords(part: Omit<Part, 'path'>, from: string, to: string): string {
   return [
     'set -e',
@@ -133,17 +144,20 @@ export function copyWords(part: Omit<Part, 'path'>, from: string, to: string): s
   ].join('\n');
 }
 
-/** Returns the command that prints the first unused name: `wish`, `wish.2`, and so on. */
+/**
+ * Returns a command that creates a directory with the first unused name (`request`, `request.2`, and so on) and
+ * prints it.
+ */
 export function freeName(request: string): string {
   return `_n=${quote(request)}; _i=2; while [ -e "$_n" ]; do _n=${quote(request)}.$_i; _i=$((_i+1)); done; mkdir -p "$_n" && printf '%s' "$_n"`;
 }
 
-/** Returns the command that moves what belongs to a part into a directory that is empty, entry by entry. */
+/** Returns a command that moves a part's entries, one by one, into an empty directory. */
 export function moveEntries(part: Part, to: string): string {
   return moveEntriesTo(part, quote(to));
 }
 
-/** As `moveEntries`, into a directory that is a word of a shell script. */
+/** Like `moveEntries`, but `to` is a shell word. */
 export function moveEntriesTo(part: Part, to: string): string {
   return [
     `[ -d ${quote(part.path)} ] || exit 0`,

@@ -3,7 +3,7 @@ import type { Action } from '@/lib/runs/action';
 import { pipe } from '@/lib/ssh/pipe';
 import { CopyBackupArgs } from './args';
 
-/** Loaded when a step runs: the actions themselves open no database. */
+/** Imported when a step runs, because actions do not open the database themselves. */
 const store = () => import('./store');
 
 const pack = (path: string) => shell`tar -C ${path} -cf - .`;
@@ -15,7 +15,7 @@ const unpack = (
 tar --no-same-owner -xpf - && [ -s manifest.json ] && [ -s restore.sh ] && sha256sum -c --quiet SHA256SUMS &&
 rm -rf ${path} && mv -T ${path}.part ${path}`;
 
-/** Copies one host's part of a listed backup to another host, through Deck, and compares every file there. */
+/** Copies one host's part of a recorded backup to another host, through Deck, and verifies every file there. */
 export const copyBackup: Action<CopyBackupArgs> = {
   name: 'copy-backup',
   args: CopyBackupArgs,

@@ -1,7 +1,7 @@
 import type { DdbSession } from '@/lib/dolphindb/session';
 import { records } from '@/lib/dolphindb/values';
 
-/** Databases of the answer that are read; far more than a cluster has. */
+/** Maximum number of databases read from the result. Far more than any cluster has. */
 const MOST_DATABASES = 1_000_000;
 
 /**
@@ -19,12 +19,12 @@ export interface DataState {
     database: string;
     chunks: number;
     versions: number;
-    /** The same for the same chunks; absent in a state that was noted without it. */
+    /** A checksum of the chunk ids. Absent in states that were recorded without it. */
     identity?: number;
   }[];
 }
 
-/** One database with more than before. */
+/** A database that changed since the earlier state. */
 export interface NewData {
   database: string;
   chunksBefore: number;
@@ -33,7 +33,7 @@ export interface NewData {
   writes: number;
 }
 
-/** Asks the leader how many chunks each database has, and how many versions they have gained; needs an administrator. Throws as `session.run`. */
+/** Queries the leader for each database's chunk count and the sum of its chunk versions. Needs an administrator. Throws like `session.run`. */
 export async function readDataState(session: DdbSession): Promise<DataState> {
   const rows = records(await session.run(QUERY, { urgent: true, page: { limit: MOST_DATABASES } }));
   const databases = rows.map(({ name, chunks, versions, identity }) => ({

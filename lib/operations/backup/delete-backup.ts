@@ -26,14 +26,14 @@ export const deleteBackup = hostAction<DeleteBackupArgs>({
         zh: `${ctx.conn.address} 上的 ${place} 不是该备份，未删除任何文件。`,
       });
     const [from, half] = [quote(place), quote(`${place}.part`)];
-    // Half deleted it no longer has the name of a backup.
+    // Rename first, so that a partly deleted directory does not have the name of a backup.
     const command = `[ ! -e ${from} ] || { rm -rf ${half} && mv -T ${from} ${half}; } && rm -rf ${half}`;
     await runLong(ctx, command, `delete ${place}`);
     ctx.log({ en: `${place}: deleted`, zh: `${place}：已删除` });
   },
 });
 
-/** Takes a backup off the list when its files are gone. */
+/** Removes a backup from the list once its files are deleted. */
 export const forgetBackup: Action<ForgetBackupArgs> = {
   name: 'forget-backup',
   args: ForgetBackupArgs,

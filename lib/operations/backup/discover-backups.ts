@@ -18,7 +18,7 @@ const folderOf = ({ dir }: { dir: string }) => `${ownPathsOf(dir).staging}/backu
 
 type Found = Omit<BackupManifest, 'items'> & { place: BackupLocation };
 
-/** Returns the cluster's backups on one host: in its installations, and in the directories beside them, which nodes may have left. */
+/** Returns the cluster's backups on one host: in its installations, and in sibling directories that nodes may have used before. */
 async function backupsOn(ctx: ActionContext, clusterId: string, own: [Installation, ...Installation[]]) {
   const [host] = own;
   const remote = await hostOf(ctx, host.hostId);
@@ -42,7 +42,7 @@ async function backupsOn(ctx: ActionContext, clusterId: string, own: [Installati
   return [...found.values()];
 }
 
-/** Lists the backups that an earlier Deck has left on a cluster's hosts, even if the cluster has other hosts by now. */
+/** Records the backups that an earlier Deck left on a cluster's hosts, even if the cluster's hosts have changed since. */
 export const discoverBackups: Action<RecallBackupsArgs> = {
   name: 'recall-backups',
   args: RecallBackupsArgs,

@@ -43,7 +43,10 @@ export async function onKnownHosts({ id, places: own }: ListedBackup): Promise<L
   return { id, places: locations.filter(({ hostId }) => known.has(hostId)) };
 }
 
-/** Returns the oldest scheduled backups that would be too many with one more; none that an open upgrade needs. */
+/**
+ * Returns the oldest scheduled backups that one more backup would push past `keep`. Skips those that an open
+ * upgrade needs.
+ */
 export async function tooMany(clusterId: string, keep: number): Promise<ListedBackup[]> {
   const open = await db().upgrade.findMany({ where: { clusterId, state: { in: ROLLS_BACK } } });
   const needed = new Set(open.map(({ backupId }) => backupId));
@@ -52,7 +55,7 @@ export async function tooMany(clusterId: string, keep: number): Promise<ListedBa
   return Promise.all(old.map(onKnownHosts));
 }
 
-/** Runs looked back at for what they have left. */
+/** How many recent runs to check for leftovers. */
 const RECENT_RUNS = 20;
 
 const locationsIn = (plan: Plan): ListedBackup[] =>
@@ -79,8 +82,9 @@ async function takenByUpgrades(clusterId: string, since: Date | undefined): Prom
 }
 
 /**
- * Returns what backups that did not come to their end have left on hosts since the last good one, also those of upgrades that are over: whole copies of some hosts that will never be listed. One that is
- * still being taken does not count: it may be good by the time when the plan is carried out.
+ * Returns the leftovers of backups that did not finish since the last good one, including those of ended upgrades:
+ * complete copies on some hosts that will never be recorded. A backup in progress does not count, because it may
+ * succeed before the plan runs.
  */
 export async function leftBehind(clusterId: string): Promise<ListedBackup[]> {
   const runs = await db().run.findMany({

@@ -3,7 +3,7 @@ import { counted } from '@/lib/text';
 
 const gigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(2)} GB`;
 
-/** The error for an installation of which nodes run. */
+/** The error for an installation that has running nodes. */
 export function nodesRun(address: string, dir: string, pids: number[]): AppError {
   return new AppError('BACKUP-RUNNING', {
     en: `DolphinDB is still running on ${address}: ${counted(pids.length, 'process', 'processes')} started from ${dir}.`,
@@ -43,7 +43,7 @@ export function copyFailed(address: string, path: string, seen: string): AppErro
   });
 }
 
-/** The error for files that do not stand still. */
+/** The error for files that keep changing. */
 export function filesChange(address: string, seen: string): AppError {
   return new AppError('BACKUP-BUSY', {
     en: `The metadata on ${address} kept changing during the copy, so no backup was saved.`,
@@ -56,7 +56,7 @@ export function filesChange(address: string, seen: string): AppError {
   });
 }
 
-/** The error for a backup that is not what its manifest says. */
+/** The error for a backup that does not match its manifest. */
 export function damaged(address: string, path: string, wrong: string[]): AppError {
   return new AppError('BACKUP-DAMAGED', {
     en: `The backup ${path} on ${address} has changed since it was taken. Deck found ${counted(wrong.length, 'difference')}.`,
@@ -66,7 +66,7 @@ export function damaged(address: string, path: string, wrong: string[]): AppErro
   });
 }
 
-/** The error for a backup that is not where it should be. */
+/** The error for a backup that is missing from its location. */
 export function backupGone(address: string, path: string): AppError {
   return new AppError('BACKUP-GONE', {
     en: `There is no complete backup at ${path} on ${address}.`,

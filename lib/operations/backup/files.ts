@@ -27,7 +27,7 @@ const BLOCK = 4096;
 export const manifestOf = (place: string): string => `${place}/manifest.json`;
 export const copyOf = (place: string, { key }: Pick<BackupItem, 'key'>): string => `${place}/files/${key}`;
 
-/** Lists a part's directory; returns nothing if it does not exist. */
+/** Lists a part's directory. Returns undefined if it does not exist. */
 export async function entriesNow(ctx: HostContext, part: Part): Promise<BackupEntry[] | undefined> {
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `list ${part.path}` };
   return parseEntries((await execWhole(ctx.conn, listEntries(part), options)).stdout);
@@ -71,7 +71,7 @@ export async function requireStopped(ctx: HostContext, at: InstalledAt): Promise
   if (pids.length > 0) throw nodesRun(ctx.conn.address, at.dir, pids);
 }
 
-/** Throws BACKUP-NO-SPACE when copies of these entries would not fit; `at` is made. */
+/** Creates the directory `at`. Throws BACKUP-NO-SPACE if copies of these entries would not fit there. */
 export async function requireSpace(
   ctx: HostContext,
   at: string,
@@ -83,7 +83,7 @@ export async function requireSpace(
   if (!(free >= need)) throw noSpace(ctx.conn.address, at, need, free || 0);
 }
 
-/** Reads the manifest of a whole backup; nothing when there is none. */
+/** Reads the manifest of a complete backup. Returns undefined if there is none. */
 export async function readManifest(
   ctx: HostContext,
   place: string,
@@ -98,7 +98,7 @@ export async function readManifest(
   return manifest && text !== undefined ? { manifest, text } : undefined;
 }
 
-/** Reads the manifest of a backup; throws BACKUP-GONE when it is not there or is another's, and BACKUP-DAMAGED. */
+/** Reads the manifest of a backup. Throws BACKUP-GONE if it is missing or belongs to another backup, and BACKUP-DAMAGED. */
 export async function needManifest(
   ctx: HostContext,
   { id, place }: { id: string; place: string },
@@ -126,7 +126,7 @@ export async function wrongCopies(
   return wrong.flat();
 }
 
-/** How a part stands to its backup now. */
+/** How a part currently compares with its backup. */
 export interface PartState {
   key: string;
   kind: BackupKind;
@@ -148,7 +148,10 @@ export async function partState(ctx: HostContext, item: ManifestItem): Promise<P
   return { ...part, state: present ? 'changed' : 'new', changed };
 }
 
-/** Compares every part of an installation with its backup; throws BACKUP-GONE. Of metadata only `chunkMeta` stands still without writes: Raft and users change by a start alone. */
+/**
+ * Compares every part of an installation with its backup. Throws BACKUP-GONE. `chunkMeta` is the only metadata that
+ * stays the same without writes: just starting the cluster changes Raft and user data.
+ */
 export async function compareWithBackup(
   ctx: HostContext,
   at: { id: string; place: string },

@@ -9,11 +9,11 @@ import type { BackupItem } from './manifest';
 /** The current config files, which determine the metadata paths. */
 export interface BackupPaths {
   ha: boolean;
-  /** As in lib/revisions: `cluster.cfg`, `controller.cfg:<alias>`. A document that is absent is taken from the installation's rendered files. */
+  /** Keys as in lib/revisions: `cluster.cfg`, `controller.cfg:<alias>`. A missing config file is taken from the installation's rendered files. */
   documents: { key: string; text: string }[];
   /** Where backups go, absolute; absent = `.deck/backups` of each installation. */
   baseDir?: string | undefined;
-  /** The hosts' files could not be read, so some documents are those that Deck applied last. */
+  /** The hosts' files could not be read, so some config files are the versions that Deck last applied. */
   isOutdated?: true;
 }
 
@@ -90,7 +90,7 @@ interface Written {
   path: string;
 }
 
-/** All places that the configuration names for what nodes write: also data, which no backup holds. */
+/** Returns all configured paths that nodes write to, including data, which is never backed up. */
 function writtenPaths(at: ResolvedInstallation, paths: BackupPaths, clusterCfg: string): Written[] {
   const { data } = pathsOf(at);
   const own = [at.controller, at.agent].flatMap((node) => {
@@ -118,7 +118,7 @@ function writtenPaths(at: ResolvedInstallation, paths: BackupPaths, clusterCfg: 
 
 const LOGS = new Set(['logFile', 'jobLogFile', 'traceLogDir', 'resourceSamplingLogDir']);
 
-/** Returns the directories of what a node keeps: its home, and where the configuration puts data, metadata and redo logs. Logs are not among them. */
+/** Returns a node's directories: its home and the configured paths for data, metadata and redo logs. Log paths are excluded. */
 export function keptBy(
   at: ResolvedInstallation,
   alias: string,
@@ -184,14 +184,14 @@ export function backupItems(
       path: at.project ?? server,
       only: at.project ? ['compose.yaml', '.env'] : ['dolphindb.cfg'],
     },
-    // Those of containers are in an image, which the engine keeps.
+    // The binaries of containers are in an image, which the engine keeps.
     ...(programs && !at.project
       ? [{ key: 'programs', kind: 'programs' as const, path: server, except }]
       : []),
   ];
 }
 
-/** Returns the text of cluster.cfg that holds for the whole cluster. */
+/** Returns the text of the cluster-wide cluster.cfg. */
 export function clusterCfgOf(
   installations: readonly ResolvedInstallation[],
   { documents }: BackupPaths,

@@ -39,7 +39,7 @@ export async function takeDueBackups(now = new Date()): Promise<string[]> {
   return runs;
 }
 
-/** Starts the schedule of backups; once a process. */
+/** Starts the backup scheduler, once per process. */
 export function startBackupJob(): void {
   singleton('backup-job', () => {
     let busy = false;

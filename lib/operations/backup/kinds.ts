@@ -8,10 +8,10 @@ export type BackupKind = (typeof backupKinds)[number];
 export const backupOrigins = ['manual', 'scheduled', 'upgrade', 'restore'] as const;
 export type BackupOrigin = (typeof backupOrigins)[number];
 
-/** The kinds that are a cluster's metadata; newer ones are moved aside as a whole before older ones come back. */
+/** The kinds that make up a cluster's metadata. A restore moves the newer metadata aside as a whole first. */
 export const metadataKinds: readonly BackupKind[] = ['raft', 'dfsMeta', 'sysmgmt', 'chunkMeta'];
 
-/** What each kind is called. */
+/** Display names of the kinds. */
 const kindWords: Record<BackupKind, Text> = {
   raft: { en: 'Raft log', zh: 'Raft 日志' },
   dfsMeta: { en: 'DFS metadata', zh: 'DFS 元数据' },
@@ -21,7 +21,7 @@ const kindWords: Record<BackupKind, Text> = {
   programs: { en: 'binaries', zh: '程序' },
 };
 
-/** Returns what a backup holds in words, in a fixed order. */
+/** Returns a description of what a backup contains, in a fixed order. */
 export function holds(kinds: readonly string[]): Text {
   const own = backupKinds.filter((kind) => kinds.includes(kind)).map((kind) => kindWords[kind]);
   return { en: own.map(({ en }) => en).join(', '), zh: own.map(({ zh }) => zh).join('、') };

@@ -28,7 +28,10 @@ export const BackupItem = z.object({
 export type BackupItem = z.infer<typeof BackupItem>;
 
 export const consistencies = ['stopped', 'quiet'] as const;
-/** `stopped`: no node of the installation ran; `quiet`: nodes ran, and while a part was copied its files stayed as they were, or only grew at their end. */
+/**
+ * `stopped`: no node of the installation was running. `quiet`: nodes were running, but each part's files were
+ * unchanged or only appended to while it was copied.
+ */
 export type Consistency = (typeof consistencies)[number];
 
 const ManifestItem = BackupItem.extend({ present: z.boolean(), entries: z.array(BackupEntry) });
@@ -37,7 +40,7 @@ export type ManifestItem = z.infer<typeof ManifestItem>;
 /** All installations of the cluster when a backup was taken; absent in backups of earlier releases. */
 export const Peers = z.array(z.object({ host: z.string(), dir: z.string() }));
 
-/** What `manifest.json` of a backup says about one installation. */
+/** The content of a backup's `manifest.json`, which describes one installation. */
 export const BackupManifest = z.object({
   form: z.literal(1),
   id: z.string(),
@@ -54,7 +57,7 @@ export const BackupManifest = z.object({
 });
 export type BackupManifest = z.infer<typeof BackupManifest>;
 
-/** Reads a manifest; returns nothing when the text is none. */
+/** Parses a manifest. Returns undefined if the text is not a valid manifest. */
 export function parseManifest(text: string): BackupManifest | undefined {
   try {
     return BackupManifest.parse(JSON.parse(text));
@@ -63,7 +66,7 @@ export function parseManifest(text: string): BackupManifest | undefined {
   }
 }
 
-/** Returns the bytes of the files of parts. */
+/** Returns the total size of the parts' files in bytes. */
 export function bytesOf(items: readonly Pick<ManifestItem, 'entries'>[]): number {
   return items.reduce((sum, { entries }) => entries.reduce((all, { size }) => all + size, sum), 0);
 }
@@ -71,7 +74,7 @@ export function bytesOf(items: readonly Pick<ManifestItem, 'entries'>[]): number
 const stepTitle = ({ type, mode, size, sha256, target }: BackupEntry) =>
   [type, mode, type === 'file' ? size : '', sha256, target].join(' ');
 
-/** Returns what differs between what there should be and what there is, in the form `path: how`; the same content gives none. */
+/** Returns the differences between the expected and the actual entries, as `path: how`. Empty if they match. */
 export function differences(wanted: readonly BackupEntry[], seen: readonly BackupEntry[]): string[] {
   const found = new Map(seen.map((entry) => [entry.path, entry]));
   const known = new Set(wanted.map(({ path }) => path));
@@ -88,7 +91,7 @@ export function differences(wanted: readonly BackupEntry[], seen: readonly Backu
   ];
 }
 
-/** Returns the files that differ only by their content and have not become shorter: those that may just have grown. */
+/** Returns the files that differ only in content and are not shorter, so they may just have been appended to. */
 export function longerFiles(wanted: readonly BackupEntry[], seen: readonly BackupEntry[]): BackupEntry[] {
   const before = new Map(wanted.map((entry) => [entry.path, entry]));
   return seen.filter(({ path, type, mode, size, sha256 }) => {

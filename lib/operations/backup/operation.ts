@@ -24,9 +24,9 @@ const One = z.object({ clusterId: z.string().max(64), id: z.string().max(64) });
 type One = z.infer<typeof One>;
 
 interface TakeFacts extends Pick<BackupOptions, 'version' | 'settings'> {
-  /** Older backups, and what failed ones have left, that go once this one is listed. */
+  /** Older backups, and leftovers of failed ones, to delete once this one is recorded. */
   prune: ListedBackup[];
-  /** Where the copy goes; null when that host has left the inventory. */
+  /** Where the copy goes; null if that host was removed from the inventory. */
   copyTo?: Omit<BackupLocationArgs, 'path'> | null | undefined;
 }
 
@@ -82,10 +82,10 @@ function takeStages(
   ];
 }
 
-/** Takes a backup of a cluster: stopped for it and started again, as it is when it is stopped, or while it runs. */
+/** Backs up a cluster: by stopping and restarting it, while it is already stopped, or while it runs. */
 export const backup = (kind: 'manual' | 'scheduled'): Operation<TakeRequest, TakeFacts> => ({
   kind: kind === 'scheduled' ? 'scheduled-backup' : 'backup',
-  // A newer run may have removed the files that this one left half done.
+  // A newer run may have removed this run's partial files.
   policy: {
     effect: kind === 'scheduled' ? 'none' : 'start-stop',
     resumeAfter: [],
@@ -111,7 +111,7 @@ const verifyTitle = ({ cluster: { name }, input: { how } }: Case<Verify, ListedB
     ? { en: `Test restore of a backup of ${name}`, zh: `验证 ${name} 的备份可恢复` }
     : { en: `Check a backup of ${name}`, zh: `校验 ${name} 的备份` };
 
-/** Computes the hashes of a backup again, or proves that it can be put back. */
+/** Rechecks the hashes of a backup, or runs a test restore. */
 export const verify: Operation<Verify, ListedBackup> = {
   kind: 'verify-backup',
   policy: {

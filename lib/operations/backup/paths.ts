@@ -8,8 +8,9 @@ import type { BackupPaths } from './items';
 import { backupSettings } from './settings';
 
 /**
- * Returns the configuration documents that say where a cluster keeps its metadata: as they are now on hosts and in the Raft group, what cannot be read
- * as it was applied last; and the directory that backups go to where one is set. Throws CONFIG-NOT-DEPLOYED and NOT-FOUND.
+ * Returns the config files that determine a cluster's metadata paths, and the backup directory if one is set. Files
+ * are read from the hosts and the Raft group; unreadable ones fall back to the last applied version. Throws
+ * CONFIG-NOT-DEPLOYED and NOT-FOUND.
  */
 export async function backupPaths(clusterId: string): Promise<BackupPaths> {
   const [{ spec }, applied, { baseDir }] = await Promise.all([

@@ -12,7 +12,7 @@ import type { BackupLocation } from './types';
 
 const COPY_MS = 30 * MINUTE;
 
-/** A backup that is on the list, as plans need it. */
+/** A recorded backup, with the fields that plans need. */
 export interface ListedBackup {
   id: string;
   places: (BackupLocationArgs & Partial<Pick<BackupLocation, 'manifestSha256' | 'copy'>>)[];
@@ -28,7 +28,7 @@ function numbered(places: ListedBackup['places']): (ListedBackup['places'][numbe
   });
 }
 
-/** Returns the stages that delete a backup; it leaves the list only when its files are gone. `suffix` keeps several apart in one plan. */
+/** Returns the stages that delete a backup. Its record is removed only after its files. `suffix` distinguishes several deletions in one plan. */
 export function deleteStages(clusterId: string, { id, places }: ListedBackup, suffix = ''): PlanStage[] {
   const title = (address: string): Text => ({ en: `Delete on ${address}`, zh: `删除 ${address} 上的文件` });
   const steps = numbered(places).map((at) => {
@@ -45,7 +45,7 @@ export function deleteStages(clusterId: string, { id, places }: ListedBackup, su
   ];
 }
 
-/** Returns the stage that verifies a backup: hashes only, or put back into a scratch directory as well. */
+/** Returns the stage that verifies a backup: by hashes only, or also by a test restore into a scratch directory. */
 export function verifyStage(
   { id, places }: ListedBackup,
   how: VerifyBackupArgs['how'],

@@ -7,7 +7,7 @@ import { unmetNeeds } from '@/lib/runs/needs';
 import type { RestoreBackupArgs, TakeBackupArgs } from './args';
 import { bytesOfPart, unreadableOfPart } from './commands';
 
-/** What copying and comparing the files of a backup needs. */
+/** The tools needed to copy and compare the files of a backup. */
 export const BACKUP_PROGRAMS: string[] = ['tar', 'find', 'xargs', 'sha256sum', 'awk'];
 
 /** A restore moves newer files aside: into `.deck` for parts inside the installation, else beside the part. */
@@ -16,7 +16,7 @@ export function restoreNeeds({ dir, items }: Pick<RestoreBackupArgs, 'dir' | 'it
   return { programs: BACKUP_PROGRAMS, writable: [...items.map(({ path }) => path), ...aside] };
 }
 
-/** Checks that the login can read everything that a backup copies, and that the copy fits on the disk. */
+/** Checks that the SSH user can read everything that a backup copies, and that the copy fits on the disk. */
 export async function backupPreflight(
   ctx: PreflightContext,
   { items, place }: TakeBackupArgs,

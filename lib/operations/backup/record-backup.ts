@@ -34,7 +34,7 @@ export function locationOf(at: BackupLocationArgs, manifest: BackupManifest, tex
   };
 }
 
-/** Lists a backup once it is whole on every host. */
+/** Records a backup once it is complete on every host. */
 export const recordBackup: Action<RecordBackupArgs> = {
   name: 'record-backup',
   args: RecordBackupArgs,

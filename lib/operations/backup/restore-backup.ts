@@ -31,7 +31,7 @@ function stagingOf({ dir }: RestoreBackupArgs, { key, path }: BackupItem): strin
   return `${path}.deck-restore`;
 }
 
-/** Returns the parts of a manifest that are wanted; throws BACKUP-PLACES when one is missing or belongs to another place than the configuration says now. */
+/** Returns the requested parts of a manifest. Throws BACKUP-PLACES if one is missing or its path differs from the current configuration. */
 export function chosenParts(
   { items }: BackupManifest,
   wanted: BackupItem[],
@@ -81,7 +81,7 @@ async function putBack(ctx: HostContext, args: RestoreBackupArgs, item: Manifest
   });
 }
 
-/** Puts parts of a backup back; newer state is moved aside first. A part that equals the backup is left alone. */
+/** Restores parts of a backup, after moving newer state aside. A part that matches the backup is left alone. */
 export const restoreBackup = hostAction<RestoreBackupArgs>({
   name: 'restore-backup',
   args: RestoreBackupArgs,

@@ -20,7 +20,7 @@ function write(text: string, ...parts: string[]): void {
   writeFileSync(at(...parts), text);
 }
 
-/** A backup of these parts as they are now. */
+/** Backs up the current state of these parts. */
 function backup(items: BackupItem[]): void {
   const taken = items.map((item): ManifestItem => {
     const entries = parseEntries(sh(listEntries(item)));

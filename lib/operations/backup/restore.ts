@@ -29,12 +29,12 @@ type Input = z.infer<typeof Input>;
 interface Facts {
   backup: BackupView;
   settings: BackupPaths;
-  /** Version that the cluster has now; empty when unknown. */
+  /** The cluster's current version; empty if unknown. */
   version: string;
 }
 type It = Case<Input, Facts>;
 
-/** Hosts and nodes are part of the metadata: those of other ones would not find each other. */
+/** Metadata names hosts and nodes, so it does not work on a different set of them. */
 function otherNodes({ cluster, facts: { backup } }: It): Finding[] {
   const known = (location: { hostId: string; dir: string }) => `${location.hostId} ${location.dir}`;
   const has = new Set(backup.places.map(known));

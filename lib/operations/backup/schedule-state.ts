@@ -9,41 +9,44 @@ import { BackupSettings } from './schemas';
 import { keyOf } from './settings';
 import type { ScheduleState } from './types';
 
-/** Why a scheduled backup could not begin, and how often in a row. */
+/** Why a scheduled backup could not start, and how many times in a row. */
 export interface Refusal {
   times: number;
   code: string;
   text?: Text;
 }
 
-/** Nothing of a backup that could not begin is stored; it is tried again every minute, so a new process soon knows. */
+/**
+ * Failures to start are kept only in memory. The backup is retried every minute, so a new process soon sees the
+ * failure again.
+ */
 const refusals = () => singleton('backup-refusals', () => new Map<string, Refusal>());
 
-/** Notes that a cluster's scheduled backup could not begin. */
+/** Records that a cluster's scheduled backup could not start. */
 export function noteRefusal(clusterId: string, err: unknown): void {
   const times = (refusals().get(clusterId)?.times ?? 0) + 1;
   const told = isAppError(err) ? { code: err.code, text: err.text } : { code: 'INTERNAL' };
   refusals().set(clusterId, { times, ...told });
 }
 
-/** Notes that a cluster's scheduled backup has begun. */
+/** Records that a cluster's scheduled backup has started. */
 export function noteBegun(clusterId: string): void {
   refusals().delete(clusterId);
 }
 
-/** Forgets refusals of clusters of which no backup is due any more. */
+/** Clears the start failures of clusters that no longer have a backup due. */
 export function keepRefusals(due: string[]): void {
   for (const clusterId of refusals().keys()) if (!due.includes(clusterId)) refusals().delete(clusterId);
 }
 
-/** Returns why a cluster's scheduled backup could not begin; undefined when the last one could. */
+/** Returns why a cluster's scheduled backup could not start, or undefined if the last one started. */
 function refusalOf(clusterId: string): Refusal | undefined {
   return refusals().get(clusterId);
 }
 
 const kind = 'scheduled-backup';
 
-/** Returns how the scheduled backups of a cluster are doing; one that a person has cancelled counts as none. */
+/** Returns the status of a cluster's scheduled backups. Cancelled runs are ignored. */
 export async function scheduleState(clusterId: string): Promise<ScheduleState> {
   const row = await db().setting.findUnique({ where: { key: keyOf(clusterId) } });
   const settings = BackupSettings.safeParse(row?.value);

@@ -64,7 +64,7 @@ const deleted = (plan: Plan) =>
     .filter(({ action }) => action === 'forget-backup')
     .map(({ args }) => args.id);
 
-/** A backup on the list, `hours` old. */
+/** Records a backup that is `hours` old. */
 async function listed(id: string, kind: BackupOrigin, hours: number): Promise<void> {
   const locations = hostIds.map((hostId, at) => ({
     hostId,

@@ -4,16 +4,19 @@ const DIRECTORY = /^(\/[A-Za-z0-9_][A-Za-z0-9._+-]*){2,}\/?$/;
 
 /** When and where a cluster's backups are taken. */
 export const BackupSettings = z.object({
-  /** Metadata is backed up by schedule. */
+  /** Whether metadata is backed up on a schedule. */
   enabled: z.boolean().default(false),
   everyHours: z.coerce.number().int().min(1).max(720).default(24),
-  /** ISO time of the first one, which the others follow by the interval; empty = at once, then an interval after the last. */
+  /**
+   * ISO time of the first backup; the others follow at the interval. If empty, the first runs immediately and each
+   * later one an interval after the last.
+   */
   startAt: z.iso.datetime().or(z.literal('')).default(''),
   /** How many scheduled backups to keep. Retention does not apply to other kinds. */
   keep: z.coerce.number().int().min(1).max(200).default(7),
   /** Directory on the hosts; empty = `.deck/backups` in the installation. */
   baseDir: z.string().max(200).regex(DIRECTORY).or(z.literal('')).default(''),
-  /** A host of the inventory and a directory there that get a copy of manual and scheduled backups. */
+  /** An inventory host, and a directory on it, that receives a copy of manual and scheduled backups. */
   copyTo: z.object({ hostId: z.string().max(100), dir: z.string().max(200).regex(DIRECTORY) }).optional(),
 });
 export type BackupSettings = z.infer<typeof BackupSettings>;

@@ -40,7 +40,10 @@ async function isChanging(clusterId: string): Promise<boolean> {
 
 const HOUR_MS = 3_600_000;
 
-/** Returns when the next scheduled backup is due after the last attempt, in ms since 1970 as that; it may be past. */
+/**
+ * Returns when the next scheduled backup is due after the attempt at `last`. Both are in epoch ms. The result may
+ * be in the past.
+ */
 function nextAfter({ everyHours, startAt }: BackupSettings, last: number): number {
   const interval = everyHours * HOUR_MS;
   if (!startAt) return last + interval;
@@ -64,7 +67,7 @@ export async function nextBackup(clusterId: string): Promise<number | undefined>
   return due && Math.max(due, Date.now());
 }
 
-/** Returns the clusters of which backups are due by their schedule, unless an upgrade or rollback is unfinished. */
+/** Returns the clusters with a scheduled backup due, except those with an unfinished upgrade or rollback. */
 export async function dueClusters(now: Date): Promise<string[]> {
   const rows = await db().setting.findMany({ where: { key: { startsWith: 'backups:' } } });
   const due: string[] = [];

@@ -29,13 +29,13 @@ interface Chosen {
 export interface BackupOptions extends Chosen {
   kind: RecordBackupArgs['kind'];
   consistency: Consistency;
-  /** Version that the servers have; empty when unknown. */
+  /** The servers' version; empty if unknown. */
   version: string;
   programs: boolean;
   note?: string | undefined;
-  /** False: the stage that lists the backup is added by the caller. */
+  /** If false, the caller adds the stage that records the backup. */
   record?: boolean;
-  /** Hosts without it are left out of the list, instead of failing. */
+  /** Hosts without the backup are left out of the record instead of causing a failure. */
   partial?: boolean;
 }
 
@@ -56,7 +56,7 @@ export function locationOf(
 ): string {
   const { baseDir } = settings;
   if (!baseDir) return `${ownPathsOf(at.dir).staging}/backups/${id}`;
-  // Clusters, installations of a host, and, where it is a network drive, hosts may share the base.
+  // The base directory may be shared by clusters, by installations on a host and, on a network drive, by hosts.
   return `${baseDir.replace(/\/+$/, '')}/${context.owner.clusterId}/${at.address}/${at.number}/${id}`;
 }
 
@@ -68,7 +68,7 @@ function titled(at: ResolvedInstallation, en: string, zh: string) {
   return { en: `${en} ${place}`, zh: `在 ${place} 上${zh}` };
 }
 
-/** A backup within a directory that it holds would hold itself, and a rollback would move it aside. */
+/** A backup inside a directory that it backs up would contain itself, and a rollback would move it aside. */
 function requireOutside(address: string, place: string, items: BackupItem[]): void {
   const around = items.find(
     ({ path, only, except }) =>
@@ -117,7 +117,7 @@ export function backupLocations(context: ClusterContext, options: Chosen): Backu
   }));
 }
 
-/** Returns the stage that reads every manifest and lists the backup; a backup that is not whole on every host is only listed where that was asked for. */
+/** Returns the stage that reads every manifest and records the backup. Unless `partial` is set, it must be complete on every host. */
 export function recordBackupStage(context: ClusterContext, options: BackupOptions): PlanStage {
   const { id, kind, consistency, version, note = '', partial } = options;
   const title = { en: 'Record the backup', zh: '登记备份' };

@@ -56,11 +56,11 @@ const record: BackupStore['record'] = async (backup) => {
   });
 };
 
-/** The places of one backup are verified at the same time, so what one found is added to what the others have. */
+/** A backup's locations are verified concurrently, so each result is merged with the others. */
 const noteVerification: BackupStore['noteVerification'] = async (id, runId, found, how) => {
   await db().$transaction(async (tx) => {
     const row = await tx.backup.findUnique({ where: { id }, select: { verification: true } });
-    // A rolling upgrade lists its backup when every host has one.
+    // A rolling upgrade records its backup only when every host has one.
     if (!row) return;
     const before = row.verification as unknown as Verification | null;
     const others =
@@ -79,7 +79,7 @@ const noteVerification: BackupStore['noteVerification'] = async (id, runId, foun
   });
 };
 
-/** Notes where a part of a listed backup has got its copy. */
+/** Records where a part of a recorded backup was copied to. */
 export async function noteCopy({ id, from, to }: CopyBackupArgs, runId: string): Promise<void> {
   await db().$transaction(async (tx) => {
     const places = backupOf(await tx.backup.findUniqueOrThrow({ where: { id } })).places.map((location) =>
@@ -99,5 +99,5 @@ const forget: BackupStore['forget'] = async (id, runId) => {
 
 const isRecorded: BackupStore['isRecorded'] = async (id) => (await db().backup.count({ where: { id } })) > 0;
 
-/** Lists backups in the database, each change with its audit row. */
+/** Records backups in the database, with an audit row for each change. */
 export const backupRecords: BackupStore = { isRecorded, record, noteVerification, forget };

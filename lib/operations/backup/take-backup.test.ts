@@ -23,7 +23,7 @@ function command(name: string, ...lines: string[]): void {
   writeFileSync(at('bin', name), ['#!/bin/sh', ...lines, ''].join('\n'), { mode: 0o755 });
 }
 
-/** Has something happen to the part each time after it was listed, right before it is copied. */
+/** Runs a shell line in the part's directory each time between listing and copying it. */
 function meanwhile(line: string): void {
   const tar = execFileSync('sh', ['-c', 'command -v tar'], { encoding: 'utf8' }).trim();
   command('tar', `case "$*" in *-cf*) cd ${at('part')} && ${line} ;; esac`, `exec ${tar} "$@"`);
@@ -32,7 +32,7 @@ function meanwhile(line: string): void {
 beforeEach(() => {
   base = dirForTest('deck-backup-');
   for (const name of ['part', 'bin']) mkdirSync(at(name));
-  // What others write to this disk is not waited for.
+  // Do not wait for other processes' writes to this disk.
   command('sync', 'exit 0');
   vi.stubEnv('PATH', `${at('bin')}:${process.env.PATH}`);
 });
@@ -58,7 +58,7 @@ const manifest = (): BackupManifest => JSON.parse(readFileSync(join(location(), 
 
 describe('a part of many files', () => {
   test('is backed up whole and compared whole: its list is longer than a connection keeps', async () => {
-    // Long paths instead of very many files; a list of 400 of them has 1.3 MB.
+    // Use long paths instead of very many files. A listing of 400 of them is 1.3 MB.
     const folder = join(...Array.from({ length: 7 }, () => 'd'.repeat(200)));
     mkdirSync(at('part', folder), { recursive: true });
     const names = Array.from({ length: 400 }, (_, n) => join(folder, String(n).padStart(200, '0')));

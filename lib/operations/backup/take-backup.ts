@@ -42,7 +42,7 @@ async function present(ctx: HostContext, item: BackupItem): Promise<ManifestItem
   return { ...item, present: entries !== undefined, entries: entries ?? [] };
 }
 
-/** A part of a stopped node must be copied as it is. */
+/** A stopped node's part must be copied exactly. */
 async function keepStopped(ctx: HostContext, item: ManifestItem, to: string): Promise<ManifestItem> {
   if (!item.present) return item;
   await runLong(ctx, `rm -rf ${quote(to)}`);
@@ -61,7 +61,7 @@ const named = ({ key }: BackupItem, wrong: string[]) =>
 /** The most files to check for appends. Only logs grow, and a part has few. */
 const MOST = 100;
 
-/** Returns what these files of a directory begin with: so many bytes, or where that is not said all that they have by now. */
+/** Returns the hash of the first `bytes` of each file, or of its current content if `bytes` is absent. */
 async function beginningsOf(
   ctx: HostContext,
   dir: string,
@@ -79,7 +79,7 @@ async function onlyGrew(
   copies: readonly BackupEntry[],
   begun: ReadonlyMap<string, Beginning>,
 ): Promise<boolean> {
-  // For an empty file, an append cannot be told from a rewrite.
+  // For an empty file, an append cannot be distinguished from a rewrite.
   if (copies.some(({ path }) => !begun.get(path)?.bytes)) return false;
   const earlier = copies.map(({ path }) => ({ path, bytes: begun.get(path)?.bytes ?? 0 }));
   const later = copies.map(({ path, size }) => ({ path, bytes: size }));
@@ -91,7 +91,7 @@ async function onlyGrew(
   );
 }
 
-/** Files of running nodes may have grown at their end while they were copied; after any other change the part is copied again. */
+/** Running nodes may append to files during the copy. After any other change, the part is copied again. */
 async function keepQuiet(ctx: HostContext, item: ManifestItem, to: string): Promise<ManifestItem> {
   const growing = new Set<string>();
   for (let attempt = 0; ; attempt++) {
@@ -103,7 +103,7 @@ async function keepQuiet(ctx: HostContext, item: ManifestItem, to: string): Prom
     const wrong = differences(entries, seen);
     const longer = longerFiles(entries, seen);
     const where = { source: item.path, copy: to };
-    // Without a difference there is nothing that grew either.
+    // This also holds when there are no differences at all.
     if (longer.length === wrong.length && (await onlyGrew(ctx, where, longer, begun)))
       return { ...item, present: true, entries: seen };
     for (const { path } of longer) growing.add(path);
@@ -113,7 +113,10 @@ async function keepQuiet(ctx: HostContext, item: ManifestItem, to: string): Prom
   }
 }
 
-/** Takes the place of an earlier attempt's backup, half or out of date, and removes what other runs have left behind half. */
+/**
+ * Removes an earlier attempt's partial or outdated backup and the partial backups of other runs, then creates the
+ * working directory.
+ */
 async function clear(ctx: HostContext, place: string): Promise<void> {
   const base = quote(folderOf(place));
   const commands = [
@@ -124,12 +127,12 @@ async function clear(ctx: HostContext, place: string): Promise<void> {
   await runLong(ctx, commands.join('\n'), 'create the backup directory');
 }
 
-/** The manifest comes last and the name after it, so a backup is whole or it is not there. */
+/** Writes the manifest last and then renames the directory, so a backup is either complete or absent. */
 async function finish(ctx: HostContext, args: TakeBackupArgs, items: ManifestItem[]): Promise<void> {
   const { id, clusterId, clusterName, dir, place, consistency, version, peers } = args;
   const [host, at] = [ctx.conn.address, new Date().toISOString()];
   const manifest = { form: 1, id, clusterId, clusterName, host, dir, at, consistency, version, peers, items };
-  // Of many files, these are long.
+  // These files are large when the backup has many files.
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal };
   const byHand = { SHA256SUMS: checksums(items), 'restore.sh': restoreScript(dir, items) };
   for (const [name, text] of Object.entries(byHand))

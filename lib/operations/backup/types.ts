@@ -8,11 +8,11 @@ export interface BackupLocation extends BackupLocationArgs {
   sizeBytes: number;
   files: number;
   kinds: { kind: BackupKind; sizeBytes: number; files: number }[];
-  /** Aliases of the nodes whose metadata it has. */
+  /** Aliases of the nodes whose metadata it contains. */
   nodes: string[];
-  /** Hex SHA-256 of the manifest, so that the manifest itself cannot be changed unseen. */
+  /** Hex SHA-256 of the manifest, to detect changes to the manifest itself. */
   manifestSha256: string;
-  /** Hosts that had a part of the backup and were not among the cluster's when Deck found it again. */
+  /** Hosts that had a part of the backup but were not in the cluster when Deck rediscovered it. */
   missing?: string[];
   /** The location of its copy on another host. */
   copy?: BackupLocationArgs;
@@ -23,7 +23,7 @@ export interface Verification {
   runId: string;
   /** ISO time. */
   at: string;
-  /** `proof`: put back into a scratch directory and compared. */
+  /** `proof`: a test restore into a scratch directory, followed by a comparison. */
   how: 'hashes' | 'proof';
   places: { path: string; address: string; ok: boolean; wrong: string[] }[];
 }
@@ -44,7 +44,7 @@ export interface BackupView {
   verification: Verification | null;
 }
 
-/** How the backups that a cluster's schedule takes are doing; times in ms since 1970. */
+/** The status of a cluster's scheduled backups. Times are in epoch ms. */
 export type ScheduleState =
   | { on: false }
   | {
@@ -52,11 +52,11 @@ export type ScheduleState =
       everyHours: number;
       /** When the schedule was last set. */
       setAt: number;
-      /** One is being taken. */
+      /** A backup is in progress. */
       active: boolean;
       lastGoodAt?: number;
-      /** How the last one failed; absent after a good one. */
+      /** Why the last backup failed; absent if it succeeded. */
       failed?: { at: number; code: string; text?: Text };
-      /** Why one that is due could not begin, so many times in a row. */
+      /** Why a due backup could not start, and how many times in a row. */
       refused?: { times: number; code: string; text?: Text };
     };

@@ -14,7 +14,7 @@ import { chosenParts } from './restore-backup';
 /** Ends in `.part`, so that the next backup cleans up after an interrupted test restore. */
 const scratchOf = (place: string) => `${place}.proof.part`;
 
-/** Puts every part back into a scratch directory, as a restore would, and compares it there. */
+/** Restores every part into a scratch directory, as a real restore would, and compares it there. */
 async function prove(ctx: HostContext, place: string, { items }: BackupManifest): Promise<string[]> {
   const scratch = scratchOf(place);
   const remove = () =>
@@ -42,7 +42,7 @@ async function inspect(ctx: HostContext, args: VerifyBackupArgs): Promise<string
   if (!found || found.manifest.id !== args.id) throw backupGone(ctx.conn.address, args.place);
   const { manifest, text } = found;
   const hash = sha256(text);
-  // What the manifest says proves nothing once it is another one.
+  // A manifest that has changed cannot be trusted.
   if (hash !== (args.manifestSha256 ?? hash)) return [`manifest.json: SHA-256 ${hash}`];
   if (args.fits) chosenParts(manifest, args.fits, ctx.conn.address);
   const wrong = await wrongCopies(ctx, manifest.items, (item) => copyOf(args.place, item));
@@ -50,7 +50,7 @@ async function inspect(ctx: HostContext, args: VerifyBackupArgs): Promise<string
   return prove(ctx, args.place, manifest);
 }
 
-/** Computes the hashes of a backup again; for a proof also of what a restore into a scratch directory gives. */
+/** Rechecks the hashes of a backup. A test restore also checks the files restored into a scratch directory. */
 export const verifyBackup = hostAction<VerifyBackupArgs>({
   name: 'verify-backup',
   args: VerifyBackupArgs,

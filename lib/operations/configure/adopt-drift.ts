@@ -17,7 +17,7 @@ import { adoptRefusal, noDrift } from './drift-refusals';
 
 interface Asked {
   clusterId: string;
-  /** Keys of documents; default: all. */
+  /** Keys of config files; default: all. */
   keys?: string[] | undefined;
 }
 
@@ -70,7 +70,7 @@ function movedOn(): AppError {
 
 interface Adoption extends Asked {
   note: string;
-  /** Hashes of what the user has seen; something else is not taken over. */
+  /** Hashes of the content that the user reviewed. Any other content is not adopted. */
   shown?: { key: string; hash: string }[] | undefined;
 }
 

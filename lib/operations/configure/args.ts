@@ -6,7 +6,10 @@ import { ControllersArgs } from '@/lib/installations/args';
 
 const Hash = z.string().regex(/^[0-9a-f]{64}$/);
 
-/** One of the two documents that the Raft group owns, with what the change started from: a refused content is put back from it. */
+/**
+ * One of the two config files that the Raft group owns. `base` is its content before the change, which is restored
+ * if the new content is rejected.
+ */
 export const GroupDocumentArgs = z.object({
   key: z.enum(['cluster.cfg', 'cluster.nodes']),
   base: z.string(),
@@ -14,7 +17,7 @@ export const GroupDocumentArgs = z.object({
 });
 export type GroupDocumentArgs = z.infer<typeof GroupDocumentArgs>;
 
-/** A file of one installation, with the hash of what the change started from. */
+/** A file of one installation, with the hash of its content before the change. */
 export const FileArgs = z.object({
   key: z.string(),
   hostId: z.string(),
@@ -32,14 +35,14 @@ export const ReplaceFileArgs = z.object({
   clusterId: z.string(),
   key: z.string(),
   path: z.string().startsWith('/'),
-  /** Name of the directory below `.deck-backup` that takes the file as it was. */
+  /** Name of the directory below `.deck-backup` that receives the previous file. */
   backup: z.string().regex(/^[0-9A-Za-z-]{1,80}$/),
   baseHash: Hash,
   text: z.string(),
 });
 export type ReplaceFileArgs = z.infer<typeof ReplaceFileArgs>;
 
-/** Everything that a change touches: for looking at it before and after. */
+/** Everything that a change touches, for the checks before and after it. */
 export const TouchedArgs = ControllersArgs.extend({
   group: z.array(GroupDocumentArgs),
   files: z.array(FileArgs),
@@ -50,7 +53,7 @@ export const SetOnlineArgs = z.object({
   clusterId: z.string(),
   node: NodeArgs,
   settings: z.array(z.object({ name: z.string(), value: z.string() })).min(1),
-  /** Part of a stored change: a node that does not run reads the values when it starts. */
+  /** True if the change is also stored, so a stopped node reads the values when it starts. */
   stored: z.boolean(),
 });
 export type SetOnlineArgs = z.infer<typeof SetOnlineArgs>;

@@ -16,7 +16,7 @@ function outside(at: ResolvedInstallation, documents: Documents): string[] {
 /** A cluster's installations and config files. */
 type Located = [readonly ResolvedInstallation[], Documents];
 
-/** Returns an error for each directory that a change has nodes in containers write to, and that no container has been seen to share with its host. Pure. */
+/** Returns an error for each new directory that nodes in containers would write to and that is not known to be mounted from the host. Pure. */
 export function unmountedPaths([was, before]: Located, [is, after]: Located): Finding[] {
   return is.flatMap((at) => {
     const there = was.find(({ hostId, dir }) => hostId === at.hostId && dir === at.dir);

@@ -10,7 +10,7 @@ type Documents = readonly ConfigDocument[];
 const textOf = (documents: Documents, key: string) =>
   documents.find((document) => document.key === key)?.text ?? '';
 
-/** Returns the rows of a list of nodes whose hosts the cluster does not have. */
+/** Returns the rows of the node list whose hosts are not in the cluster. */
 function rowsElsewhere({ hosts }: ClusterSpec, documents: Documents): { host: string; raw: string }[] {
   const known = new Set(hosts.map(({ address }) => address));
   return parseNodes(textOf(documents, 'cluster.nodes')).rows.flatMap(({ site, raw }) =>
@@ -70,7 +70,10 @@ export function restoreRefusal(
   });
 }
 
-/** Returns why documents cannot be taken over: the inventory could not follow them, although it followed those before, so that no page could work with their nodes. */
+/**
+ * Returns an error if the config files cannot be adopted: the inventory can represent the stored files but not the
+ * new ones, so no page could manage their nodes.
+ */
 export function adoptRefusal(spec: ClusterSpec, stored: Documents, after: Documents): AppError | undefined {
   if (nextSpec(spec, after) || !nextSpec(spec, stored)) return undefined;
   const elsewhere = rowsElsewhere(spec, after);

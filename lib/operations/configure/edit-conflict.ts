@@ -8,7 +8,10 @@ const MOST_NAMED = 10;
 const shown = (name: string, value: string | undefined) =>
   value === undefined ? '(none)' : shownValue(name, value);
 
-/** Returns CONFIG-CHANGED for a document that is neither what the change started from nor what it wants, with who changed it as far as Deck knows and what differs. */
+/**
+ * Returns CONFIG-CHANGED for a config file that matches neither the change's base nor its target. Includes the
+ * differences and, if known, who changed it.
+ */
 export async function editConflict(
   clusterId: string,
   key: string,

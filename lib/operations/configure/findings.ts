@@ -41,7 +41,7 @@ export function lossyLines({ key, text }: DocumentChange): Finding[] {
     );
 }
 
-/** A mask that stands for no stored secret would be written as the value. */
+/** A mask that matches no stored secret would be written literally as the value. */
 export function unresolvedMasks({ key, base, text }: DocumentChange): Finding[] {
   const { kind } = documentOf(key, text);
   const before = maskedKeys(kind, base);

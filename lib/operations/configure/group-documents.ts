@@ -16,13 +16,13 @@ import type { GroupDocumentArgs } from './args';
 
 const CALL_MS = 10_000;
 
-/** Returns the log's line of a document that the group holds. */
+/** Returns the log line for a config file that the Raft group has saved. */
 export const savedBy = (key: string, by: string): Text => ({
   en: `${key}: saved, confirmed by ${by}`,
   zh: `${key}：已保存，由 ${by} 确认`,
 });
 
-/** Says who a controller is, for the log. */
+/** Returns a controller's description for the log. */
 export function nameOf({ alias, host, port }: Site): string {
   return `${alias ?? ''} ${host}:${port}`.trim();
 }
@@ -40,21 +40,21 @@ function save(key: GroupKey, lines: string[], session: DdbSession, signal: Abort
   return write(session, lines, options);
 }
 
-/** Where a document stands between what the change started from and what it wants. */
+/** Whether a config file matches the change's target, its base, or neither. */
 export type Standing = 'target' | 'base' | 'other';
 
-/** Compares what a document is now with what a change started from and wants; entries count, not their layout. */
+/** Compares a config file's current content with the change's base and target. Only entries count, not layout. */
 export function standingOf(key: GroupKey, now: string, { base, text }: GroupDocumentArgs): Standing {
   if (entryChanges(key, now, text).length === 0) return 'target';
   return now === base ? 'base' : 'other';
 }
 
-/** Returns what the group holds of one document, as its text. */
+/** Returns the text of a config file as the Raft group has it. */
 export async function loadText(key: GroupKey, session: DdbSession, signal: AbortSignal): Promise<string> {
   return groupText(key, await load(key, session, signal));
 }
 
-/** The leader refused what it was given; the old list is in force again. */
+/** The error for a change that the leader rejected. The old content is still in effect or was restored. */
 function refused(key: GroupKey, cause: unknown, restored: boolean): AppError {
   const seen = isDdbError(cause) ? (cause.detail.seen ?? cause.text.en) : String(cause);
   return new AppError('CONFIG-REFUSED', {
@@ -78,7 +78,7 @@ function refused(key: GroupKey, cause: unknown, restored: boolean): AppError {
 
 const isRefusal = (error: unknown) => isDdbError(error, 'DDB-ERROR', 'DDB-NO-PRIVILEGE');
 
-/** Has the leader validate the saved list, if its version can. Restores the old list if the leader rejects it. */
+/** Makes the leader validate the saved list, if its version can. Restores the old list if the leader rejects it. */
 async function reload(
   ctx: ActionContext,
   session: DdbSession,
@@ -120,7 +120,10 @@ async function putBack(
   }
 }
 
-/** The worst case: the group holds what its leader refuses; the step's next try puts the old content back. */
+/**
+ * The worst case: the Raft group still has content that its leader rejected. The step's next attempt restores the
+ * old content.
+ */
 function stands(key: GroupKey, cause: unknown): AppError {
   return new AppError('CONFIG-REFUSED-STANDS', {
     en: `The leader controller reported an error for the change to ${key}, but the file may still contain the change. The connection was lost before Deck could restore the file’s previous content.`,
@@ -134,7 +137,10 @@ function stands(key: GroupKey, cause: unknown): AppError {
   });
 }
 
-/** Saves one document on the leader unless it already holds it; throws CONFIG-CHANGED (by `changed`) when it holds something third. */
+/**
+ * Saves a config file on the leader unless it already has the new content. Throws CONFIG-CHANGED (through
+ * `changed`) if the content is neither the base nor the target.
+ */
 export async function saveDocument(
   ctx: ActionContext,
   session: DdbSession,

@@ -135,8 +135,9 @@ async function notices(args: ControllersArgs): Promise<Finding[]> {
 }
 
 /**
- * Wraps an action that has a controller save cluster.cfg or cluster.nodes. Controllers write both files from their entries
- * alone, so the wrapper copies the files first and restores comments, spacing and encoding afterwards.
+ * Wraps an action that makes a controller save cluster.cfg or cluster.nodes. Controllers write both files from
+ * their entries alone, so the wrapper copies the files first and restores comments, spacing and encoding
+ * afterwards.
  */
 export function keepingComments<A extends ControllersArgs>(action: Action<A>): Action<A> {
   return {

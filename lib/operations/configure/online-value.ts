@@ -51,7 +51,7 @@ async function valueNow(node: OnlineNode, name: string): Promise<string> {
   return (column && (await node.listed(column))) || runningValue(node.session, name, node.options);
 }
 
-/** Returns the setter and the value in force, and changes nothing. Throws CONFIG-NOT-ONLINE when the node cannot take the value. */
+/** Returns the setter and the current value, without changing anything. Throws CONFIG-NOT-ONLINE if the node cannot accept the value. */
 export async function prepareChange(
   node: OnlineNode,
   { name, value }: Setting,
@@ -110,7 +110,10 @@ async function restore(node: OnlineNode, set: Setter, previous: Setting): Promis
   };
 }
 
-/** Sets a value and returns it as read back. Otherwise it restores the previous value and throws CONFIG-ONLINE-UNSEEN. */
+/**
+ * Sets a value and returns it as read back. If the node does not report it, restores the previous value and throws
+ * CONFIG-ONLINE-UNSEEN.
+ */
 export async function changeValue(node: OnlineNode, setting: Setting): Promise<string> {
   const { name, value } = setting;
   const found = parameter(name);

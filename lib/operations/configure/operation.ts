@@ -27,7 +27,7 @@ import { type DocumentChange, type FileChange, onlineStages, writeStages } from 
 import { ChangeInput } from './schemas';
 
 export interface Facts {
-  /** Number of the revision that it makes. */
+  /** Number of the revision that the change creates. */
   number: number;
   view: ConfigView;
   /** The last applied files, so that drift in other files is not adopted by accident. */
@@ -35,19 +35,19 @@ export interface Facts {
   changes: DocumentChange[];
   copies: FileChange[];
   review: ConfigReview;
-  /** Errors that the present configuration does not have. */
+  /** Errors that the current configuration does not have. */
   errors: Finding[];
-  /** Nodes that run with older values once everything is written. */
+  /** Nodes that still run with the old values after everything is written. */
   marked: string[];
   /** Nodes to restart at the end, with their restart facts. */
   rolling?: { aliases: string[]; seen: OperateFacts };
 }
 type It = Case<ConfigChange, Facts>;
 
-/** The restart of the nodes that need one is an operation of its own, with what it is asked. */
+/** Restarting the nodes that need it is a separate operation with its own input. */
 const restart = operate('rolling-restart');
 
-/** The group holds neither comments nor blank lines, so a document for it is what the group can hold. */
+/** The Raft group stores neither comments nor blank lines, so they are removed from its config files. */
 const asWritten = ({ spec }: ResolvedCluster, key: string, text: string) =>
   spec.ha && isGroupKey(key) ? groupText(key, groupLines(key, text)) : text;
 
@@ -91,7 +91,7 @@ async function staleCopies(
   });
 }
 
-/** Who does not run reads the new values when it is started. */
+/** Stopped nodes read the new values when they start. */
 async function gatherRestartFacts(cluster: ResolvedCluster, aliases: string[]): Promise<Facts['rolling']> {
   if (aliases.length === 0) return undefined;
   const seen = await restart.gatherFacts(cluster, { clusterId: cluster.id, aliases });

@@ -11,14 +11,14 @@ import { clusterStage, MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
 import { sha256 } from '@/lib/sha256';
 import type * as Args from './args';
 
-/** A document as it was read and as it is to be. */
+/** A config file's content before and after the change. */
 export interface DocumentChange {
   key: string;
   base: string;
   text: string;
 }
 
-/** A file on a host as it was read and as it is to be. */
+/** A file on a host, with its content before and after the change. */
 export type FileChange = DocumentChange & FileLocation;
 
 export interface Writing {
@@ -26,15 +26,15 @@ export interface Writing {
   ha: boolean;
   revision: { id: string; number: number };
   changes: DocumentChange[];
-  /** Copies of group documents on hosts that are put right as well; the group ignores them. */
+  /** The hosts' copies of Raft-owned files, which are updated too. The group ignores them. */
   copies: FileChange[];
-  /** Nodes that run with older values after the change. */
+  /** Nodes that still run with the old values after the change. */
   restart: string[];
   /** ISO time of the plan. */
   at: string;
 }
 
-/** Looking at everything again and settling a lost answer wait for elections. */
+/** Rechecking the files and resolving a lost response may both have to wait for a leader election. */
 const GROUP_MS = 4 * MINUTE;
 const FILE_MS = 2 * MINUTE;
 

@@ -2,7 +2,7 @@ import { shell } from '@/lib/commands/quote';
 import { RecordRevisionArgs } from '@/lib/revisions/args';
 import type { Action } from '@/lib/runs/action';
 
-/** Makes a revision the one that the cluster has, with its marks on the nodes that wait for a restart. */
+/** Makes a revision the cluster's current one, and marks the nodes that need a restart. */
 export const recordRevision: Action<RecordRevisionArgs> = {
   name: 'record-revision',
   args: RecordRevisionArgs,
@@ -14,7 +14,7 @@ export const recordRevision: Action<RecordRevisionArgs> = {
     ],
   }),
   async apply(ctx, { revisionId, number, restart }) {
-    // Loaded here: the actions themselves open no database.
+    // Imported here, because actions do not open the database themselves.
     const { recordApplied } = await import('@/lib/revisions/record');
     const notes = await recordApplied(revisionId, restart);
     for (const note of notes) ctx.log(note, 'err');

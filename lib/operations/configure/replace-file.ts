@@ -8,7 +8,7 @@ import { sha256 } from '@/lib/sha256';
 import { ReplaceFileArgs } from './args';
 import { editConflict } from './edit-conflict';
 
-/** Earlier states of the files that are kept in each installation. */
+/** How many earlier versions of the files each installation keeps. */
 const BACKUPS_KEPT = 20;
 
 const folderOf = (path: string) => path.slice(0, path.lastIndexOf('/'));
@@ -19,13 +19,13 @@ function backupCommands(path: string, backup: string): string[] {
   const copy = `${all}/${backup}/${nameIn(path)}`;
   return [
     `mkdir -p ${quote(`${all}/${backup}`)}`,
-    // A resume must not take the half-finished state for the one before.
+    // A resumed run must not mistake its own partial work for the original.
     `[ -e ${quote(copy)} ] || cp -p ${quote(path)} ${quote(copy)}`,
     `cd ${quote(all)} && ls -1 | sort -r | tail -n +${BACKUPS_KEPT + 1} | while read -r old; do rm -rf -- "./$old"; done`,
   ];
 }
 
-/** Throws CONFIG-CHANGED when the file is neither what the change started from nor what it wants. */
+/** Throws CONFIG-CHANGED if the file matches neither the change's base nor its target. */
 async function standing(ctx: HostContext, args: ReplaceFileArgs): Promise<'done' | 'needed'> {
   const now = await readText(ctx, args.path);
   if (now === args.text) return 'done';
@@ -39,7 +39,7 @@ async function standing(ctx: HostContext, args: ReplaceFileArgs): Promise<'done'
   );
 }
 
-/** Replaces one configuration file by a rename, after a copy of the old one was put beside it. */
+/** Replaces one config file by a rename, after saving a copy of the old one. */
 export const replaceFile = hostAction<ReplaceFileArgs>({
   name: 'replace-file',
   args: ReplaceFileArgs,

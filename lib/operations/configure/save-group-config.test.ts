@@ -20,7 +20,7 @@ const refusal = new DdbError('DDB-ERROR', {
 });
 const noFunction = new DdbError('DDB-UNKNOWN-FUNCTION', { en: 'none', zh: 'none' });
 
-/** What the group holds, and what goes wrong at a call: before it is carried out or after. */
+/** The Raft group's content, and the faults to inject before or after a call takes effect. */
 let group: string[];
 let calls: string[];
 let faults: { call: string; when: 'before' | 'after'; error: Error }[];

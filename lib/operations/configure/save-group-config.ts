@@ -9,7 +9,7 @@ import { editConflict } from './edit-conflict';
 import { loadText, nameOf, type Standing, saveDocument, savedBy, standingOf } from './group-documents';
 
 const FUNCTION = { 'cluster.cfg': 'saveClusterNodesConfigs', 'cluster.nodes': 'saveClusterNodes' } as const;
-/** What leaves open whether the leader has carried a call out. */
+/** Errors after which it is unknown whether the leader executed the call. */
 const UNCERTAIN = ['DDB-CLOSED', 'DDB-TIMEOUT', 'DDB-UNREACHABLE'] as const;
 
 interface Found {
@@ -41,7 +41,7 @@ function unknown(keys: string, cause: unknown): AppError {
   });
 }
 
-/** Finds out from the present leader what became of a save whose answer never came; says it in the log. */
+/** Queries the current leader for the outcome of a save that got no response, and logs it. */
 async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): Promise<void> {
   const keys = args.documents.map(({ key }) => key).join(', ');
   const why = isDdbError(cause) ? cause.code : 'error';
@@ -81,7 +81,10 @@ async function saveAll(ctx: ActionContext, args: SaveGroupArgs): Promise<void> {
   });
 }
 
-/** Saves cluster.cfg and cluster.nodes through the leader, which hands them to all controllers; an answer that got lost is found out from the next leader. */
+/**
+ * Saves cluster.cfg and cluster.nodes through the leader, which distributes them to all controllers. If the
+ * response is lost, checks the outcome on the next leader.
+ */
 export const saveGroupConfig: Action<SaveGroupArgs> = {
   name: 'save-group-config',
   args: SaveGroupArgs,
@@ -98,7 +101,7 @@ export const saveGroupConfig: Action<SaveGroupArgs> = {
       if (standing === 'other')
         throw await editConflict(args.clusterId, document.key, by, now, document.text);
     }
-    // That the group holds it does not say that its leader has accepted it.
+    // The group may have the content even though its leader has not validated it.
     const unchecked = args.documents.some(({ key }) => key === 'cluster.cfg');
     return !unchecked && found.every(({ standing }) => standing === 'target') ? 'done' : 'needed';
   },

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 const Id = z.string().min(1).max(100);
 const Key = z.string().min(1).max(300);
-/** A document above this is refused: no cluster has one. */
+/** Larger config files are rejected. No real cluster has one. */
 const Body = z.string().max(2_000_000);
 const Hash = z.string().regex(/^[0-9a-f]{64}$/);
 
@@ -32,6 +32,6 @@ export const IgnoreInput = z.object({
     .array(z.object({ key: Key, name: z.string().max(1000) }))
     .min(1)
     .max(5000),
-  /** False brings ignored entries back. */
+  /** False stops ignoring the entries. */
   ignored: z.boolean(),
 });

@@ -12,7 +12,7 @@ vi.mock('@/lib/clusters/resolve-cluster', () => ({ resolveCluster: async () => (
 
 let changes: unknown[][];
 let names: string[] | undefined;
-/** What the node answers to each read, in order; the last one stays. */
+/** The node's response to each read, in order. The last one repeats. */
 let reads: (string | DdbError)[];
 const failure = (code: DdbError['code']) => new DdbError(code, { en: code, zh: code });
 const ctx = { signal: new AbortController().signal, log: () => {} } as unknown as PreflightContext;

@@ -21,7 +21,7 @@ async function listedValue(
   alias: string,
   column: NodeMetric,
 ): Promise<string | undefined> {
-  // Loaded here: the actions themselves open no database.
+  // Imported here, because actions do not open the database themselves.
   const cluster = await (await import('@/lib/clusters/resolve-cluster')).resolveCluster(clusterId);
   const { leader, nodes } = await askLeader(controllersOf(cluster), LEADER_MS);
   const figure = nodes.find((row) => row.alias === alias && row.online)?.[column];
@@ -63,7 +63,7 @@ export const setOnlineAction: Action<SetOnlineArgs> = {
       });
       return [];
     } catch (error) {
-      // A node that is down or not signed in is for the step to report.
+      // The step itself reports a node that is down or not signed in.
       if (isDdbError(error)) return [];
       if (!isAppError(error) || error.code !== 'CONFIG-NOT-ONLINE') throw error;
       return [

@@ -50,7 +50,7 @@ function installation(name: string, worker: string): ResolvedInstallation {
   };
 }
 
-/** Reviews and runs the arrival of `worker` in the installation `new`; node1 is in `old`. */
+/** Reviews and runs the addition of `worker` to the installation `new`; node1 is in `old`. */
 async function arrive(worker: string, { cfg = '', agentCfg = '', fresh = true } = {}) {
   const [source, target] = [installation('old', 'node1'), installation('new', worker)];
   const documents = [

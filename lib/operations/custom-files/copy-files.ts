@@ -17,7 +17,10 @@ export const CopyFilesArgs = z.object({
   dir: z.string().startsWith('/'),
   /** This run unpacked the installation, so its files may be replaced. No other file ever is. */
   fresh: z.boolean(),
-  /** Configuration, data and logs on the receiving host: the directory of the executable never writes there. */
+  /**
+   * Configuration, data and log paths on the receiving host. Files from the executable's directory are never copied
+   * there.
+   */
   protect: z.array(z.string().startsWith('/')),
   sets: z.array(FileSet).min(1),
   /** As counted in the review. */
@@ -49,7 +52,7 @@ export const isProtected = (
 export const replaces = ({ fresh, dir }: Pick<CopyFilesArgs, 'fresh' | 'dir'>, set: FileSet): boolean =>
   fresh && isWithin(set.to, dir);
 
-/** Returns a test that succeeds if the login can create files in a directory, or create the directory. */
+/** Returns a test that succeeds if the SSH user can create files in a directory, or create the directory. */
 export const writableTest = (dir: string): string =>
   `d=${quote(dir)}; while [ ! -d "$d" ]; do d=$(dirname "$d"); done; [ -w "$d" ]`;
 
@@ -58,7 +61,7 @@ interface Due {
   /** Missing or to be replaced, with their hashes. */
   files: Entry[];
   directories: Entry[];
-  /** They exist with other content and stay. */
+  /** Files that exist with different content and are kept. */
   kept: Entry[];
 }
 
@@ -85,7 +88,7 @@ async function compare(ctx: ActionContext, args: CopyFilesArgs, set: FileSet, ta
   return { set, directories, files: differing.filter((each) => !stays(each)), kept: differing.filter(stays) };
 }
 
-/** Where two sets have a file for the same path, the first one counts. */
+/** If two sets have a file with the same path, the first one wins. */
 async function compareAll(ctx: ActionContext, args: CopyFilesArgs): Promise<Due[]> {
   const taken = new Set<string>();
   const all: Due[] = [];
@@ -106,7 +109,7 @@ function failed({ address, from, only = '', to }: FileSet, seen: string): AppErr
   });
 }
 
-/** Each file arrives by a rename. Directories that exist keep their owner and mode. */
+/** Each file is moved into place by a rename. Existing directories keep their owner and mode. */
 const PLACE = `for f; do t="$0/$f"
 if [ -d "$f" ]; then [ -d "$t" ] || { mkdir "$t" && chmod --reference="$f" "$t" && chown --reference="$f" "$t"; }
 elif [ -n "$REPLACE" ] || [ ! -e "$t" ]; then cp -p "$f" "$t.deck-part" && mv -fT "$t.deck-part" "$t"

@@ -44,7 +44,7 @@ async function uploaded(packageId: string): Promise<Original | undefined> {
   return { hashes, read: (paths) => shippedContent(packageId, paths) };
 }
 
-/** Zips keep any name after a download, so the right one is known by its executable. */
+/** A downloaded zip can have any name, so the right one is identified by its executable. */
 async function onHost(remote: Remote, at: InstalledAt, dirs: string[]): Promise<Original | undefined> {
   const { binary, work } = pathsOf(at);
   const locations = [...dirs.map((dir) => ownPathsOf(dir).staging), at.dir, posix.dirname(at.dir), work];

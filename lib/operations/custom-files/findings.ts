@@ -92,7 +92,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
   ];
 }
 
-/** Returns what a review says about the files that hosts receive. */
+/** Returns the review's findings about the files that hosts receive. */
 export function surveyFindings(surveys: readonly Survey[]): Finding[] {
   return [...new Set(surveys.map(({ address }) => address))].flatMap((host) =>
     hostFindings(

@@ -83,7 +83,7 @@ async function requireMergeable(ctx: HostContext, args: SaveEditsArgs, saved: Sa
   });
 }
 
-/** A finished upgrade leaves its record of the old version behind, so only a record of `from` counts. */
+/** A finished upgrade leaves its record of the old version behind, so only a record of version `from` counts. */
 async function isReplacing(ctx: HostContext, { dir, from }: SaveEditsArgs): Promise<boolean> {
   const record = await ctx.conn.readFile(newPathsOf(dir).oldMarker, briefly(ctx));
   return record !== undefined && Marker.parse(JSON.parse(record.toString('utf8'))).package?.version === from;

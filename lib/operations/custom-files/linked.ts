@@ -5,7 +5,7 @@ import { pathsOf } from '@/lib/installations/paths';
 
 /** A backup holds a linked directory as a link, but an upgrade writes into its target. These commands cover that gap. */
 
-/** Named by the old version: an upgrade by `upgrade.sh` in online mode does not clear those of the upgrade before it. */
+/** Named after the old version, because an online upgrade with `upgrade.sh` does not remove the previous upgrade's copies. */
 const locationsOf = ({ dir }: InstalledAt, version: string) => {
   const { root, manifest } = newPathsOf(dir);
   const copies = `${root}/linked-${version.replace(/[^\w.-]/g, '_')}`;

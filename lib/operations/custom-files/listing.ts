@@ -13,7 +13,7 @@ export const FileSet = z.object({
   to: Path,
   /** One name in `from`. Absent: `from` is the directory of the executable, and everything in it counts. */
   only: z.string().optional(),
-  /** Paths on the source host that are left out, under whatever name they are reached. */
+  /** Paths on the source host to skip, even if they are reached under another name. */
   skip: z.array(Path),
 });
 export type FileSet = z.infer<typeof FileSet>;
@@ -49,7 +49,7 @@ const PER_HOST = `controller.cfg agent.cfg cluster.cfg cluster.nodes dolphindb.c
 
 const anyName = (names: string[]) => names.map((name) => `-name ${quote(name)}`).join(' -o ');
 
-/** Bytes of listing for one name in the directory: about 50,000 files. */
+/** Maximum listing size for one name in the directory: about 50,000 files. */
 const LISTING_BYTES = 4_000_000;
 
 /** Links are followed, because their targets do not exist on the other host. */

@@ -15,7 +15,7 @@ export interface Setting {
 
 /** A file or directory that a node reads. */
 export interface NamedPath extends Setting {
-  /** Nothing sets it: the server uses this name if it exists. */
+  /** No setting names this path. The server uses it by default if it exists. */
   isDefault?: true;
   /** Deck does not know the setting, so the value counts only if it names a regular file. */
   isGuess?: true;
@@ -39,7 +39,7 @@ function optionsOf(command: readonly string[] = []): Setting[] {
   });
 }
 
-/** Returns the settings in force for a node; its command line overrides its file. */
+/** Returns a node's effective settings. Its command line overrides its file. */
 export function settingsOf(node: NodeArgs, documents: readonly { key: string; text: string }[]): Setting[] {
   const { role, alias } = node;
   const key = role === 'controller' || role === 'agent' ? `${role}.cfg:${alias}` : 'cluster.cfg';

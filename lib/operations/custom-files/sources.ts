@@ -13,7 +13,10 @@ export interface Layout extends BackupPaths {
   installations: ResolvedInstallation[];
 }
 
-/** A node that arrives in an installation, and the node whose files it needs: itself if it moves, else one of its kind. */
+/**
+ * A node that is added to an installation, and the node whose files it needs: itself if it moves, otherwise one of
+ * the same kind.
+ */
 export interface Arrival {
   node: NodeArgs;
   model: NodeArgs;
@@ -68,7 +71,7 @@ export function ownPaths(at: ResolvedInstallation, layout: Layout): string[] {
   return [...new Set(paths)].filter((path) => !isWithin(programs, path) && !isWithin(work, path));
 }
 
-/** A name in a node's configuration, with the places where it may be and where each would go. */
+/** A name in a node's configuration, with its possible source paths and the destination of each. */
 export interface Wanted extends NamedPath {
   alias: string;
   source: ResolvedInstallation;

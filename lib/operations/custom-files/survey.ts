@@ -41,7 +41,7 @@ export interface Survey {
   isUncompared: boolean;
   /** Too large, another node's data, or unreadable. */
   leftOut: string[];
-  /** They exist on the receiving host with other content. */
+  /** Files that exist on the receiving host with different content. */
   kept: string[];
   /** Settings whose file does not exist on the source host. */
   missing: string[];

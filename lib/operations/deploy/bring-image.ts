@@ -21,7 +21,7 @@ const elsewhere = {
   zh: '请检查镜像名称以及主机能否访问镜像仓库，或改为将导出的镜像上传到 Deck。',
 };
 
-/** What the engine's own words mean. */
+/** Known causes, by the container engine's error message. */
 const CAUSES: { pattern: RegExp; code: string; text: Text; remedy: Text }[] = [
   {
     pattern: /no space left/i,
@@ -53,7 +53,7 @@ function notThere(address: string, image: string, seen: string): AppError {
   return new AppError(code, { ...message, seen: seen.slice(-1500), remedy });
 }
 
-/** Has the engine pull or load an image, and proves that it is there; returns its id. */
+/** Makes the engine pull or load an image, verifies that it exists, and returns its id. */
 async function fetchImage(ctx: HostContext, image: string, command: string): Promise<string> {
   const { exitCode, stderr } = await ctx.conn.exec(command, {
     timeoutMs: ctx.step.timeoutMs,
@@ -68,7 +68,7 @@ async function fetchImage(ctx: HostContext, image: string, command: string): Pro
   return id;
 }
 
-/** Has one host pull an image; one that has it already is skipped. */
+/** Pulls an image on one host, unless the host already has it. */
 export const pullImage = hostAction<ImageArgs>({
   name: 'pull-image',
   args: ImageArgs,
@@ -87,11 +87,14 @@ export const pullImage = hostAction<ImageArgs>({
   },
 });
 
-/** Says which file an image was loaded from: its name alone could be another one's. */
+/**
+ * Returns the path that records which file an image was loaded from. The name alone could belong to a different
+ * image.
+ */
 const loadedPath = ({ dirs, package: { sha256 } }: ImageArgs) =>
   `${ownPathsOf(dirs[0] ?? '').staging}/image-${sha256?.slice(0, 12)}`;
 
-/** Sends a saved image to one host and has its engine load it. */
+/** Sends a saved image to one host and loads it into the container engine. */
 export const loadImage = hostAction<ImageArgs>({
   name: 'load-image',
   args: ImageArgs,

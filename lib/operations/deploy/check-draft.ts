@@ -31,15 +31,18 @@ export interface DraftCheck {
   files: RenderedFile[];
   expansions: Expansion[];
   advice: Suggestion[];
-  /** What changes along with each of the usual layouts, in their order. */
+  /** The suggested changes for each standard layout, in layout order. */
   layoutAdvice: Suggestion[][];
-  /** What others have on the hosts. */
+  /** What other clusters have claimed on the hosts. */
   claims: Claims;
-  /** What keeps the files from being rendered at all. */
+  /** Problems that prevent the files from being rendered. */
   problems: { path: string; text: Text }[];
 }
 
-/** The files as they will be on the hosts; a cluster in containers (`image`) has its projects there too. */
+/**
+ * Returns the files as they will be on the hosts, including the Compose projects of a cluster in containers
+ * (`image`).
+ */
 function render(spec: ClusterSpec, installDir: string, image: string | undefined): RenderedFile[] {
   const all = installationsOf(spec);
   return all.flatMap((on) => {

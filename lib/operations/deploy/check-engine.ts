@@ -19,7 +19,7 @@ async function inspect(ctx: ActionContext): Promise<Text> {
   return inOneLine([versions, ...findings.map(({ message }) => message)]);
 }
 
-/** Looks whether containers can run on a host. Changes nothing, is never skipped, and refuses already in a dry run. */
+/** Checks whether containers can run on a host. Changes nothing, is never skipped, and also fails a dry run. */
 export const checkEngine: Action<object> = {
   name: 'check-engine',
   args: z.object({}),

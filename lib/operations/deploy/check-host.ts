@@ -23,11 +23,11 @@ import type { Text } from '@/lib/text';
 const CLOCK_NOTE_MS = 1000;
 const CLOCK_LIMIT_MS = 60_000;
 
-/** An installation's paths come with its nodes. */
+/** An installation's paths are taken from its nodes. */
 const installedIn = ({ nodes }: CheckHostArgs, dir: string): InstalledAt =>
   nodes.find((node) => node.dir === dir) ?? { dir };
 
-/** Returns the marker of each directory that is ours; throws where something else is there. */
+/** Returns a directory's marker if it is ours. Throws if the directory is used by something else. */
 async function checkDirectory(
   ctx: HostContext,
   args: CheckHostArgs,
@@ -99,7 +99,7 @@ async function checkAll(ctx: ActionContext, args: CheckHostArgs): Promise<Text> 
   ]);
 }
 
-/** What `check` has found, for the `apply` that follows it in the same step. */
+/** The result of `check`, for the `apply` that follows it in the same step. */
 const found = new WeakMap<ActionContext, Text>();
 
 /** Checks a host's tools, clock, directory, ports and disk space. Changes nothing, is never skipped, and also fails a dry run. */

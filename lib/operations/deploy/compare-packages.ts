@@ -7,7 +7,7 @@ import { hostOf } from '@/lib/installations/remote';
 import type { Action } from '@/lib/runs/action';
 import { downloadPackage } from './download-package';
 
-/** Proves that all hosts downloaded the same bytes, where no hash was known before. Runs every time. */
+/** Verifies that all hosts downloaded the same bytes, if no hash was known in advance. Runs every time. */
 export const comparePackages: Action<ComparePackagesArgs> = {
   name: 'compare-packages',
   args: ComparePackagesArgs,

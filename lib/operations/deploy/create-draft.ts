@@ -14,7 +14,7 @@ import { advice, following } from '@/lib/lint/advice';
 import { freeDirectory, onFreePorts } from '@/lib/topology/claims';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 
-/** Returns the error for a name that another cluster has. */
+/** Returns the error for a name that another cluster already uses. */
 export function nameTaken(name: string): AppError {
   return new AppError('CLUSTER-NAME', {
     en: `A cluster named ${name} already exists.`,

@@ -15,7 +15,7 @@ import { clusterStep, MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import { composeProject } from '@/lib/topology/compose';
 import type { DeployInput } from './deploy-input';
 
-/** Slower than any network that a cluster should use; the deadline of a transfer counts on it. */
+/** The speed assumed for transfer deadlines. It is slower than any network that a cluster should use. */
 const SLOW_BYTES_PER_MS = 500;
 const UNKNOWN_PACKAGE_BYTES = 200e6;
 /** A package unpacks to about three times its size. */
@@ -57,7 +57,10 @@ export function checkHostStep(context: DeployContext, group: HostGroup): PlanSte
   return stepOn(group, 'check-host', title, args, 2 * MINUTE);
 }
 
-/** Brings the package to one host, from Deck, from another host that has it (`near`) or from its download address. */
+/**
+ * Returns the step that gets the package to one host: from Deck, from another host that has it (`near`), or from
+ * its download URL.
+ */
 export function packageStep(context: DeployContext, group: HostGroup, near?: HostGroup): PlanStep {
   const { source, url } = context.input.package;
   const args: Args.PackageOnHostArgs = {
@@ -78,7 +81,7 @@ export function packageStep(context: DeployContext, group: HostGroup, near?: Hos
   return stepOn(group, 'upload-package', title, args, timeoutMs);
 }
 
-/** Compares the downloads of all hosts, where no hash was known before. */
+/** Compares the downloads of all hosts, if no hash was known in advance. */
 export function compareStages(
   context: DeployContext,
   groups: HostGroup[],
@@ -112,14 +115,14 @@ export function unpackStep(context: DeployContext, group: HostGroup, at: Resolve
   return stepOn(at, 'unpack-package', title, args, 10 * MINUTE);
 }
 
-/** Places the licence in one installation. */
+/** Installs the licence in one installation. */
 export function licenceStep({ input: { licence } }: DeployContext, at: ResolvedInstallation): PlanStep {
   const args: Args.LicenceArgs = { ...installedAt(at), licenceId: licence.id, sha256: licence.sha256 };
   const title = { en: `Install the licence on ${at.address}`, zh: `在 ${at.address} 上安装授权许可` };
   return stepOn(at, 'place-licence', title, args, MINUTE);
 }
 
-/** Returns the files of an installation with the texts of these documents in place of the rendered ones. */
+/** Returns an installation's files, with the text of these config files replacing the rendered text. */
 export function filesWith(
   documents: ConfigDocument[],
   at: ResolvedInstallation,
@@ -150,7 +153,7 @@ export function configStep({ input }: DeployContext, at: ResolvedInstallation): 
   return stepOn(at, 'write-config', title, args, MINUTE);
 }
 
-/** Proves the finished cluster. */
+/** Verifies the deployed cluster. */
 export function verifyStep(context: DeployContext): PlanStep {
   const { input, owner, installations } = context;
   const args: Args.VerifyArgs = {
@@ -167,7 +170,7 @@ export function verifyStep(context: DeployContext): PlanStep {
 /** Long enough to pull DolphinDB's image from a slow registry. */
 const PULL_MS = 60 * MINUTE;
 
-/** Looks whether containers can run on one host. */
+/** Checks whether containers can run on one host. */
 export function engineStep(group: HostGroup): PlanStep {
   const title = {
     en: `Check the container engine on ${group.address}`,
@@ -176,7 +179,7 @@ export function engineStep(group: HostGroup): PlanStep {
   return stepOn(group, 'check-engine', title, {}, MINUTE);
 }
 
-/** Brings the image to one host: from its registry, or as the file that Deck has. */
+/** Returns the step that gets the image to one host: from its registry, or from Deck's image file. */
 export function imageStep(context: DeployContext, group: HostGroup): PlanStep {
   const dirs = group.installations.map(({ dir }) => dir);
   const args: Args.ImageArgs = { ...context.owner, dirs, package: context.package };

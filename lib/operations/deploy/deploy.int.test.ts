@@ -6,12 +6,15 @@ import { runPlan } from '@/lib/testing/run-plan';
 import { addresses, deployInput, sandboxHosts } from '@/lib/testing/sandbox';
 import { crash, onHost } from '@/lib/testing/ssh/sandbox';
 
-/** Actions that only look and therefore are never skipped. */
+/** Read-only actions, which are never skipped. */
 const LOOKS = /^(check-host|prove-nodes|verify-cluster|compare-packages)/;
 
 const connect = sandboxHosts(3);
 
-/** All that a deployment may have touched: every file with inode, time and size but logs and data, and every process with its start. */
+/**
+ * Returns everything that a deployment may have touched: the inode, time and size of every file except logs and
+ * data, and every process with its start time.
+ */
 async function footprint(host: number): Promise<string> {
   const files = `find /opt/dolphindb -type f -not -path '*/log/*' -not -path '*/data/*' -not -name '*.nohup' -printf '%p %i %T@ %s\\n' | sort`;
   const processes = `for p in $(pgrep -f 'dolphindb.*-mode' | sort -n); do [ "$(readlink /proc/$p/exe)" = /opt/dolphindb/server/dolphindb ] && echo "$p $(cut -d' ' -f22 /proc/$p/stat)"; done; true`;

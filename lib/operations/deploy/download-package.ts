@@ -8,7 +8,7 @@ import { hostAction } from '@/lib/installations/remote';
 import { run } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
 
-/** The transfer ends by itself when nothing has come for a minute. */
+/** The transfer aborts after a minute without data. */
 function fetchCommand(url: string, part: string): string {
   return [
     'if command -v curl >/dev/null 2>&1',
@@ -44,7 +44,10 @@ async function fetchPart(ctx: HostContext, { url, package: pkg }: DownloadArgs, 
     });
 }
 
-/** Lets one host download the package; the zip gets its name only after its hash (or, where none is known, its inner checks) was right. */
+/**
+ * Downloads the package on one host. The zip gets its final name only after it passes the hash check or, if no hash
+ * is known, its own integrity check.
+ */
 export const downloadPackage = hostAction<DownloadArgs>({
   name: 'download-package',
   args: DownloadArgs,

@@ -14,7 +14,7 @@ const [address = ''] = addresses;
 
 afterEach(() => emptyHosts());
 
-/** What `deck explain` says of all logs that a cluster of so many nodes has written. */
+/** Returns the output of `deck explain` for all logs of a cluster with this many nodes. */
 async function explained(nodes: number) {
   const found = (await onHost(0, 'find /opt/dolphindb*/ -name "*.log" -size +0')).split('\n');
   expect(found.length).toBeGreaterThanOrEqual(nodes);

@@ -18,9 +18,9 @@ import { wizardSteps } from './wizard-steps';
 
 const Input = z.object({
   clusterId: z.string().max(100),
-  /** Step of the wizard up to which the plan goes. */
+  /** The last wizard step that the plan includes. */
   until: z.enum(['download', 'licence', 'configuration', 'start']),
-  /** Takes the place of the published one, where this makes a cluster of a draft that still has it. */
+  /** Replaces the default password, if this run deploys a draft that still has it. */
   password: z.string().regex(PASSWORD).optional(),
 });
 type Input = z.infer<typeof Input>;
@@ -31,7 +31,7 @@ interface Facts extends Pick<DeployInput, 'documents'> {
   findings: Finding[];
   /** The account that gets the password. */
   renewed?: string | undefined;
-  /** An earlier run may have set its password and never heard so: that one stays. */
+  /** An earlier run may have set its password without getting a response. That password is kept. */
   pending?: boolean;
 }
 
@@ -42,7 +42,10 @@ const samePassword = finding.info('DEPLOY-PASSWORD', {
   zh: '沿用上次部署时设置的密码。',
 });
 
-/** What the rules find wrong with the configuration, once it is written, and whether the last step may sign in to the nodes: better said now than after everything else. */
+/**
+ * Returns the lint findings if the run writes the configuration, and checks that the last step may sign in to the
+ * nodes. Failing now is better than failing at the end.
+ */
 async function findingsOf({ id, spec }: ResolvedCluster, until: Input['until']): Promise<Finding[]> {
   if (until === 'download' || until === 'licence') return [];
   const findings = (await lintDraft(id)).filter(forbids);

@@ -7,7 +7,7 @@ import { clearForWriting } from '@/lib/installations/leftovers';
 import { pathsOf } from '@/lib/installations/paths';
 import { CHECK_MS, hostAction } from '@/lib/installations/remote';
 
-/** Puts the licence in place of the community licence that the package brings. */
+/** Replaces the package's community licence with the cluster's licence. */
 export const placeLicence = hostAction<LicenceArgs>({
   name: 'place-licence',
   args: LicenceArgs,

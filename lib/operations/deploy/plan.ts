@@ -23,7 +23,7 @@ import {
 
 export type { DeployInput } from './deploy-input';
 
-/** More uploads at once only share the same line. */
+/** More concurrent uploads would only share the same bandwidth. */
 const UPLOADS_AT_ONCE = 3;
 
 function packageArgs(pkg: DeployInput['package']): PackageArgs {
@@ -40,7 +40,7 @@ function packageArgs(pkg: DeployInput['package']): PackageArgs {
   };
 }
 
-/** Returns the installations host by host. */
+/** Returns the installations grouped by host. */
 export function groupByHost(installations: ResolvedInstallation[]): HostGroup[] {
   const addresses = new Map(installations.map(({ hostId, address }) => [hostId, address]));
   return [...addresses].map(([hostId, address]) => ({
@@ -64,7 +64,7 @@ export function distributeStages(context: DeployContext, groups: HostGroup[]): P
       const steps = groups.map((group) => packageStep(context, group));
       return [stage('distribute', title, steps, UPLOADS_AT_ONCE)];
     }
-    // Once over Deck's line; the others get it from the first host.
+    // Deck uploads it only once. The other hosts get it from the first host.
     const sent = stage(
       'send',
       { en: 'Send the package to the first host', zh: '将安装包发送到第一台主机' },
@@ -84,7 +84,7 @@ function fileStages(context: DeployContext, groups: HostGroup[]): PlanStage[] {
   const unpack = groups.flatMap((group) =>
     input.package.image ? [] : group.installations.map((each) => unpackStep(context, group, each)),
   );
-  // An image has one of its own.
+  // An image includes its own licence.
   const licence = input.licence.id ? installations.map((each) => licenceStep(context, each)) : [];
   const configure = installations.flatMap((each) => [
     configStep(context, each),
@@ -97,7 +97,7 @@ function fileStages(context: DeployContext, groups: HostGroup[]): PlanStage[] {
   ];
 }
 
-/** Throws PLAN-NO-URL for a package that hosts are to download from nowhere. */
+/** Throws PLAN-NO-URL if hosts must download a package that has no URL. */
 export function requireDownloadAddress({ source, url, image }: DeployInput['package']): void {
   if (source === 'upload' || url || image) return;
   throw new AppError('PLAN-NO-URL', {
@@ -110,13 +110,16 @@ export function requireDownloadAddress({ source, url, image }: DeployInput['pack
   });
 }
 
-/** Returns what the steps that handle a package share. */
+/** Returns the context shared by the steps that handle a package. */
 export function deployContext(input: DeployInput, installations: ResolvedInstallation[]): DeployContext {
   const { id: clusterId, name: clusterName } = input.cluster;
   return { input, owner: { clusterId, clusterName }, package: packageArgs(input.package), installations };
 }
 
-/** Returns the stages that bring package, licence and files to these installations, before anything is started there: hosts checked first. Throws PLAN-NO-URL. */
+/**
+ * Returns the stages that check the hosts, then install the package, licence and files in these installations.
+ * Nothing is started yet. Throws PLAN-NO-URL.
+ */
 export function installStages(input: DeployInput, installations: ResolvedInstallation[]): PlanStage[] {
   requireDownloadAddress(input.package);
   const context = deployContext(input, installations);

@@ -47,7 +47,7 @@ export async function findingsFor(hostId: string, address: string, use: PlannedU
   }
 }
 
-/** Looks whether every host of a draft can carry its part, and whether the hosts reach each other on every planned port; changes nothing. */
+/** Checks whether every host of a draft can run its nodes, and whether the hosts can reach each other on every planned port. Changes nothing. */
 export async function preCheckCluster(clusterId: string): Promise<PreCheckReport> {
   const { hosts, plannedUse } = await planned(clusterId);
   const perHost = await Promise.all(hosts.map((h) => findingsFor(h.id, h.address, plannedUse(h.address))));
@@ -62,7 +62,7 @@ export async function preCheckCluster(clusterId: string): Promise<PreCheckReport
   return { ...between, findings: [...findings, ...between.findings], at };
 }
 
-/** Carries out a safe remedy on one host of a draft; throws what the remedy throws. */
+/** Applies a safe remedy on one host of a draft. Throws the remedy's errors. */
 export async function fixForCluster(
   input: { clusterId: string; address: string; fix: string },
   actor: Actor,
@@ -73,7 +73,7 @@ export async function fixForCluster(
   await fixHost({ hostId: host.id, fix: input.fix, planned: plannedUse(host.address) }, actor);
 }
 
-/** Leaves an audit row for a pre-check that someone asked for. */
+/** Writes an audit row for a pre-check that a user requested. */
 export async function auditPreCheck(clusterId: string, report: PreCheckReport, actor: Actor): Promise<void> {
   const errors = report.findings.filter((f) => f.severity === 'error').length;
   const { name } = await db().cluster.findUniqueOrThrow({ where: { id: clusterId }, select: { name: true } });

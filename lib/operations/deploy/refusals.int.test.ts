@@ -9,7 +9,7 @@ import type { DeployInput } from './plan';
 
 const connect = sandboxHosts(3);
 
-/** Carries out a plan up to, but not including, a stage. */
+/** Runs a plan up to, but not including, a stage. */
 const deploy = (input: DeployInput, end?: string): Promise<Outcome> =>
   runPlan(planDeploy(input), { connect, beforeStage: (key) => key !== end });
 

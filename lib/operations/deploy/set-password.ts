@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import type { Action } from '@/lib/runs/action';
 
-/** Loaded when a step runs: the actions themselves open no database. */
+/** Imported when a step runs, because actions do not open the database themselves. */
 const account = () => import('@/lib/installations/sessions/renew-account');
 
-/** Replaces the published password of a new cluster by the one that was sealed when the run began; no plan holds it. */
+/** Replaces a new cluster's default password with the one that was encrypted when the run started. Plans never contain it. */
 export const setPassword: Action<object> = {
   name: 'set-password',
   args: z.object({}),

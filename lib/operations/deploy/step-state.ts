@@ -27,7 +27,10 @@ async function doneSteps(clusterId: string): Promise<Set<string>> {
   return done;
 }
 
-/** Returns what the draft would get as it is now: without a licence, only what the first step does. */
+/**
+ * Returns the deployment plan for the draft's current state. Without a licence, it covers only the first wizard
+ * step.
+ */
 async function planned(clusterId: string): Promise<PlanStage[]> {
   const cluster = await resolveCluster(clusterId);
   const facts = await deploy.gatherFacts(cluster, { clusterId, until: 'download' });
@@ -35,7 +38,10 @@ async function planned(clusterId: string): Promise<PlanStage[]> {
   return deploy.plan({ id: '', at: '', cluster, facts, input: { clusterId, until } });
 }
 
-/** Returns the wizard steps that are done: of a draft as it is now, and all that deployed it of a cluster, whatever was changed since. */
+/**
+ * Returns the completed wizard steps. For a draft, they depend on its current state. For a deployed cluster, all
+ * deployment steps count as done, regardless of later changes.
+ */
 export async function doneWizardSteps(clusterId: string): Promise<WizardSlug[]> {
   const cluster = await db().cluster.findUniqueOrThrow({
     where: { id: clusterId },

@@ -4,7 +4,7 @@ export interface TutorialScript {
   id: string;
   title: Text;
   source: string;
-  /** Variable whose pages are shown after the script, when its own result is none. */
+  /** The variable to show, page by page, after a script that returns no result. */
   variable?: string;
 }
 

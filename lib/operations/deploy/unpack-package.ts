@@ -25,7 +25,7 @@ function unzipCommand(zip: string, temporary: string): string {
   ].join('\n');
 }
 
-/** The server directory comes into being by one rename, so it is either complete or not there. */
+/** The server directory is created by a single rename, so it is either complete or absent. */
 function pathsCommand(dir: string, temporary: string): string {
   const { programs: server } = pathsOf({ dir });
   const { staging } = ownPathsOf(dir);
@@ -97,7 +97,7 @@ async function mayReplace(ctx: HostContext, args: UnpackArgs, marker: Marker): P
   throw otherPackage(ctx.conn.address, args.dir, found, args.package);
 }
 
-/** Unpacks the package beside its place, checks what came out and renames it into place. */
+/** Unpacks the package into a temporary directory, checks the result and renames it into place. */
 export const unpackPackage = hostAction<UnpackArgs>({
   name: 'unpack-package',
   args: UnpackArgs,

@@ -23,7 +23,10 @@ function changedPackage(fileName: string, expected: string, seen: string): AppEr
   });
 }
 
-/** Has another host send it, whose line is not Deck's; false where that host does not have it or cannot sign in here. */
+/**
+ * Makes another host send the package, to save Deck's bandwidth. Returns false if that host does not have it or
+ * cannot sign in to this one.
+ */
 async function fetchFrom(
   ctx: HostContext,
   { near, zip }: PackageOnHostArgs,

@@ -12,7 +12,10 @@ import { patienceOf, poll } from '@/lib/installations/wait';
 import { offline } from '@/lib/rollout/await-agents';
 import type { Action, ActionContext } from '@/lib/runs/action';
 
-/** Waits until the leader sees every node and gives its view; throws VERIFY-OFFLINE with who is missing. */
+/**
+ * Waits until the leader reports every node online, and returns its view. Throws VERIFY-OFFLINE with the missing
+ * nodes.
+ */
 export async function requireOnline(
   ctx: ActionContext,
   { controllers, nodes }: Pick<VerifyArgs, 'controllers' | 'nodes'>,
@@ -62,7 +65,10 @@ async function requireLicence(
   }
 }
 
-/** Proves the finished cluster: all nodes online, one leader, one version, the licence in place, Deck's account accepted. Changes nothing and therefore runs every time. */
+/**
+ * Verifies the deployed cluster: all nodes online, one leader, one version, the licence in place, Deck's account
+ * accepted. Changes nothing, so it runs every time.
+ */
 export const verifyCluster: Action<VerifyArgs> = {
   name: 'verify-cluster',
   args: VerifyArgs,

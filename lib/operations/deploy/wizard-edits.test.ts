@@ -18,7 +18,7 @@ const elsewhere = { ...choice, installDir: '/srv/dolphindb' };
 const stored = { revision: 3, value: choice };
 const edits = withPart(noEdits, 'download', stored, elsewhere);
 
-/** What the tab gives back after it was reloaded. */
+/** Returns a value as the tab restores it after a reload. */
 const reloaded = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
 describe('edits of the wizard', () => {

@@ -16,27 +16,27 @@ interface Parts {
 /** A part of the draft that is edited in a form before it is saved. */
 export type EditedPart = keyof Parts;
 
-/** What a part is in the stored draft, and in which revision of it. */
+/** A part's value in the stored draft, and the draft's revision. */
 export interface Stored<P extends EditedPart> {
   revision: number;
   value: Parts[P];
 }
 
 interface Edit<P extends EditedPart> extends Stored<P> {
-  /** The stored value when the edit began. */
+  /** The stored value when the edit started. */
   base: Parts[P];
 }
 
-/** Everything typed in the wizard of one cluster and not stored yet; it lives in the tab. */
+/** The unsaved input in one cluster's wizard. It is kept in the browser tab. */
 export type WizardEdits = { [P in EditedPart]?: Edit<P> } & {
   /** Scripts of the last two steps that differ from the tutorial's. */
   scripts?: Record<string, string>;
 };
 
-/** What a tab keeps before anything is edited. */
+/** A tab's state before anything is edited. */
 export const noEdits: WizardEdits = {};
 
-/** Returns the choice with a package proposed where none is chosen; one that is chosen stays, also before the list has it. */
+/** Returns the choice with the proposed package if none is chosen. A chosen package is kept, even if it is not in the list yet. */
 export function withProposed(choice: DownloadChoice, proposed: string | undefined): DownloadChoice {
   return choice.packageId || !proposed ? choice : { ...choice, packageId: proposed };
 }
@@ -51,7 +51,7 @@ export function withoutPart(edits: WizardEdits, part: EditedPart | 'scripts'): W
   return Object.keys(rest).length > 0 ? rest : noEdits;
 }
 
-/** Returns the edits with a part's new value; the value that was there when the edit began ends it. */
+/** Returns the edits with a part's new value. Returning to the original value discards the edit. */
 export function withPart<P extends EditedPart>(
   edits: WizardEdits,
   part: P,
@@ -77,7 +77,7 @@ export function afterSave<P extends EditedPart>(
   return put(edits, part, { base: sent, revision, value });
 }
 
-/** Returns the edits without what the stored draft has by now. */
+/** Returns the edits without those that the stored draft now contains. */
 export function settledPart<P extends EditedPart>(
   edits: WizardEdits,
   part: P,
@@ -91,7 +91,7 @@ export function settledPart<P extends EditedPart>(
   return isMoved ? put(edits, part, { ...edit, revision: stored.revision }) : edits;
 }
 
-/** True if another user or step saved this part since the edit began. */
+/** True if another user or step saved this part since the edit started. */
 export function isOvertaken<P extends EditedPart>(edits: WizardEdits, part: P, stored: Stored<P>): boolean {
   const edit = edits[part] as Edit<P> | undefined;
   return edit !== undefined && stored.revision > edit.revision && !dequal(edit.base, stored.value);
@@ -116,7 +116,7 @@ export function unsavedParts(edits: WizardEdits): EditedPart[] {
   });
 }
 
-/** Returns the edits with a script's text; the tutorial's own text ends the edit. */
+/** Returns the edits with a script's text. Returning to the tutorial's own text discards the edit. */
 export function withScript(edits: WizardEdits, id: string, source: string, own: string): WizardEdits {
   const { [id]: _before, ...others } = edits.scripts ?? {};
   const scripts = source === own ? others : { ...others, [id]: source };

@@ -36,7 +36,7 @@ export const wizardSteps: WizardStep[] = [
   { slug: 'query', title: { en: 'Query', zh: '查询和计算' }, stages: [] },
 ];
 
-/** Returns the step that follows a run with these stages, or undefined when the run is no part of the wizard. */
+/** Returns the step that follows a run with these stages, or undefined if the run is not part of the wizard. */
 export function wizardStepAfter(stageKeys: string[]): WizardStep | undefined {
   const last = wizardSteps.findLastIndex((step) => step.stages.some((key) => stageKeys.includes(key)));
   return last < 0 ? undefined : wizardSteps[last + 1];

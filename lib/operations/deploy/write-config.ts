@@ -44,7 +44,7 @@ function groupOwns(address: string, path: string, now: string, planned: string):
   });
 }
 
-/** Returns the files to write; those of a group that has started are left alone when they mean the same and refused when not. */
+/** Returns the files to write. Once a Raft group has started, its files are skipped if they are equivalent and rejected if not. */
 async function filesToWrite(ctx: HostContext, args: ConfigArgs): Promise<ConfigFile[]> {
   const changed = await differing(ctx, args);
   if (!changed.some(({ name }) => GROUP_FILES.has(name)) || !(await startedBefore(ctx, args))) return changed;

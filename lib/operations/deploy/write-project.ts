@@ -39,7 +39,7 @@ async function removeIdle(ctx: HostContext, args: ProjectArgs): Promise<void> {
   await ctx.conn.exec(removing(args, idle), options);
 }
 
-/** Writes the Docker Compose project of one installation, and records the image as what it runs. */
+/** Writes the Docker Compose project of one installation, and records which image it runs. */
 export const writeProject = hostAction<ProjectArgs>({
   name: 'write-project',
   args: ProjectArgs,

@@ -20,27 +20,27 @@ export const Terms = z.object({
 
 const Wanted = z.object({ clusterId: z.string(), terms: Terms });
 
-/** Has one node of an installation read the new file before anything is replaced. */
+/** Makes one node of an installation read the new file before anything is replaced. */
 export const InspectLicenceArgs = Wanted.extend({
   licenceId: z.string(),
   sha256: Hash,
   node: NodeArgs,
-  /** Nodes are to take it while they run, which depends on its kind of authorization. */
+  /** Running nodes will load it without a restart, which depends on its authorization type. */
   online: z.boolean(),
 });
 export type InspectLicenceArgs = z.infer<typeof InspectLicenceArgs>;
 
 export const ReplaceLicenceArgs = LicenceArgs.extend({
   sha256: Hash,
-  /** Name that the present file keeps beside the new one. */
+  /** The name under which the current file is kept next to the new one. */
   kept: z.string().regex(/^dolphindb\.lic\.\d{8}T\d{6}Z$/),
 });
 export type ReplaceLicenceArgs = z.infer<typeof ReplaceLicenceArgs>;
 
 export const UpdateLicenceArgs = Wanted.extend({
-  /** Nodes that take the licence while they run. */
+  /** Nodes that load the licence without a restart. */
   nodes: z.array(NodeArgs).min(1),
-  /** All nodes of the cluster, for saying who has what. */
+  /** All nodes of the cluster, for reporting each node's licence. */
   all: z.array(NodeArgs).min(1),
 });
 export type UpdateLicenceArgs = z.infer<typeof UpdateLicenceArgs>;
@@ -48,7 +48,7 @@ export type UpdateLicenceArgs = z.infer<typeof UpdateLicenceArgs>;
 export const VerifyLicenceArgs = Wanted.extend({
   sha256: Hash,
   nodes: z.array(NodeArgs).min(1),
-  /** Aliases that did not run when the plan was made: they need not answer. */
+  /** Aliases of nodes that were not running when the plan was made. They need not respond. */
   asleep: z.array(z.string()),
   installations: z.array(HostInstallation),
 });

@@ -6,7 +6,7 @@ function mostCommon(hashes: string[]): string | undefined {
   return hashes[votes.indexOf(Math.max(0, ...votes))];
 }
 
-/** Marks the nodes and hosts whose licence is not the one that most have, and the nodes that have not taken up the file of their host. */
+/** Marks the nodes and hosts whose licence differs from the majority, and the nodes that have not loaded their host's file. */
 export function withDifferences(
   nodes: NodeLicence[],
   hosts: HostLicence[],

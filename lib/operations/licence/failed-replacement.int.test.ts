@@ -13,7 +13,7 @@ beforeEach(async () => {
   clusterId = await newCluster();
 });
 
-/** A run of a replacement as the planner stores it, ended in some way. */
+/** Stores a licence replacement run as the planner would, with the given final status. */
 async function replacement(licenceId: string, status: string, kind = 'licence'): Promise<string> {
   const step = { key: 'record-licence', action: 'record-licence', args: { clusterId, licenceId } };
   const plan = json({ ...planOf({ steps: [step] }), kind });

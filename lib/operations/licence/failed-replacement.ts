@@ -8,7 +8,7 @@ import type { ClusterLicences } from './view';
 
 const OPEN: RunStatus[] = ['failed', 'cancelled', 'interrupted', 'paused'];
 
-/** Returns the last replacement of a cluster when it did not come to its end, with the licence it was for and whether it can still be resumed. */
+/** Returns a cluster's last licence replacement if it did not finish, with its licence and whether it can still be resumed. */
 export async function failedReplacement(clusterId: string): Promise<ClusterLicences['broken']> {
   const last = await db().run.findFirst({
     where: { clusterId, kind: 'licence' },

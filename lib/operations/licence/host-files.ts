@@ -16,10 +16,10 @@ import type { HostLicence, LicenceFile } from './view';
 
 const CHECK_MS = 10_000;
 const MAX_BYTES = 64 * 1024;
-/** Kept files that are read; older ones stay on the host unread. */
+/** How many kept files to read. Older ones stay on the host unread. */
 const KEPT_SHOWN = 5;
 
-/** Names that `keptName` gives. */
+/** Matches the names that `keptName` returns. */
 const KEPT = /^dolphindb\.lic\.\d{8}T\d{6}Z$/;
 
 /** Reads a host's licence file, with the parse error if it is invalid; undefined if it does not exist. */
@@ -64,7 +64,7 @@ async function readInstallation(conn: HostConnection, at: ResolvedInstallation):
   return { hostId, address, dir, kept, ...(file ? { file: shown(file) } : { error: missing(licence) }) };
 }
 
-/** Reads the licence files of the installations of one host over one connection; never throws, a host that cannot be asked has its error. */
+/** Reads the licence files of one host's installations over one connection. Never throws: an unreachable host is returned with its error. */
 export async function hostLicences(installations: ResolvedInstallation[]): Promise<HostLicence[]> {
   const [first] = installations;
   if (!first) return [];
@@ -90,7 +90,7 @@ async function keptLicence(at: ResolvedInstallation, name: string): Promise<Buff
   });
 }
 
-/** Stores a licence file that a replacement has kept on a host, so that it can be put back like any other; returns its id. */
+/** Stores a licence file that a replacement kept on a host, so that it can be installed again like any other. Returns its id. */
 export async function storeKept(
   { clusterId, hostId, dir, name }: { clusterId: string; hostId: string; dir: string; name: string },
   actor: Actor,

@@ -16,7 +16,7 @@ function withoutFile({ hosts, nodes }: Pick<ClusterLicences, 'hosts' | 'nodes'>)
   return new Set(nodes.filter(isBare).map(({ alias }) => alias));
 }
 
-/** Returns what nodes in containers do with another licence, from what nodes elsewhere would do with it. */
+/** Returns the prediction adjusted for containers: nodes that started without a licence file need a restart. */
 export function inContainers(
   prediction: LicencePrediction,
   seen: Pick<ClusterLicences, 'hosts' | 'nodes'>,

@@ -45,7 +45,10 @@ async function readBy(
   }
 }
 
-/** Compares what the server reads with what Deck planned for; the kind of authorization decides about the online update. */
+/**
+ * Compares the licence that the server reads with the one that Deck planned for. The authorization type determines
+ * whether an online update is possible.
+ */
 function compare({ node, terms, online }: InspectLicenceArgs, found: LoadedLicence): void {
   const seen = `${found.client}, ${found.authorization}, ${found.expiration}, ${found.maxNodes} nodes`;
   if (!sameTerms(found, terms))
@@ -69,7 +72,7 @@ function compare({ node, terms, online }: InspectLicenceArgs, found: LoadedLicen
 const stagedPath = ({ node, sha256 }: InspectLicenceArgs) =>
   `${ownPathsOf(node.dir).staging}/licence-${sha256.slice(0, 12)}.lic`;
 
-/** Has the server itself read the new licence from a file of Deck's own, before the real one is touched. */
+/** Makes the server read the new licence from a separate file before the real one is touched. */
 export const inspectLicence = hostAction<InspectLicenceArgs>({
   name: 'inspect-licence',
   args: InspectLicenceArgs,

@@ -69,7 +69,7 @@ async function plan(name: keyof typeof files, at: string): Promise<Plan> {
   return { version: 1, kind: 'licence', title, stages: licenceStages({ ...base, restart }) };
 }
 
-/** Recording needs the database; everything before it is tried here. */
+/** Recording needs the database, so this tests every step before it. */
 const run = (planned: Plan): Promise<Outcome> =>
   runPlan(planned, { connect, beforeStage: (key) => key !== 'record-licence' });
 
@@ -159,7 +159,7 @@ test('a host that dies between the files and the online update leaves a way on: 
   await connect.again(lostAddress());
   const { cluster, hosts } = deployInput();
   expect((await runPlan(planStart({ cluster, hosts }), { connect })).errors).toEqual([]);
-  // A resume is refused once the nodes were started: that is a newer run.
+  // Starting the nodes is a newer run, so a resume is rejected after it.
   const again = await run(await plan('longest', '2026-01-02T03:04:08.000Z'));
   expect(again.errors).toEqual([]);
   expect(again.steps.get('verify-licences')).toBe('applied');

@@ -8,20 +8,20 @@ import type { ActionContext } from '@/lib/runs/action';
 import type { Text } from '@/lib/text';
 
 const ASK_MS = 5000;
-/** Nodes that are asked at the same time. */
+/** How many nodes are queried concurrently. */
 export const NODES_AT_ONCE = 32;
 
-/** What one node said: its licence, or why there is no answer. */
+/** One node's licence, or why it did not respond. */
 export interface LicenceAnswer {
   node: NodeArgs;
   loaded?: LoadedLicence;
-  /** An error's sentence. */
+  /** The error message. */
   failed?: string;
 }
 
 const sentence = (error: unknown) => (isAppError(error) ? error.text.en : String(error));
 
-/** Maps with at most `most` at the same time, in the order given. */
+/** Maps items in order, with at most `most` running concurrently. */
 export async function mapSome<T, R>(items: T[], most: number, work: (item: T) => Promise<R>): Promise<R[]> {
   const results: R[] = [];
   const queue = [...items.entries()];
@@ -32,7 +32,10 @@ export async function mapSome<T, R>(items: T[], most: number, work: (item: T) =>
   return results;
 }
 
-/** Does the same on many nodes, each over its own session as guest; answers in the order of the nodes. A cancel lets the short calls under way come to their end. */
+/**
+ * Runs the same work on many nodes, each in its own guest session, and returns the results in node order.
+ * Cancelling lets the short calls in progress finish.
+ */
 export async function onEachNode(
   ctx: ActionContext,
   nodes: NodeArgs[],
@@ -48,17 +51,17 @@ export async function onEachNode(
   });
 }
 
-/** Asks every node for the licence that it uses. */
+/** Queries every node for the licence that it uses. */
 export function askLicences(ctx: ActionContext, nodes: NodeArgs[]): Promise<LicenceAnswer[]> {
   return onEachNode(ctx, nodes, (session) => loadedLicence(session, { timeoutMs: ASK_MS }));
 }
 
-/** True when a node said that it uses exactly this licence. */
+/** True if a node reported exactly this licence. */
 export function hasLicence({ loaded }: LicenceAnswer, terms: LicenceTerms): boolean {
   return loaded !== undefined && sameTerms(loaded, terms);
 }
 
-/** Returns a line a node: which licence it has, or why it does not say. */
+/** Returns one line per node: its licence, or why it did not report one. */
 export function licenceLines(answers: LicenceAnswer[], terms: LicenceTerms): Text[] {
   return answers.map((answer) => {
     const { node, loaded, failed } = answer;

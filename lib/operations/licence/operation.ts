@@ -38,7 +38,7 @@ interface Facts {
 type It = Case<Input, Facts>;
 type Shown = Pick<Facts, 'candidate' | 'running' | 'prediction'>;
 
-/** A node that does not answer is taken to have the version that Deck has installed. */
+/** A node that does not respond is assumed to have the version that Deck installed. */
 async function withVersions(clusterId: string, nodes: ClusterLicences['nodes']) {
   const found = await db().cluster.findUnique({
     where: { id: clusterId },
@@ -51,7 +51,7 @@ async function withVersions(clusterId: string, nodes: ClusterLicences['nodes']) 
 const waiting = ({ nodes }: LicencePrediction) =>
   nodes.flatMap(({ alias, way }) => (way === 'restart' ? [alias] : []));
 
-/** The restart of the nodes that need one is an operation of its own, with what it is asked. */
+/** Restarting the nodes that need it is a separate operation with its own input. */
 const restartBy = ({ clusterId, restart }: Input, aliases: string[]) =>
   restart === 'full'
     ? { operation: operate('restart'), input: { clusterId } }
@@ -107,7 +107,7 @@ function plan({ facts, ...it }: It) {
   });
 }
 
-/** Replaces the licence of a cluster, online where nodes take it so, else by a restart. */
+/** Replaces the licence of a cluster: online where nodes support it, otherwise with a restart. */
 export const licence: Operation<Input, Facts, Shown> = {
   kind: 'licence',
   policy: { effect: 'change', resumeAfter: ['none'], allowedDuring: ['open-upgrade'] },

@@ -14,7 +14,7 @@ export interface LicencePlanInput {
   context: ClusterContext;
   licence: { id: string; sha256: string };
   terms: LicenceTerms;
-  /** How each node comes to the licence, by alias. */
+  /** How the licence takes effect on each node, by alias. */
   ways: Map<string, LicenceWay>;
   /** ISO time of the plan; names the kept files. */
   at: string;

@@ -7,7 +7,7 @@ import { finding } from '@/lib/make-finding';
 import { counted, type Text } from '@/lib/text';
 import { onlineObstacles } from './online-rules';
 
-/** A node as it runs now; without `loaded` it does not answer. */
+/** A node's current state. `loaded` is absent if it does not respond. */
 export interface PredictedNode {
   alias: string;
   role: 'controller' | 'agent' | 'datanode' | 'computenode';
@@ -26,12 +26,12 @@ export type LicenceWay = 'loaded' | 'online' | 'restart' | 'start' | 'refused';
 export interface NodePrediction {
   alias: string;
   way: LicenceWay;
-  /** Why not online, or why not at all. */
+  /** Why the licence cannot be loaded online, or at all. */
   reasons: Text[];
 }
 
 export interface LicencePrediction {
-  /** Errors say why nothing is begun. */
+  /** Errors block the replacement. */
   findings: Finding[];
   nodes: NodePrediction[];
 }
@@ -51,7 +51,7 @@ function expired(candidate: LicenceTerms, now: Date): Finding[] {
   return [finding.error('LICENCE-EXPIRED', { ...text, remedy: other })];
 }
 
-/** All nodes but agents count (docs/assumptions.md). */
+/** All nodes except agents count (docs/assumptions.md). */
 function tooFewNodes({ maxNodes }: LicenceTerms, nodes: PredictedNode[]): Finding[] {
   const count = nodes.filter(({ role }) => role !== 'agent').length;
   if (count <= limitOf(maxNodes)) return [];
@@ -75,7 +75,7 @@ function tooOldFor({ version }: LicenceTerms, nodes: PredictedNode[]): Finding[]
 const least = (...limits: (number | null | undefined)[]) =>
   Math.min(...limits.map((limit) => limitOf(limit ?? null)));
 
-/** Memory that nodes are configured to use and may use today. */
+/** Compares the new limit with the memory that nodes are configured for and that their current licence allows. */
 function tooLittleMemory(candidate: LicenceTerms, nodes: PredictedNode[]): Finding[] {
   const allowed = limitOf(candidate.maxMemoryPerNodeGb);
   const short = nodes.filter(

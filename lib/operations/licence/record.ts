@@ -4,7 +4,7 @@ import { db } from '@/lib/db/client';
 import { auditWork } from '@/lib/runs/store';
 import type { RecordLicenceArgs } from './args';
 
-/** Makes a licence the one of its cluster, with the audit row of the replacement, in one transaction; once recorded it does nothing. */
+/** Makes a licence the cluster's current one and writes the audit row, in one transaction. Does nothing if it is already recorded. */
 export async function recordReplaced(
   runId: string,
   { clusterId, licenceId }: RecordLicenceArgs,

@@ -12,7 +12,7 @@ import { RecordLicenceArgs, ReplaceLicenceArgs } from './args';
 
 const keptPath = (args: ReplaceLicenceArgs) => `${pathsOf(args).programs}/${args.kept}`;
 
-/** Copies under another name first, so that a name with the whole file behind it is never half; a resume keeps the first copy. */
+/** Copies to a temporary name first, so that the kept file is never partial. A resumed run keeps the first copy. */
 function keepCommand(args: ReplaceLicenceArgs): string {
   const [from, to] = [quote(pathsOf(args).licence), quote(keptPath(args))];
   const half = quote(`${pathsOf(args).programs}/.dolphindb.lic.deck-kept`);
@@ -31,7 +31,7 @@ function notThere(path: string, seen: string | undefined): AppError {
   });
 }
 
-/** Replaces the licence file of one installation by a rename, after the old one was kept beside it with its time. */
+/** Replaces the licence file of one installation by a rename, after saving the old one next to it with a timestamp. */
 export const replaceLicence: Action<ReplaceLicenceArgs> = {
   name: 'replace-licence',
   args: ReplaceLicenceArgs,
@@ -60,13 +60,13 @@ export const replaceLicence: Action<ReplaceLicenceArgs> = {
   },
 };
 
-/** Makes a licence the one that the cluster has, now that every node was seen with it. */
+/** Makes a licence the cluster's current one, after it was verified on every node. */
 export const recordLicence: Action<RecordLicenceArgs> = {
   name: 'record-licence',
   args: RecordLicenceArgs,
   describe: () => ({ commands: ['# in Deck: record this as the cluster’s licence'] }),
   async apply(ctx, args) {
-    // Loaded here: the actions themselves open no database.
+    // Imported here, because actions do not open the database themselves.
     const { recordReplaced } = await import('./record');
     await recordReplaced(ctx.runId, args);
     ctx.log({ en: 'recorded', zh: '已登记' });

@@ -9,10 +9,10 @@ import { counted } from '@/lib/text';
 import { VerifyLicenceArgs } from './args';
 import { askLicences, hasLicence, type LicenceAnswer, licenceLines } from './licences';
 
-/** Nodes that were restarted a moment ago may need a little to answer. */
+/** Nodes that have just restarted may take a while to respond. */
 const SETTLE_MS = 60_000;
 
-/** Hosts whose file is another one, a line each. */
+/** Returns one line for each host that has a different file. */
 async function oddFiles(ctx: ActionContext, { installations, sha256 }: VerifyLicenceArgs): Promise<string[]> {
   const found = await Promise.all(
     installations.map(async (at) => {
@@ -37,7 +37,7 @@ async function oddNodes(ctx: ActionContext, args: VerifyLicenceArgs): Promise<Li
   return odd;
 }
 
-/** Proves the replacement: the file on every host, and what every node says that it uses; changes nothing and therefore runs every time. */
+/** Verifies the replacement: the file on every host, and the licence that every node reports. Changes nothing, so it runs every time. */
 export const verifyLicences: Action<VerifyLicenceArgs> = {
   name: 'verify-licences',
   args: VerifyLicenceArgs,

@@ -3,7 +3,7 @@ import type { PublicError } from '@/lib/http';
 import type { LicenceTerms } from '@/lib/licences/terms';
 import type { PredictedNode } from './predict';
 
-/** A node with the licence that it uses; without `loaded` it did not answer. */
+/** A node with the licence that it uses. `loaded` is absent if it did not respond. */
 export interface NodeLicence extends Omit<PredictedNode, 'loaded'> {
   address: string;
   port: number;
@@ -14,9 +14,9 @@ export interface NodeLicence extends Omit<PredictedNode, 'loaded'> {
   error?: PublicError;
   /** Its licence is not the one that most nodes use. */
   differs?: boolean;
-  /** The file of its installation says something else than what it has loaded. */
+  /** Its installation's file differs from the licence that it has loaded. */
   pending?: boolean;
-  /** The file of its installation is no licence or was not seen. */
+  /** Its installation's file is not a valid licence or could not be read. */
   unproven?: boolean;
 }
 
@@ -24,7 +24,7 @@ export interface NodeLicence extends Omit<PredictedNode, 'loaded'> {
 export interface LicenceFile {
   name: string;
   sha256: string;
-  /** What it says; absent when it is no licence. */
+  /** The licence terms; absent if the file is not a valid licence. */
   terms?: Omit<LicenceTerms, 'authorization'>;
   error?: PublicError;
 }
@@ -34,7 +34,7 @@ export interface HostLicence {
   hostId: string;
   address: string;
   dir: string;
-  /** The file in use; absent when there is none or the host could not be asked. */
+  /** The file in use; absent if there is none or the host could not be queried. */
   file?: LicenceFile;
   /** Files that replacements have kept, newest first. */
   kept: LicenceFile[];
@@ -54,12 +54,12 @@ export interface StoredLicence {
 
 /** Everything about the licences of one cluster. */
 export interface ClusterLicences {
-  /** ms since 1970. */
+  /** Epoch ms. */
   at: number;
   nodes: NodeLicence[];
   hosts: HostLicence[];
-  /** The one that the inventory names. */
+  /** The licence recorded in the inventory. */
   stored?: StoredLicence;
-  /** The last replacement, when it did not come to its end. */
+  /** The last replacement, if it did not finish. */
   broken?: { runId: string; licenceId: string; canResume: boolean };
 }

@@ -13,7 +13,7 @@ import { AddAgentArgs } from './args';
 import { awaitEveryController } from './await-controllers';
 import { hasRows, ifAsked, listedNodes, onLeaderAgain, saveRows } from './membership';
 
-/** How often in a row a process must be missing before it counts as ended. */
+/** How many times in a row a process must be missing before it counts as exited. */
 const MISSES = 3;
 
 const siteOf = ({ alias, address, port }: NodeArgs) => ({ alias, host: address, port });
@@ -25,7 +25,7 @@ async function isIn(ctx: ActionContext, args: AddAgentArgs): Promise<boolean> {
   });
 }
 
-/** An agent that no controller knows listens but does not count as started; that it answers must do. */
+/** An agent that no controller knows listens but does not count as started, so a response has to be enough. */
 async function startAndAnswer(ctx: HostContext, node: NodeArgs): Promise<void> {
   const before = await markOutputs(ctx, [node]);
   await startUnlessRunning(ctx, node, 'agent');

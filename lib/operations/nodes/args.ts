@@ -8,7 +8,7 @@ import { HostSpec, NodeSetting, NodeSpec } from '@/lib/topology/spec';
 
 const Change = { add: z.array(z.string()), remove: z.array(z.string()) };
 
-/** Whole lines of cluster.cfg to add and left sides of lines to take out. */
+/** Changes to cluster.cfg: whole lines to add, and the left-hand sides of lines to remove. */
 const SettingsChange = z.object(Change);
 
 /** The controllers of a cluster whose list of nodes changes. */
@@ -18,11 +18,11 @@ export const ChangingArgs = ControllersArgs.extend({
 });
 export type ChangingArgs = z.infer<typeof ChangingArgs>;
 
-/** Starts one agent and has the leader take it in. */
+/** Starts one agent and adds it through the leader. */
 export const AddAgentArgs = ChangingArgs.extend({ node: NodeArgs, row: z.string() });
 export type AddAgentArgs = z.infer<typeof AddAgentArgs>;
 
-/** Data and compute nodes for the leader to take in. */
+/** Data and compute nodes to add through the leader. */
 export const AddNodesArgs = ChangingArgs.extend({
   nodes: z
     .array(
@@ -41,7 +41,7 @@ export const AddNodesArgs = ChangingArgs.extend({
 });
 export type AddNodesArgs = z.infer<typeof AddNodesArgs>;
 
-/** Stopped nodes for the leader to let go. */
+/** Stopped nodes to remove through the leader. */
 export const RemoveNodesArgs = ChangingArgs.extend({
   nodes: z.array(NodeArgs).min(1),
   /** Aliases of all data nodes that stay. */
@@ -61,29 +61,29 @@ export const PlaceReplicasArgs = ControllersArgs.extend({
 });
 export type PlaceReplicasArgs = z.infer<typeof PlaceReplicasArgs>;
 
-/** What a stopped node keeps, to be brought from the host that it leaves. */
+/** A stopped node's directories, to copy from its old host. */
 export const CarryNodeArgs = z.object({
   alias: z.string(),
   from: HostInstallation,
   /** Directories, the same on both hosts. */
   paths: z.array(z.string().startsWith('/')).min(1),
-  /** Those that are mount points: they stay, and their content goes. */
+  /** The paths that are mount points. Only their content moves. */
   mounts: z.array(z.string()).optional(),
 });
 export type CarryNodeArgs = z.infer<typeof CarryNodeArgs>;
 
-/** A stopped node that gets its directories back on the host that it has left. */
+/** A stopped node whose directories are restored on its old host. */
 export const ReturnNodeArgs = CarryNodeArgs.omit({ from: true }).extend({
   /** Where it was moved to; absent if that host is lost. */
   to: HostInstallation.optional(),
 });
 export type ReturnNodeArgs = z.infer<typeof ReturnNodeArgs>;
 
-/** Rows of cluster.nodes to add and aliases to take out, all at once. */
+/** Rows to add to cluster.nodes and aliases to remove, in one change. */
 export const SaveRowsArgs = ChangingArgs.extend({ ...Change, settings: SettingsChange });
 export type SaveRowsArgs = z.infer<typeof SaveRowsArgs>;
 
-/** Files to replace in one installation, the ones before kept as a copy. */
+/** Files to replace in one installation. Copies of the previous files are kept. */
 export const ReplaceFilesArgs = z.object({
   ...InstalledAt.shape,
   files: z.array(z.object({ name: z.string(), content: z.string() })).min(1),
@@ -102,25 +102,28 @@ export const NodeChangeArgs = z.object({
 export const RecordSetupArgs = ChangingArgs.extend({
   wish: NodeChangeArgs,
   hosts: z.array(z.object({ id: z.string(), address: z.string() })),
-  /** Nodes that have to be restarted before the change is in force. */
+  /** Nodes that must restart before the change takes effect. */
   restart: z.array(z.string()),
   note: z.string(),
-  /** Number of the revision whose nodes are brought back. */
+  /** Number of the revision whose nodes are restored. */
   revertOf: z.number().int().optional(),
   /** Id of the interrupted run that this one reverts. */
   undoes: z.string().optional(),
-  /** The single controller whose place a Raft group takes. */
+  /** The single controller that a Raft group replaces. */
   replaced: z.array(NodeSpec).optional(),
-  /** All is as it was at the end: there is nothing to store. */
+  /** A rehearsal ends in the original state, so there is nothing to store. */
   rehearsal: z.boolean().optional(),
   /** Addresses of hosts that the user confirmed as lost. */
   gone: z.array(z.string()).optional(),
 });
 export type RecordSetupArgs = z.infer<typeof RecordSetupArgs>;
 
-/** The arguments of the actions that put other controllers in the place of all there are: plain JSON, no secrets. */
+/** Arguments of the actions that replace all controllers: plain JSON, no secrets. */
 
-/** What a cluster holds is noted in one of its installations: that of its single controller, where this one is replaced. */
+/**
+ * A cluster's contents are recorded in one of its installations. If a single controller is being replaced, that
+ * controller's installation is used.
+ */
 const Noted = ControllersArgs.extend({
   at: HostInstallation,
   /** Data nodes. */
@@ -134,7 +137,7 @@ export const NoteContentsArgs = Noted.extend({
 export type NoteContentsArgs = z.infer<typeof NoteContentsArgs>;
 
 export const CompareContentsArgs = Noted.extend({
-  /** The run that has noted it; absent: this one. */
+  /** The run that recorded the contents. Defaults to this run. */
   of: z.string().optional(),
 });
 export type CompareContentsArgs = z.infer<typeof CompareContentsArgs>;

@@ -8,7 +8,7 @@ import type { ActionContext } from '@/lib/runs/action';
 import type { ChangingArgs } from './args';
 
 const ASK_MS = 5000;
-/** Longer than a follower takes to hear of a change. */
+/** Longer than a change takes to reach a follower. */
 const KNOWN_MS = 15_000;
 
 const names = (nodes: NodeArgs[]) => nodes.map(({ alias, address }) => `${alias} (${address})`).join(', ');

@@ -14,7 +14,7 @@ import { accountsIn, copiesOf } from './saved-config';
 export const noteOf = (folder: string): string => `${folder}/contents.json`;
 export const proofOf = (folder: string): string => `${folder}/proven.json`;
 
-/** Returns what a run has noted of a cluster; undefined where it did not come to that. */
+/** Returns the cluster contents that a run recorded, or undefined if it did not get that far. */
 export async function readNote(
   ctx: ActionContext,
   { at }: Pick<NoteContentsArgs, 'at'>,
@@ -25,7 +25,10 @@ export async function readNote(
   return text && (JSON.parse(text.toString('utf8')) as Contents);
 }
 
-/** Notes databases, tables, rows and users, and has a controller that will go write its accounts to a file, while it still leads. */
+/**
+ * Records databases, tables, rows and users. A controller that will be replaced also writes its accounts to a file
+ * while it is still the leader.
+ */
 export const noteContents: Action<NoteContentsArgs> = {
   name: 'note-contents',
   args: NoteContentsArgs,
@@ -39,7 +42,7 @@ export const noteContents: Action<NoteContentsArgs> = {
     ],
   }),
   async check(ctx, args) {
-    // As long as it leads, more may have been written since.
+    // While there is still a leader, more data may have been written since.
     if ((await askControllers(args.controllers)).leader) return 'needed';
     return (await readNote(ctx, args)) ? 'done' : 'needed';
   },
@@ -75,7 +78,7 @@ function lacks(missing: string[]): AppError {
   });
 }
 
-/** Waits until the controllers have all databases, tables, rows and users that were noted; throws SETUP-HA-MISSING. */
+/** Waits until the controllers have all recorded databases, tables, rows and users. Throws SETUP-HA-MISSING. */
 export const compareContents: Action<CompareContentsArgs> = {
   name: 'compare-contents',
   args: CompareContentsArgs,

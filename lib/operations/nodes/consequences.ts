@@ -70,7 +70,7 @@ function left(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
   return said;
 }
 
-/** A gigabit line, and every byte read twice more for its hash. */
+/** Assumes a gigabit link, and that every byte is read twice more for hashing. */
 const COPY_MB_A_SECOND = 50;
 const RESTART_MINUTES = 2;
 
@@ -90,7 +90,7 @@ export function downtimeConsequences(bytes: number): Text[] {
   ];
 }
 
-/** Returns what the nodes that come back find on their hosts. */
+/** Returns a notice that re-added data nodes reuse their old data. */
 export function returnConsequences({ add }: NodeChange): Text[] {
   const data = add.filter(({ role }) => role === 'datanode');
   if (data.length === 0) return [];
@@ -108,7 +108,7 @@ export const stillListed = (aliases: string[]): Text => ({
   zh: `该版本的 DolphinDB 在控制节点重启前仍会将 ${aliases.join('、')} 显示为已停止。`,
 });
 
-/** Returns where the password of the cluster's account goes for the first time. */
+/** Returns a notice of the addresses that will receive the cluster account's password for the first time. */
 export const passwordConsequence = ({ user, addresses }: { user: string; addresses: string[] }): Text => ({
   en: `Deck will sign in to DolphinDB at ${addresses.join(', ')} for the first time. This sends the password of the DolphinDB user ${user} to each address.`,
   zh: `Deck 将首次使用 ${user} 的密码登录 ${addresses.join('、')}。`,

@@ -10,14 +10,17 @@ import { changedCluster } from './target-cluster';
 const before = ({ installations }: ResolvedCluster, at: ResolvedInstallation) =>
   installations.find(({ hostId, dir }) => hostId === at.hostId && dir === at.dir);
 
-/** Returns whether a controller or agent comes to an installation in containers that is there and has no service for it. */
+/** Returns whether a controller or agent is being added to an existing container installation that has no service for it. */
 export function needsService(cluster: ResolvedCluster, at: ResolvedInstallation): boolean {
   const there = before(cluster, at);
   if (!there?.project) return false;
   return Boolean((at.controller && !there.controller) || (at.agent && !there.agent));
 }
 
-/** Returns an installation with those who run in containers that are there already; new ones are made with all that they need. */
+/**
+ * Returns an installation with only the nodes that run in existing containers. New containers are created with
+ * everything that they need.
+ */
 function inOldContainers(cluster: ResolvedCluster, at: ResolvedInstallation): ResolvedInstallation {
   const { controller, agent, nodes, ...location } = at;
   const there = before(cluster, at);

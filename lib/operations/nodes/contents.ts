@@ -10,7 +10,7 @@ import type { ActionContext } from '@/lib/runs/action';
 import type { NoteContentsArgs } from './args';
 
 const COUNT_MS = 30_000;
-/** Tables whose rows are counted; of the others the chunks are. */
+/** Maximum number of tables whose rows are counted. For the rest, only chunks are counted. */
 const MOST_TABLES = 200;
 
 /** Counts of a cluster's contents, which must match after a change. */
@@ -40,7 +40,7 @@ async function count(ctx: ActionContext, session: DdbSession): Promise<Contents[
   return tables;
 }
 
-/** The tables as the first data node that answers gives them; throws what the last one said. */
+/** Returns the tables from the first data node that responds. Throws the last node's error if none does. */
 async function tablesOf(ctx: ActionContext, clusterId: string, nodes: NodeArgs[]) {
   const [node, ...others] = nodes;
   if (!node) return [];
@@ -53,7 +53,7 @@ async function tablesOf(ctx: ActionContext, clusterId: string, nodes: NodeArgs[]
   }
 }
 
-/** Returns what the cluster holds now; throws as `onLeader` and `onNode`. */
+/** Returns the cluster's current contents. Throws like `onLeader` and `onNode`. */
 export async function contentsNow(
   ctx: ActionContext,
   { clusterId, controllers, nodes }: Omit<NoteContentsArgs, 'at'>,

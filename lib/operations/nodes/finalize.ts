@@ -24,11 +24,11 @@ const KIND = 'move-finalize';
 const pathsLeft = (move: CarryNodeArgs) => handedOf(move).map((each) => asideOf(each, 'moved'));
 
 interface OpenMove extends CarryNodeArgs {
-  /** Its run has also found the same contents afterwards. */
+  /** Its run also verified that the contents were the same after the move. */
   proven: boolean;
 }
 
-/** Returns the moves that are in force and not finalized: their old hosts still have a copy. */
+/** Returns the moves that are in effect but not finalized, so their old hosts still have a copy. */
 export async function openMoves(clusterId: string): Promise<OpenMove[]> {
   const last = await db().run.findFirst({
     where: { clusterId, kind: KIND, status: 'succeeded' },
@@ -54,7 +54,7 @@ export async function openMoves(clusterId: string): Promise<OpenMove[]> {
   );
 }
 
-/** Deletes what a node has left on its old host. A step without a host only notes what stays there. */
+/** Deletes a moved node's data from its old host. A step without a host only logs what remains there. */
 export const deleteMoved: Action<CarryNodeArgs> = {
   name: 'delete-moved',
   args: CarryNodeArgs,

@@ -14,7 +14,7 @@ import { changedDocuments } from '@/lib/topology/change-nodes-files';
 import { CHANGE_RULES } from '@/lib/topology/change-nodes-findings';
 import type { ClusterSpec } from '@/lib/topology/spec';
 
-/** How long a leader is asked for. */
+/** Timeout for finding the leader. */
 export const ASK_MS = 3000;
 
 /** Returns a finding for each controller that is down and would keep the old node list, except those being removed or on a lost host. */
@@ -24,7 +24,7 @@ export function controllerFindings(
   { controllers }: Pick<LeaderView, 'controllers'>,
   gone: readonly string[],
 ): Finding[] {
-  // A cluster that is stopped altogether starts with the new list.
+  // A fully stopped cluster starts with the new list.
   if (!controllers.some(({ reachable }) => reachable)) return [];
   return controllersOf(cluster).flatMap(({ alias, address }, at) => {
     if (controllers[at]?.reachable || nodeChange.remove.includes(alias) || gone.includes(address)) return [];
@@ -53,7 +53,10 @@ export function lintFindings(
   );
 }
 
-/** Returns what the cluster's own list of nodes has that Deck does not know; without that list nothing is added to it. */
+/**
+ * Returns findings for entries in the cluster's own node list that Deck does not know. If the list cannot be read,
+ * returns an error that blocks the change.
+ */
 export function listFindings(
   spec: ClusterSpec,
   nodeChange: NodeChange,

@@ -35,34 +35,34 @@ export interface SetupFacts {
   /** The current cluster or, for a revert, the cluster as the interrupted change would have left it. */
   cluster: ResolvedCluster;
   nodeChange: NodeChange;
-  /** Its configuration as it is. */
+  /** Its current config files. */
   documents: ConfigDocument[];
-  /** Hosts of the inventory that are to join. */
+  /** Inventory hosts that will join. */
   joining: { id: string; address: string }[];
-  /** What hosts that join need. */
+  /** The package for joining hosts. */
   package?: PlannedPackage;
   licence?: { id: string; sha256: string };
-  /** Alias of the controller that leads. */
+  /** Alias of the leader. */
   leader?: string;
-  /** Aliases that it sees running. */
+  /** Aliases of the nodes that the leader reports as running. */
   online?: string[] | undefined;
-  /** Addresses of hosts that do not answer and have nodes that are to go. */
+  /** Addresses of unresponsive hosts that have nodes to remove. */
   silent: string[];
   findings: Finding[];
   /** Where the nodes were before the change that is being reverted. */
   earlier?: StoredInstallation[];
-  /** Nodes that go to another host. */
+  /** Nodes that move to another host. */
   moves: Move[];
   /** Plugins, modules and scripts for the installations that receive nodes. */
   customFiles?: Survey[];
-  /** Where moved nodes return to the hosts that they have left. */
+  /** Set if moved nodes return to their old hosts. */
   home?: WayHome | undefined;
   /** Where backups go. */
   baseDir?: string;
-  /** Where a revision's nodes are brought back: what of that revision is not. */
+  /** When restoring a revision's nodes: the parts of that revision that are not restored. */
   left?: NodesBack['left'];
   account?: JoiningAccount;
-  /** Where other controllers take the place of all there are. */
+  /** Set if all controllers are being replaced. */
   ha?: HaFacts;
 }
 
@@ -77,7 +77,7 @@ const inOrder = ({ hosts, add, remove, settings, ha }: NodeChange): NodeChange =
   ...(ha !== undefined && { ha }),
 });
 
-/** A host that refuses a login or shows another key answers: that is to be mended, not to be given up. */
+/** A host that rejects a login or presents a different key still responds. It should be fixed, not treated as lost. */
 const SILENT = new Set(['SSH-UNREACHABLE', 'SSH-TIMEOUT', 'SSH-LOST']);
 
 async function silentHosts({ hosts, spec }: ResolvedCluster, nodeChange: NodeChange): Promise<string[]> {
@@ -92,8 +92,8 @@ async function silentHosts({ hosts, spec }: ResolvedCluster, nodeChange: NodeCha
 }
 
 /**
- * Gathers the facts for a node change. Hosts are checked only if nothing else blocks it. Throws as
- * `configView`, `backOf`, `planRevert` and `joiningAccount`.
+ * Gathers the facts for a node change. Hosts are checked only if nothing else blocks it. Throws like `configView`,
+ * `backOf`, `planRevert` and `joiningAccount`.
  */
 export async function gatherFacts(known: ResolvedCluster, input: SetupInput): Promise<SetupFacts> {
   const undoing = input.undoes === undefined ? undefined : await planRevert(known, input.undoes);
@@ -123,7 +123,7 @@ export async function gatherFacts(known: ResolvedCluster, input: SetupInput): Pr
     documents,
     joining: candidates.filter(({ address }) => nodeChange.hosts.some((host) => host.address === address)),
     package: pkg,
-    // An image has one of its own.
+    // An image includes its own licence.
     licence: licence ? { id: licence.id, sha256: licence.sha256 } : pkg?.image && { id: '', sha256: '' },
     leader: live.leader?.alias,
     online,

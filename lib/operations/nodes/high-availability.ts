@@ -33,7 +33,7 @@ export interface HaFacts {
   back?: {
     /** The run that made the change. */
     of: string;
-    /** Whether it came to replacing files. */
+    /** Whether the run got as far as replacing files. */
     switched: boolean;
     /** Data written since verification; absent if unknown. */
     written?: NewData[];
@@ -52,7 +52,7 @@ async function writtenSince(cluster: ResolvedCluster, { at }: NoteContentsArgs, 
   }
 }
 
-/** Returns what there is to know where other controllers take the place of all there are; `undoes` is the run whose change is taken back. */
+/** Returns the facts for a change that replaces all controllers. `undoes` is the run being reverted. */
 export async function haFacts(
   cluster: ResolvedCluster,
   { ha }: NodeChange,
@@ -80,7 +80,10 @@ export async function haFacts(
 const FIRST = ['2.00.12.8', '2.00.13.5', '3.00.1.4'];
 const release = (version: string) => version.split('.').slice(0, 3).join('.');
 
-/** Returns whether controllers of this version can gather their metadata from data nodes as a new Raft group. */
+/**
+ * Returns whether controllers of this version can form a new Raft group and rebuild their metadata from the data
+ * nodes.
+ */
 export function canGather(version: string): boolean {
   const first = FIRST.findLast(
     (each) =>
@@ -153,7 +156,7 @@ function goingBack({ written }: NonNullable<HaFacts['back']>): Finding[] {
   ];
 }
 
-/** Judges a change in which other controllers take the place of all there are. Pure. */
+/** Validates a change that replaces all controllers. Pure. */
 export function haFindings(
   { ha, version }: { ha?: HaFacts | undefined; version?: string | undefined },
   { rehearse = false }: { rehearse?: boolean | undefined },
@@ -162,7 +165,7 @@ export function haFindings(
   return ha.back ? goingBack(ha.back) : turningOn(ha, version, rehearse);
 }
 
-/** Returns the data nodes that do not run: what only they know would be missing. */
+/** Returns findings for data nodes that are not running. Metadata that only they have would be missing. */
 export function offlineFindings({ spec }: ResolvedCluster, online: readonly string[] = []): Finding[] {
   return nodesOf(spec, 'datanode')
     .filter(({ alias }) => !online.includes(alias))

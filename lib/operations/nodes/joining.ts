@@ -21,7 +21,7 @@ function problemOf(host: Host): Text | undefined {
   return findings.find(({ severity }) => severity === 'error')?.message;
 }
 
-/** Returns the hosts of the inventory that the cluster does not have, and what keeps each from joining. */
+/** Returns the inventory hosts that are not in the cluster, and what blocks each from joining. */
 export async function joiningHosts({ hosts }: Pick<ResolvedCluster, 'hosts'>): Promise<JoiningHost[]> {
   const own = hosts.map(({ id }) => id);
   const others = await db().host.findMany({ where: { id: { notIn: own } }, orderBy: { name: 'asc' } });
@@ -52,7 +52,7 @@ const unknown = (address: string) =>
     host: address,
   });
 
-/** Returns what speaks against the hosts that are to join; `known` are those that could. */
+/** Returns the findings for the joining hosts. `known` lists the candidate hosts. */
 export async function hostFindings(
   cluster: ResolvedCluster,
   nodeChange: NodeChange,
@@ -66,7 +66,7 @@ export async function hostFindings(
   const checks = joining.map((host) => findingsOn(host, cluster, portsOf(host.address), pkg));
   const found = [...missing.map(({ address }) => unknown(address)), ...(await Promise.all(checks)).flat()];
   if (joining.length === 0 || found.some(({ severity }) => severity === 'error')) return found;
-  // A port that is blocked between old and new hosts would show only when the cluster has been stopped.
+  // Otherwise a blocked port between old and new hosts would be noticed only after the cluster is stopped.
   const staying = cluster.hosts.filter(({ address }) => portsOf(address).length > 0);
   return [...found, ...(await checkJoining({ joining, known: staying }, portsOf))];
 }

@@ -32,7 +32,7 @@ export async function onLeaderAgain<T>(
   }
 }
 
-/** Returns what the leader lists under these aliases; throws SETUP-CLASH when one of them stands for another address. */
+/** Returns the leader's entries for these aliases. Throws SETUP-CLASH if one is listed with a different address. */
 export async function listedNodes(
   session: DdbSession,
   nodes: { alias: string; host: string; port: number }[],
@@ -71,12 +71,12 @@ export async function hasRows(
 ): Promise<boolean> {
   const rows = await getClusterNodesCfg(session);
   const [has, wanted] = [new Set(rows.map(siteIn)), new Set(add.map(siteIn))];
-  // Who moves is removed at one address and added at another.
+  // A node that moves is removed at one address and added at another.
   const left = rows.filter((row) => remove.includes(aliasIn(row)) && !wanted.has(siteIn(row)));
   return [...wanted].every((site) => has.has(site)) && left.length === 0;
 }
 
-/** Saves rows and lines through the leader and reads them back; throws SETUP-NOT-SAVED when the list did not take them. */
+/** Saves rows and lines through the leader and reads them back. Throws SETUP-NOT-SAVED if the list was not updated. */
 export async function saveRows(ctx: ActionContext, session: DdbSession, change: RowsChange): Promise<void> {
   await saveSettingLines(session, change.settings);
   const rows = await saveNodeRows(session, change);

@@ -59,7 +59,7 @@ async function copy(ctx: ActionContext, { source, target }: Ends, handed: Handed
   return total;
 }
 
-/** Hands a directory over. The copy under the real name is authoritative, and the old host gives that name up first. */
+/** Moves a directory to the new host. The copy under the real name is authoritative, so the old host renames its copy first. */
 async function carry(ctx: ActionContext, { source, target }: Ends, handed: Handed): Promise<void> {
   const { path } = handed;
   const [there, here] = [await settled(source, handed), await settled(target, handed)];
@@ -78,7 +78,7 @@ async function carry(ctx: ActionContext, { source, target }: Ends, handed: Hande
   await enter(target, handed, 'half');
 }
 
-/** Brings what a stopped node keeps to its new host, with the same paths; the old copy stays under another name. */
+/** Copies a stopped node's directories to the same paths on its new host. The old copy is kept under another name. */
 export const moveNodeData: Action<CarryNodeArgs> = {
   name: 'carry-node',
   args: CarryNodeArgs,
@@ -119,7 +119,7 @@ export const moveNodeData: Action<CarryNodeArgs> = {
   },
 };
 
-/** Returns a node its directories back on the host that it has left; what had arrived elsewhere is kept there as the beginning of another copy. */
+/** Restores a node's directories on its old host. Data already on the new host is kept there as a partial copy for a later move. */
 export const returnNode: Action<ReturnNodeArgs> = {
   name: 'return-node',
   args: ReturnNodeArgs,

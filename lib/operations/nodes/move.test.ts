@@ -143,7 +143,7 @@ test('taken back, nodes get their own directories and metadata again, without th
     ['return-node@node3', '10.0.0.80', '10.0.0.82'],
   ]);
   expect(undo.filter(({ action }) => action === 'restore-backup')).toHaveLength(3);
-  // The controllers had not heard of the change.
+  // The change had not reached the controllers.
   expect(planWith({ backups: [] }).stages[0]?.key).toBe('controllers');
 });
 

@@ -19,19 +19,19 @@ import { type Handed, handedOf } from './transfer-directories';
 
 const WEIGH_MS = 60_000;
 
-/** A node that goes to another host with the directories of what it keeps. */
+/** A node that moves to another host with its directories. */
 export interface Move {
   alias: string;
   from: ResolvedInstallation;
   to: ResolvedInstallation;
   paths: string[];
-  /** Those that are mount points on either host. */
+  /** The paths that are mount points on either host. */
   mounts?: string[];
-  /** Absent until they were counted. */
+  /** Absent until the data is measured. */
   bytes?: number;
 }
 
-/** Returns the nodes that move, with what they keep; `after` is the cluster as it is to be. */
+/** Returns the nodes that move, with their directories. `after` is the cluster after the change. */
 export function movesOf(
   {
     cluster,
@@ -50,7 +50,7 @@ export function movesOf(
   });
 }
 
-/** A node finds what it has written by absolute paths, and a directory is handed over by a rename. */
+/** A node refers to its data by absolute paths, and a directory is handed over by a rename. */
 function pathFindings({ alias, from, to, paths }: Move): Finding[] {
   const [was, is] = [pathsOf(from), pathsOf(to)];
   if (was.data !== is.data)
@@ -75,10 +75,10 @@ function pathFindings({ alias, from, to, paths }: Move): Finding[] {
     );
 }
 
-/** A directory arrives under another name beside its own, unless only its content moves. */
+/** A directory is first copied to a temporary name next to its final path, unless only its content moves. */
 const writtenFor = ({ path, byContent }: Handed): string => (byContent ? path : posix.dirname(path));
 
-/** Prints for each directory the free kilobytes where it will be, the file system, and whether the user may make it there. */
+/** Prints, for each directory, the free kilobytes at its destination, the file system, and whether the user can create it there. */
 const roomFor = (each: Handed) =>
   [
     `d=${quote(writtenFor(each))}; while [ ! -d "$d" ]; do d=$(dirname "$d"); done; [ -w "$d" ] && w=open || w="closed $d"`,
@@ -166,7 +166,7 @@ async function weighOne(asked: Move): Promise<Weighed> {
   };
 }
 
-/** Several nodes may come to one file system. */
+/** Several nodes may move to the same file system. */
 function spaceFindings(disks: Disk[]): Finding[] {
   const sums = new Map<string, Disk>();
   for (const each of disks) {

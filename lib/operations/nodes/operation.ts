@@ -28,21 +28,21 @@ import { changedCluster, changesOf } from './target-cluster';
 
 type It = Case<SetupInput, SetupFacts>;
 
-/** What the dialog shows of a change of nodes. */
+/** What the dialog shows for a node change. */
 interface Shown {
   way: ChangeWay;
   /** The impact: downtime and leftovers. */
   meaning: Text[];
-  /** Nodes that wait for a restart afterwards. */
+  /** Nodes that need a restart afterwards. */
   restart: string[];
-  /** None while something forbids the change. */
+  /** Empty while the change is blocked. */
   diffs: DocumentDiff[];
   left?: NodesBack['left'];
   /** Name of the cluster's account when its password goes to new addresses. */
   account?: string;
 }
 
-/** What must not happen by a slip of the hand. */
+/** Requires confirmation for changes that must not happen by accident. */
 function confirmations({ cluster: { spec, name }, nodeChange }: SetupFacts): Finding[] {
   const stopped = changeWay(spec, nodeChange).way === 'full-stop';
   if (!stopped && nodeChange.remove.length === 0) return [];

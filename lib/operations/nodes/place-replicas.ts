@@ -17,7 +17,10 @@ import { destinationOf, placementsOf } from '@/lib/topology/replicas';
 import { PlaceReplicasArgs } from './args';
 import { ifAsked, onLeaderAgain } from './membership';
 
-/** Polls in which no replica can be sent before the step fails; a node that has just started is not seen at once. */
+/**
+ * The step fails after this many polls in which no replica can be sent. A node that has just started is not listed
+ * immediately.
+ */
 const MOST_TRIES = 5;
 /** The server rejects the move of a chunk that is being written, so moves that fail are repeated for this long. */
 const RETRY_MS = 10 * MINUTE;
@@ -46,18 +49,18 @@ export interface Order {
   to: string;
 }
 
-/** What is left to do, as the leader shows it now. */
+/** The remaining work, according to the leader. */
 export interface Remaining {
   count: number;
   /** Changes whenever there is progress. */
   state: string;
   /** What can be sent now. */
   orders: Order[];
-  /** Why the rest cannot. */
+  /** Why the rest cannot be sent. */
   obstacles: string[];
 }
 
-/** Returns the data nodes among `aliases` that can take no replicas, and a line for each. */
+/** Returns the data nodes among `aliases` that cannot accept replicas, and a line for each. */
 export async function unavailable(session: DdbSession, aliases: string[]) {
   const online = (await clusterPerf(session)).filter((node) => node.online);
   const offline = aliases.filter((alias) => !online.some((node) => node.alias === alias));
@@ -103,7 +106,7 @@ async function send(ctx: ActionContext, session: DdbSession, verb: Verb, orders:
   }
 }
 
-/** Has the leader move or copy replicas until nothing remains. Sends more only when the leader has no task left. Throws SETUP-REPLICAS-STUCK. */
+/** Makes the leader move or copy replicas until nothing remains. Sends more only when the leader has no task left. Throws SETUP-REPLICAS-STUCK. */
 export async function runMover(
   ctx: ActionContext,
   args: ControllersArgs & { verb: Verb },
@@ -127,7 +130,7 @@ export async function runMover(
   if (!(await poll(ctx, patienceOf(ctx), () => onLeaderAgain(ctx, args, round), 1000))) throw stuck([]);
 }
 
-/** Has the leader move or copy replicas until it lists every chunk as planned. Throws SETUP-REPLICAS-STUCK. */
+/** Makes the leader move or copy replicas until it lists every chunk as planned. Throws SETUP-REPLICAS-STUCK. */
 export const placeReplicas: Action<PlaceReplicasArgs> = {
   name: 'place-replicas',
   args: PlaceReplicasArgs,

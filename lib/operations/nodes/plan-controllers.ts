@@ -30,7 +30,7 @@ export const compareStage = (args: Args.CompareContentsArgs): PlanStage =>
     LONG_MS,
   );
 
-/** Returns the stage that notes what the cluster holds. */
+/** Returns the stage that records the cluster's contents. */
 export const noteStage = (args: Args.NoteContentsArgs): PlanStage =>
   clusterStage(
     'note-contents',
@@ -39,7 +39,7 @@ export const noteStage = (args: Args.NoteContentsArgs): PlanStage =>
     LONG_MS,
   );
 
-/** Returns the stages before and after a stop of everything, by which the cluster proves that it holds what it held; `before` has the hosts that answer. */
+/** Returns the stages before and after a full stop that verify that the cluster kept its contents. `before` has the hosts that respond. */
 export function proofStages({ after, online, leaving }: Change, before: ClusterContext): PlanStage[][] {
   const stays = ({ hostId }: ResolvedInstallation) => after.hosts.some(({ id }) => id === hostId);
   const at = before.installations.find(stays) ?? before.installations[0];
@@ -49,7 +49,10 @@ export function proofStages({ after, online, leaving }: Change, before: ClusterC
   return [[noteStage({ ...old, nodes, contentsOnly: true })], [compareStage(asking(contextOf(after), at))]];
 }
 
-/** Where a controller that begins would find what an earlier one of its name has left. */
+/**
+ * Returns the step that moves aside what an earlier controller with the same alias left, so that a new controller
+ * does not load it.
+ */
 function roomStep({ after, fresh }: Change, at: ResolvedInstallation): PlanStep[] {
   const { controller } = at;
   if (!controller || !fresh.has(controller.alias)) return [];
@@ -79,13 +82,13 @@ interface Return {
   from: ClusterContext;
   to: ClusterContext;
   single: ResolvedInstallation;
-  /** Only younger processes count as started. */
+  /** Only processes started after this time count as started. */
   since: string;
-  /** The run that has replaced the files; absent: this one. */
+  /** The run that replaced the files. Defaults to this run. */
   of?: string;
 }
 
-/** The single controller leads again, with the files and the metadata that it had. */
+/** Returns the stages that make the single controller the leader again, with its original files and metadata. */
 function returnStages({ from, to, single, since, of }: Return): PlanStage[] {
   const title = { en: 'Restore the original controller’s config files', zh: '恢复原控制节点的配置文件' };
   return [
@@ -101,7 +104,7 @@ function returnStages({ from, to, single, since, of }: Return): PlanStage[] {
   ].map((at) => keyed('back', at));
 }
 
-/** Starts the group; before anything else signs in, it gets the accounts. */
+/** Starts the Raft group and restores the accounts before anything else signs in. */
 function firstStart(change: Change, args: Args.RestoreAccountsArgs): PlanStage[] {
   const stages = startStages(contextOf(change.after), undefined, change.at);
   const led = stages.findIndex(({ key }) => key === 'leader') + 1;

@@ -31,8 +31,8 @@ function returnStep(step: PlanStep, silent: readonly string[]): PlanStep {
 }
 
 /**
- * Plans how nodes that were to move return to the hosts that they have left: to their own directories, with the metadata and the configuration of before. The new
- * hosts are not needed for it. Pure.
+ * Plans the return of moved nodes to their old hosts and directories, with the previous metadata and configuration.
+ * The new hosts are not needed. Pure.
  */
 export function revertMoveStages(change: Change, home: WayHome): PlanStage[] {
   const { id, at: since, silent } = change;

@@ -10,10 +10,10 @@ import type { ClusterSpec } from '@/lib/topology/spec';
 
 const ha = defaultHaSpec(hosts(3));
 const deployed = knownCluster(ha, hosts(6));
-/** The same with another topology. */
+/** The deployed cluster with a different topology. */
 const like = (spec: ClusterSpec) => ({ ...deployed, cluster: { ...deployed.cluster, spec } });
 
-/** Five hosts, two of which leave with all that they carry. */
+/** Five hosts, two of which are removed with all their nodes. */
 const five = like(defaultHaSpec(hosts(5), { controllers: 5 }));
 const shrinking = {
   remove: ['4', '5'].flatMap((n) => [`controller${n}`, `agent${n}`, `datanode${n}`, `computenode${n}`]),

@@ -64,7 +64,7 @@ function packageStages(change: Change): PlanStage[] {
   const { after, package: pkg, licence, nodeChange } = change;
   const installations = after.installations.filter((at) => isNew(change, at));
   if (installations.length === 0 || !pkg || !licence) return [];
-  // A rehearsal has left files there, which get their last form when everything is stopped.
+  // A rehearsal has left files there. They get their final content once everything is stopped.
   const known = nodeChange.ha && { documents: [] };
   return installStages(
     { cluster: after, hosts: after.hosts, package: pkg, licence, ...known },
@@ -83,7 +83,7 @@ const programStages = (change: Change): PlanStage[] => [
   ),
 ];
 
-/** Services of new controllers and agents in projects that are there. */
+/** Adds services for new controllers and agents to existing Compose projects. */
 function projectStages(change: Change): PlanStage[] {
   const { cluster, after, package: pkg, licence } = change;
   if (!pkg || !licence) return [];
@@ -97,7 +97,7 @@ function projectStages(change: Change): PlanStage[] {
   );
 }
 
-/** The files of new controllers and agents in installations that are there; they may replace those of one that leaves, which cannot start afterwards. */
+/** Writes the files of new controllers and agents in existing installations. They may replace those of a removed node, which then cannot start. */
 function filesStages(change: Change): PlanStage[] {
   const title = { en: 'Write the config files of the new nodes', zh: '写入新节点的配置文件' };
   return [
@@ -110,10 +110,10 @@ function filesStages(change: Change): PlanStage[] {
   ];
 }
 
-/** A service that is still enabled would bring a node back that has left, with its old list of nodes. */
+/** A service that is still enabled would restart a removed node with its old node list. */
 function retireStage(change: Change, goes: (node: NodeArgs) => boolean): PlanStage[] {
   const there = living(change);
-  // A container that was stopped stays so.
+  // A stopped container stays stopped.
   const gone = [...controllersOf(there), ...agentsOf(there)].filter((node) => goes(node) && !node.project);
   const title = { en: 'Disable automatic start of the removed nodes', zh: '禁用已移出节点的系统服务' };
   return stageOf('retire', title, gone.map(retireStep));
@@ -155,7 +155,7 @@ function arrivingStages(change: Change): PlanStage[] {
   ];
 }
 
-/** Two keep Deck's line busy. */
+/** Two copies saturate Deck's network link. */
 const COPIES_AT_ONCE = 2;
 
 const recordStage = (change: Change): PlanStage =>
@@ -200,10 +200,13 @@ function asideStages(change: Change): PlanStage[] {
   ].map((at) => keyed('before', at));
 }
 
-/** The change is recorded as soon as the leader has it; until then only the plan does. A move is recorded last, so that it can still be reverted. */
+/**
+ * The change is recorded as soon as the leader has it; until then it exists only in the plan. A move is recorded
+ * last, so that it can still be reverted.
+ */
 function stoppedStages(change: Change): PlanStage[] {
   const { leaving, moved } = change;
-  // What runs before the stop does not count as started.
+  // Processes from before the stop do not count as started.
   const start = startStages(contextOf(change.after), undefined, change.at);
   const at = start.findIndex(({ key }) => key === 'agents-online') + 1;
   const takesBack = change.input.undoes !== undefined;
@@ -239,7 +242,10 @@ function stoppedStages(change: Change): PlanStage[] {
   ];
 }
 
-/** Plans a node change: online through the leader if possible, with a full stop if the Raft group changes. Throws as `place`. */
+/**
+ * Plans a node change: online through the leader if possible, with a full stop if the Raft group changes. Throws
+ * like `changedCluster`.
+ */
 export function setupStages(it: Case<SetupInput, SetupFacts>): PlanStage[] {
   const { nodeChange, cluster } = it.facts;
   const change = changeOf(it);

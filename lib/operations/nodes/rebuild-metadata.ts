@@ -44,7 +44,10 @@ async function hand(ctx: ActionContext, session: DdbSession, leader: NodeArgs, c
   }
 }
 
-/** Returns new controllers the users, rights and function views of the old one; as long as they have none, the built-in account signs in. */
+/**
+ * Restores the old controller's users, permissions and function views on the new controllers. Until they have
+ * accounts, signs in with the built-in account.
+ */
 export const restoreAccounts: Action<RestoreAccountsArgs> = {
   name: 'restore-accounts',
   args: RestoreAccountsArgs,
@@ -81,7 +84,7 @@ export const restoreAccounts: Action<RestoreAccountsArgs> = {
   },
 };
 
-/** Has new controllers rebuild the metadata from the data nodes. */
+/** Makes the new controllers rebuild the metadata from the data nodes. */
 export const rebuildMetadata: Action<RebuildMetadataArgs> = {
   name: 'rebuild-metadata',
   args: RebuildMetadataArgs,

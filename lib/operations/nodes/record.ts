@@ -72,12 +72,12 @@ function documentsAfter(
     changedDocuments(stored, spec, nodeChange).map((document) => [document.key, document]),
   );
   return changedDocuments(current, spec, nodeChange).map((document) =>
-    // What a Raft group began with was made from the files of the single controller, which are not there any more.
+    // A new Raft group's files were derived from the single controller's files, which no longer exist.
     known.has(document.key) || nodeChange.ha ? (kept.get(document.key) ?? document) : document,
   );
 }
 
-/** The documents that were in force before a run changed them, or now where it did not come to that. */
+/** Returns the config files from before a run changed them, or the current ones if the run did not get that far. */
 async function documentsBefore(clusterId: string, runId?: string): Promise<ConfigDocument[]> {
   const where = { clusterId, status: 'applied' };
   const own = await db().configRevision.findFirst({ where: { ...where, runId: runId ?? '' } });
@@ -109,5 +109,5 @@ async function record(change: SetupRecord): Promise<number> {
   return number;
 }
 
-/** Stores changes of nodes in the database; in one transaction, so that topology, hosts, revision, marks and audit never differ. */
+/** Stores node changes in one database transaction, so that topology, hosts, revision, marks and audit stay consistent. */
 export const setupRecords: SetupStore = { isRecorded, record };

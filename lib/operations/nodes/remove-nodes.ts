@@ -18,7 +18,7 @@ import { hasRows, ifAsked, onLeaderAgain, saveRows } from './membership';
 const aliasesOf = (nodes: NodeArgs[], role?: NodeArgs['role']) =>
   nodes.filter((node) => !role || node.role === role).map(({ alias }) => alias);
 
-/** Throws SETUP-LAST-REPLICA when data would be gone with these nodes. */
+/** Throws SETUP-LAST-REPLICA if removing these nodes would lose data. */
 async function requireCopies(session: DdbSession, { nodes, staying, lost }: RemoveNodesArgs): Promise<void> {
   const away = aliasesOf(
     nodes.filter(({ address }) => !lost?.includes(address)),
@@ -50,7 +50,7 @@ async function onlineOf(session: DdbSession, nodes: NodeArgs[]): Promise<string[
     .map(({ alias }) => alias);
 }
 
-/** The leader notices the end of a node after its heartbeat limit only. */
+/** The leader notices that a node has stopped only after its heartbeat times out. */
 async function waitUntilOffline(ctx: ActionContext, args: RemoveNodesArgs): Promise<void> {
   let left: string[] = [];
   const gone = await poll(ctx, patienceOf(ctx), async () => {
@@ -77,7 +77,10 @@ async function isOut(session: DdbSession, { nodes }: RemoveNodesArgs): Promise<b
   return hasRows(session, { add: [], remove: aliasesOf(nodes) });
 }
 
-/** Has the leader let stopped nodes go: compute nodes at once, the others with the next start of the controllers. Refuses, already in a dry run, what would lose data. */
+/**
+ * Removes stopped nodes through the leader: compute nodes immediately, others when the controllers next start.
+ * Rejects a removal that would lose data, even in a dry run.
+ */
 export const removeNodes: Action<RemoveNodesArgs> = {
   name: 'remove-nodes',
   args: RemoveNodesArgs,
@@ -102,7 +105,7 @@ export const removeNodes: Action<RemoveNodesArgs> = {
     const out = await ifAsked(ctx, () =>
       onLeaderAgain(ctx, args, async (session) => {
         if (args.settings.remove.length === 0 && (await isOut(session, args))) return true;
-        // In a dry run those that still run have yet to hand their replicas over.
+        // In a dry run, running nodes have not handed over their replicas yet.
         if ((await onlineOf(session, args.nodes)).length === 0) await requireCopies(session, args);
         return false;
       }),

@@ -49,7 +49,7 @@ const copies = (args: RecallFilesArgs, runId: string) =>
     to: fileOf(args, name),
   }));
 
-/** Returns an installation the configuration files again that a run has replaced; where it did not come to that, they are still there. */
+/** Restores the config files that a run replaced in an installation. If the run did not get that far, they are still in place. */
 export const recallFiles: Action<RecallFilesArgs> = {
   name: 'recall-files',
   args: RecallFilesArgs,
@@ -72,7 +72,7 @@ export const recallFiles: Action<RecallFilesArgs> = {
   },
 };
 
-/** Moves aside what earlier controllers of the same names have left: metadata of two groups must not meet. */
+/** Moves aside what earlier controllers with the same names left behind. Metadata of two Raft groups must not mix. */
 export const makeRoom: Action<MakeRoomArgs> = {
   name: 'make-room',
   args: MakeRoomArgs,

@@ -31,7 +31,7 @@ export async function foundOnLeader(
   return onLeaderOf(cluster, ASK_MS, ask).catch((error: unknown) => [findingOf(error)]);
 }
 
-/** Returns the error about a node that has to run and does not. */
+/** Returns the error for a node that must be running but is not. */
 export const mustRun = (alias: string) =>
   finding.error('SETUP-OFFLINE', {
     en: `${alias} is not running. Start it first`,
@@ -60,7 +60,7 @@ const damaged = ({ count, examples }: LoneChunks) =>
     },
   });
 
-/** Returns what would happen to the data on data nodes that are to go; `silent` are the hosts that do not answer. */
+/** Returns findings about the data on the data nodes being removed. `silent` lists the hosts that do not respond. */
 export async function replicaFindings(
   cluster: ResolvedCluster,
   nodeChange: NodeChange,
@@ -107,7 +107,7 @@ export async function replicaFindings(
   });
 }
 
-/** Returns every chunk as many replicas as the configuration asks for: after a server was lost, or the factor was raised. */
+/** Restores the configured number of replicas for every chunk, after a server was lost or the replication factor was raised. */
 export const restoreReplicas: Operation<{ clusterId: string }, Finding[]> = {
   kind: 'restore-replicas',
   policy: { effect: 'none', resumeAfter: ['none', 'start-stop'], allowedDuring: ['open-upgrade'] },
