@@ -49,7 +49,7 @@ function endOnSignals(term: Term | undefined): void {
   }
 }
 
-/** Without scripts/front.mjs before Next, pages of other sites could act for whoever is signed in. */
+/** Without scripts/front.mjs in front of Next, other sites could send requests as the signed-in user. */
 function requireFront(): void {
   if (!('deckFront' in globalThis))
     throw new Error('Start Deck with `npm start`: nothing stands before Next.');
@@ -89,7 +89,7 @@ async function bringUp(): Promise<void> {
   startHeartbeat();
 }
 
-/** Brings the process up: what actions read, then the run engine with its clean-up of cut-off runs; ends the process when that fails. */
+/** Initializes what actions depend on, then the run engine, which cleans up interrupted runs. Exits the process on failure. */
 export async function boot(): Promise<void> {
   try {
     await bringUp();

@@ -18,7 +18,10 @@ test.use({ scenario: runningCluster });
 
 const solo = { id: 'solo-cluster', name: 'solo', installDir: '/opt/solo' };
 
-/** Returns what an expression over an export of one of Deck's server modules says, in a process in which these load. */
+/**
+ * Evaluates an expression over an export of a Deck server module, in a process that can load such modules, and
+ * returns the result.
+ */
 function inDeck(dataDir: string, name: string, from: string, expression: string): string {
   const script = `import { ${name} } from '${from}'; process.stdout.write(${expression})`;
   const args = ['--conditions=react-server', '--import', 'tsx', '--input-type=module', '-e', script];
@@ -26,15 +29,15 @@ function inDeck(dataDir: string, name: string, from: string, expression: string)
   return execFileSync(process.execPath, args, { cwd: root, env, encoding: 'utf8' });
 }
 
-/** Seals the account's password for the cluster. */
+/** Encrypts the account's password for the cluster. */
 const sealedPassword = (dataDir: string) =>
   inDeck(dataDir, 'seal', '@/lib/secrets/seal', `seal('123456', 'cluster:${solo.id}:consolePassword')`);
 
-/** Returns every kind of operation that pages can ask for. */
+/** Returns every kind of operation that pages can request. */
 const kindsOf = (dataDir: string) =>
   inDeck(dataDir, 'operations', '@/lib/operations/kinds', 'Object.keys(operations).join()').split(',');
 
-/** Returns the inventory a second cluster with the same hosts, ports and aliases, as a Deck could have it that did not compare ports yet. */
+/** Adds a second cluster with the same hosts, ports and aliases to the inventory, as a Deck without port checks would have allowed. */
 async function addTwin(dataDir: string, clusterId: string): Promise<void> {
   const db = createClient({ url: `file:${path.join(dataDir, 'deck.db')}` });
   const copy = async (table: string, where: string, changes: Record<string, InValue>) => {
@@ -61,7 +64,10 @@ async function addTwin(dataDir: string, clusterId: string): Promise<void> {
   db.close();
 }
 
-/** All that another cluster's page could harm: processes, services, files of configuration and licence, backups, and what the Raft group holds. */
+/**
+ * Captures everything that another cluster's page could damage: processes, services, config and licence files,
+ * backups, and the Raft group's state.
+ */
 async function fingerprint(): Promise<unknown> {
   const kinds = ['*.cfg', '*.nodes', '*.lic', '.deck.json', 'ddb*-opt-dolphindb.service'];
   const named = kinds.map((kind) => `-name '${kind}'`).join(' -o ');
@@ -76,7 +82,7 @@ async function fingerprint(): Promise<unknown> {
 
 type Asked = [action: string, input?: object];
 
-/** An operation of a kind, asked by one of the three actions that serve them all. */
+/** Builds a request to one of the three actions that handle every kind of operation. */
 const operation = (what: 'review' | 'dryRun' | 'begin', kind: string, input: object = {}): Asked => [
   `${what}OperationAction`,
   { kind, input: { clusterId: solo.id, ...input } },
@@ -118,7 +124,7 @@ function questions({ documents, licenceId, packageId }: Known) {
     offsiteTargetId: '',
   };
   return {
-    /** Needs the nodes: refused before anything begins. */
+    /** These need the nodes, so they are rejected before a run starts. */
     refused: [
       operation('begin', 'configure', change('cluster.cfg')),
       ['reviewAdoptionAction'],
@@ -147,14 +153,14 @@ function questions({ documents, licenceId, packageId }: Known) {
       operation('review', 'upgrade', upgrade),
       operation('begin', 'upgrade', upgrade),
     ] as Asked[],
-    /** Begins and finds the other cluster where its own nodes should be. */
+    /** These start a run, which finds the other cluster where its own nodes should be. */
     failed: [
       operation('begin', 'set-online', { aliases: ['datanode1'], name: 'maxMemSize', value: '3' }),
       operation('begin', 'start', { aliases: ['controller1'] }),
       operation('begin', 'backup', { mode: 'stop', programs: false, note: '' }),
       ['letComeBackAction', { on: true }],
     ] as Asked[],
-    /** Works on the cluster's own directories and finds nothing to stop. */
+    /** These work on the cluster's own directories and find nothing to stop. */
     own: [
       operation('begin', 'configure', change('controller.cfg:controller1')),
       operation('begin', 'licence', licence),
@@ -223,21 +229,21 @@ test('a stopped cluster reaches nothing of the running one that has its hosts, p
   const { documents } = await (await page.request.get(`${api}/config`)).json();
   const { refused, failed, own, harmless } = questions({ ...arranged, documents } as Known);
 
-  /** Returns the answer of an action about the stopped cluster. */
+  /** Calls an action on the stopped cluster and returns the response. */
   const ask = async ([name, input = {}]: Asked): Promise<string> => {
     const action = actions.find((each) => each.name === name);
     if (!action) throw new Error(`there is no ${name}`);
     const consent = name === 'beginOperationAction' && { consent: await consentTo(input) };
     return act(page.request, deck.url, action, { clusterId: solo.id, ...input, ...consent });
   };
-  /** Accepts all that the review of an operation asks for. */
+  /** Gives every confirmation that the operation's review requires. */
   const consentTo = async (asked: object) => {
     const answer = await ask(['reviewOperationAction', asked]);
     const result = JSON.parse(/^\d+:(\{"ok".*)$/m.exec(answer)?.[1] ?? '{}');
     const { findings = [], word } = result.data ?? {};
     return { accepted: findings.map(keyOf), word };
   };
-  /** Has an action begin a run; returns the run when it has ended. */
+  /** Starts a run through an action and returns it once it has finished. */
   const run = async (asked: Asked): Promise<{ status: string; error?: unknown }> => {
     const answer = await ask(asked);
     const id = /"ok":true,"data":(?:\{"runId":)?"(\w+)"/.exec(answer)?.[1];

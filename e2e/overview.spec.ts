@@ -6,7 +6,7 @@ import { signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
 import { deckGone, expect, test } from './support/test.ts';
 
-/** What a user sees of a running cluster: live figures, deaths with evidence, a moving leader, a lost majority. */
+/** What a user sees of a running cluster: live metrics, crashes with evidence, a leader change, a lost majority. */
 
 test.use({ scenario: runningCluster, shared: true });
 
@@ -28,7 +28,7 @@ async function deployed(page: Page, clusterId: string): Promise<void> {
   await expect(page.getByText('Updated just now')).toBeVisible();
 }
 
-/** Alias of the leader as the header names it. */
+/** Returns the leader's alias as shown in the header. */
 async function leaderShown(page: Page): Promise<string> {
   const text = await page.locator('header dl').first().textContent();
   const found = /Leader\s*(controller\d)/.exec(text ?? '')?.[1];

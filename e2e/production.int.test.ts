@@ -57,7 +57,7 @@ import { removeByHand, setUpByHand } from './support/typing.ts';
 
 /** `PRODUCTION_VERSION=3.00.5` runs it as another version. */
 const version = process.env.PRODUCTION_VERSION ?? '2.00.10';
-/** `PRODUCTION_HTTPS=later` builds the cluster without HTTPS and has Deck turn it on. */
+/** `PRODUCTION_HTTPS=later` builds the cluster without HTTPS, then enables it through Deck. */
 const enablesHttps = process.env.PRODUCTION_HTTPS === 'later';
 const newer = `${version}.1`;
 const three = hosts.slice(0, 3);
@@ -126,7 +126,7 @@ describe(`a hardened cluster of ${version} under continuous writes`, () => {
     const cluster = await resolveCluster(clusterId);
     const work = await workOf(clusterId);
     expect(work.missed).toEqual([]);
-    // A restart forgets the jobs.
+    // A restart clears the job history.
     if (!enablesHttps) expect(work.jobs.length).toBeGreaterThanOrEqual(200);
     expect(await dataOf(clusterId)).toMatchObject({ nodes: 3, missed: [] });
     expect(

@@ -14,19 +14,19 @@ test.use({ scenario: { ...readyDraft, package: 'large' } });
 const last = hosts.at(-1) as string;
 const stepOn = (stage: Stage, host: string) => stage.steps.find((step) => step.host === host);
 const nodesOf = (role: string) => `-f -- '-mode [${role[0]}]${role.slice(1)}'`;
-/** Tells whether a node of the role is there and halted, so that it never gets ready. */
+/** Checks whether a node of this role is running but suspended, so that it never becomes ready. */
 const halted = (role: string) => async () =>
   (await onEveryHost(`pgrep -r T ${nodesOf(role)}; true`)).some(Boolean);
-/** Has the nodes of a role halt as they start. */
+/** Makes nodes of this role suspend themselves at startup. */
 const halt = (role: string) => () => onEveryHost(`touch /run/standin-halts-${role}`);
-/** An unzip that halts before its work, once. */
+/** An unzip wrapper that suspends itself once, before unpacking. */
 const haltingUnzip = `printf '%s\\n' '#!/bin/sh' 'case " $* " in *" -d "*) rm "$0"; kill -STOP $$ ;; esac' 'exec /usr/bin/unzip "$@"' > /usr/local/bin/unzip; chmod +x /usr/local/bin/unzip`;
 const release = (role: string) =>
   onEveryHost(`rm /run/standin-halts-${role}; pkill -CONT ${nodesOf(role)}; true`);
-/** How often a run has met a process that it did not start. */
+/** Counts how often a run found a process that it did not start. */
 const meetings = async (page: Page, runId: string) =>
   (await (await page.request.get(`/api/runs/${runId}/log`)).text()).split('is already running as').length - 1;
-/** Lets halted processes go on once the resumed run has met one of them. */
+/** Continues the suspended processes once the resumed run has found one of them. */
 const releaseWhenMet = (role: string) => async (page: Page, runId: string, metBefore: number) => {
   const met = async () => (await meetings(page, runId)) > metBefore;
   await until(`the run waits for a ${role} that it did not start`, met);
@@ -39,7 +39,7 @@ const releaseWhenWaiting = (role: string) => async (page: Page, runId: string) =
 const othersAreDone = ({ steps }: Stage) =>
   steps.some((step) => ['succeeded', 'skipped'].includes(step.status)) &&
   steps.some((step) => step.host === last && step.status === 'running');
-/** Holds a short stage by replacing a file that it reads with a pipe that never delivers. */
+/** Stalls a short stage by replacing a file that it reads with a pipe that never delivers data. */
 const pipes: Record<string, string> = {
   licence: '/opt/dolphindb/server/dolphindb.lic',
   configure: '/opt/dolphindb/server/clusterDemo/config/controller.cfg',
@@ -50,11 +50,11 @@ const takePipe = (stage: string) => () => onHost(last, `mv -f /root/aside ${pipe
 
 interface Cut {
   stage: string;
-  /** Ended politely, not killed. */
+  /** Shut down gracefully, not killed. */
   politely?: true;
   /** Cancelled by a user; the server keeps running. */
   cancelled?: true;
-  /** The page stays open over it: it has to find back by itself. */
+  /** The page stays open during the outage and must reconnect by itself. */
   pageStays?: true;
   prepare?: () => Promise<unknown>;
   repair?: () => Promise<unknown>;
@@ -62,7 +62,7 @@ interface Cut {
   resumed?: (page: Page, runId: string, metBefore: number) => Promise<unknown>;
 }
 
-/** Where the server is killed, in the middle of the work of a stage: while the hosts are given the program… */
+/** The points at which the server is killed mid-stage: while the package is sent to the hosts… */
 const sent = (bytes: number) => (stage: Stage) => (stepOn(stage, last)?.progress?.done ?? 0) > bytes;
 const download: Cut[] = [
   {
@@ -79,7 +79,7 @@ const download: Cut[] = [
     moment: async () => (await onHost(last, 'ps -C unzip -o state= || true')).includes('T'),
   },
 ];
-/** …and while a cluster is made of it. */
+/** …and while the cluster is set up and started. */
 const start: Cut[] = [
   ...Object.keys(pipes).map((stage) => ({
     stage,
@@ -108,7 +108,7 @@ const start: Cut[] = [
   },
 ];
 
-/** What the server has left on the hosts when it died ends by itself: sshd ends the sessions, and each command watches its session. */
+/** Commands left on the hosts by a dead server exit by themselves: sshd closes the sessions, and each command watches its session. */
 const nothingRunsOnTheHosts = () =>
   until('the hosts are left with their own processes', async () => {
     const found = await strangers();
@@ -125,7 +125,7 @@ async function expectWholeAndOnce(): Promise<void> {
   await nothingRunsOnTheHosts();
 }
 
-/** What Deck had written when the server died is not written again; the program may be unpacked again where that had not ended. */
+/** Files written before the server died are not written again. Only an unfinished unpack may be repeated. */
 async function expectWrittenOnce(before: Map<string, string>, stage: string): Promise<void> {
   const after = await writings();
   for (const [file, stamp] of before) {
@@ -142,7 +142,7 @@ interface NodeLocation {
 
 const lost = (page: Page) => page.getByText('The connection to Deck was lost', { exact: false });
 
-/** Cancels the run in the middle of a stage: what it was doing on the hosts ends too, but for the nodes. */
+/** Cancels the run mid-stage. Everything it was running on the hosts stops too, except the nodes. */
 async function cancel({ page }: NodeLocation): Promise<void> {
   await page.getByRole('button', { name: 'Cancel run' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel run' }).click();
@@ -150,7 +150,7 @@ async function cancel({ page }: NodeLocation): Promise<void> {
   await nothingRunsOnTheHosts();
 }
 
-/** Ends the server in the middle of a stage: what it was doing on the hosts ends too, and with time to say so it leaves no half file. */
+/** Stops the server mid-stage. Its commands on the hosts stop too, and a graceful shutdown leaves no partial files. */
 async function end({ page, deck }: NodeLocation, { politely, pageStays }: Cut): Promise<void> {
   if (politely) expect(await deck.stop()).toBe(0);
   else await deck.kill9();
@@ -159,7 +159,10 @@ async function end({ page, deck }: NodeLocation, { politely, pageStays }: Cut): 
   if (pageStays) await expect(lost(page)).toBeVisible();
 }
 
-/** Kills the server in a stage and starts it again, or cancels the run, and resumes it; `next` is prepared before the run can come to it. Returns what had been written by then. */
+/**
+ * Interrupts a stage, by killing and restarting the server or by cancelling the run, then resumes the run. `next`
+ * is prepared before the run can reach it. Returns what had been written before the resume.
+ */
 async function killIn(location: NodeLocation, cut: Cut, next?: Cut): Promise<Map<string, string>> {
   const { page, runId } = location;
   await stageRuns(page, runId, cut.stage, cut.moment);
@@ -183,13 +186,13 @@ async function findsInterrupted({ page, deck, runId }: NodeLocation, cut: Cut): 
   await expect(page.getByRole('heading', { level: 1 })).toContainText('interrupted');
   const view = await viewOf(page, runId);
   expect(cutOff(view)).toEqual([cut.stage]);
-  // A server that had the time has stored the end itself; after a kill the next one finds it.
+  // A graceful shutdown records the interruption itself. After a kill, the next server process detects it.
   expect(view.error?.code).toBe(cut.politely ? undefined : 'RUN-INTERRUPTED');
   if (!cut.politely)
     await expect(page.getByText('Deck stopped while this run was in progress.')).toBeVisible();
 }
 
-/** Kills the server in one stage of a run after the other; returns the run's id. */
+/** Kills the server in each stage of a run in turn. Returns the run's id. */
 async function killInEach(
   { page, deck }: Omit<NodeLocation, 'runId'>,
   begin: () => Promise<string>,
@@ -230,7 +233,7 @@ async function expectEveryLineOnce(page: Page, runId: string): Promise<void> {
   await expect.poll(() => page.getByRole('log').locator('p').allTextContents()).toEqual(expected);
 }
 
-// What a test that failed has left waiting would halt the nodes of the next.
+// Leftovers from a failed test would suspend the next test's nodes.
 test.afterEach(async () => {
   await onEveryHost('rm -f /run/standin-halts-* /usr/local/bin/unzip');
 });

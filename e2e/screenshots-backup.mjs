@@ -10,7 +10,7 @@ const take = async (page, address, note) => {
   await page.getByRole('heading', { name: /succeeded/ }).waitFor({ timeout: 120_000 });
 };
 
-/** Two backups, one of them proven, and the choice of how to take one. */
+/** Captures two backups, one of them verified, and the options for taking one. */
 export async function backups({ page, both, button }, clusterId) {
   const address = `${base}/clusters/${clusterId}/backups`;
   await take(page, address, 'before the audit');

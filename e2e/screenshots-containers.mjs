@@ -1,6 +1,6 @@
 import { base, either } from './screenshots-studio.mjs';
 
-/** A draft whose nodes run in containers: its image, and the project among its files. */
+/** Captures a draft whose nodes run in containers: its image, and the project among its files. */
 export async function containers({ page, button, both }) {
   await page.goto(`${base}/clusters/new`);
   await page.getByLabel('Cluster name').fill('in-containers');

@@ -73,7 +73,7 @@ async function runPlan({ page, both }) {
   );
 }
 
-/** Scripts run in the page, so they run once in each look. */
+/** Scripts run in the page, so they run once per language and theme. */
 const scripts = ({ page, both }, name, address, count) =>
   both(name, address, async () => {
     const run = page.getByRole('button', { name: either('Run', '执行') });
@@ -86,7 +86,7 @@ const scripts = ({ page, both }, name, address, count) =>
     }
   });
 
-/** From the first visit to a cluster that answers queries; returns the cluster's id. */
+/** Captures the steps from the first visit to a cluster that serves queries. Returns the cluster's id. */
 export async function deploy(studio) {
   await prepareInventory(studio);
   await prepareDraft(studio);

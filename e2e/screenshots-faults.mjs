@@ -19,7 +19,7 @@ async function signal(alias, kind) {
 const startController = (alias) =>
   onHost(hostOf(alias), `cd ${demo} && setsid sh startController.sh </dev/null >/dev/null 2>&1 & sleep 0.2`);
 
-/** What Deck's status says, asked with the page's session. */
+/** Fetches Deck's status snapshot with the page's session. */
 async function pictureOf({ page }, clusterId) {
   return (await page.request.get(`${base}/api/clusters/${clusterId}/status`)).json();
 }
@@ -87,7 +87,7 @@ const kinds = [
   },
 ];
 
-/** The next controller but this one. */
+/** Returns the controller after this one. */
 const other = (alias) => `controller${(Number(alias.at(-1)) % 3) + 1}`;
 
 async function addChannel({ page }) {
@@ -100,7 +100,7 @@ async function addChannel({ page }) {
   await dialog.waitFor({ state: 'hidden' });
 }
 
-/** Each fault as two open pages of the cluster show it, and the alerts that come of the last. */
+/** Captures each fault on two open cluster pages, then the alerts raised by the last fault. */
 export async function faults(studio, clusterId) {
   await addChannel(studio);
   const healthy = ({ leader, nodes }) => leader && nodes.every(({ health }) => health === 'running');

@@ -5,7 +5,7 @@ import { base, either, hosts, onHost } from './screenshots-studio.mjs';
 const file = '/opt/dolphindb/server/dolphindb.lic';
 const last = hosts.at(-1);
 
-/** The sandbox's licence with more of everything. */
+/** The sandbox's licence with higher limits. */
 function better() {
   const own = readFileSync(path.join(process.env.SANDBOX_LICENCES, 'enterprise.lic'), 'utf8');
   const [, ...signature] = own.split('\n');
@@ -25,7 +25,7 @@ async function chooseFile(page) {
 const hostFiles = (page) =>
   page.getByRole('region', { name: either('Files on the hosts', '主机上的文件') }).waitFor();
 
-/** The page of a licence, its replacement while the nodes run, differences, and the rollback by a restart. */
+/** Captures the licence page, a replacement while the nodes run, differences, and a rollback with a restart. */
 export async function licence({ page, both }, clusterId) {
   const address = `${base}/clusters/${clusterId}/licence`;
   await both('licence-page', address, () => hostFiles(page));

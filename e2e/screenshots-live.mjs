@@ -3,7 +3,7 @@ import { base, either, hosts, onHost } from './screenshots-studio.mjs';
 const demo = '/opt/dolphindb/server/clusterDemo';
 const [first] = hosts;
 
-/** Every node in the table, with figures. */
+/** Waits until the table shows every node with its metrics. */
 export async function wholeTable(page) {
   await page.locator('[data-row]').nth(8).waitFor();
   await page.getByText(/^(Updated|刚刚更新|\d+ 秒前更新)/).waitFor();
@@ -123,7 +123,7 @@ async function services({ page, both, button }, cluster) {
 }
 
 async function rollingRestart({ page, both }, cluster) {
-  // The simulator's replicas fall behind for so long, as those of a busy server would: the gates wait.
+  // The simulator's replicas lag for this long, as on a busy server, so the gates have to wait.
   for (const host of hosts) await onHost(host, 'echo 8000 > /opt/dolphindb/server/standin-recovery-ms');
   await page.goto(cluster);
   await page.getByText('Actions', { exact: true }).click();

@@ -12,21 +12,21 @@ if (!SANDBOX_SH)
   throw new Error('not inside a sandbox: npm run sandbox -- with 4 -- node e2e/screenshots.mjs');
 
 const target = path.join(root, 'docs/screenshots');
-/** Only the pictures that a document shows are kept. */
+/** Only screenshots that a document uses are kept. */
 const documents = ownFiles()
   .filter((file) => file.endsWith('.md'))
   .map(textOf)
   .join('\n');
 const port = '3457';
 export const base = `http://127.0.0.1:${port}`;
-/** What the deployment gives the cluster's administrator. */
+/** The password that the deployment sets for the cluster's administrator. */
 export const clusterPassword = 'For-the-pictures';
-/** Those of the cluster, and one that could join it. */
+/** The cluster's hosts. One more host is available to join it. */
 export const hosts = SANDBOX_HOSTS.split(' ').slice(0, 3);
 export const spare = SANDBOX_HOSTS.split(' ')[3];
 const viewport = { width: 1280, height: 800 };
 
-/** English and light last, so that what follows finds English words. */
+/** English with the light theme comes last, so that later steps find English labels. */
 const checks = [
   { locale: 'zh', theme: 'dark' },
   { locale: 'en', theme: 'light' },
@@ -37,12 +37,12 @@ const sandbox = async (...args) => (await run('bash', [SANDBOX_SH, ...args])).st
 const name = (address) => address.split('.').at(-1);
 /** Runs a shell line as root inside a host. */
 export const onHost = (address, line) => sandbox('exec', name(address), line);
-/** Makes something go wrong on a host, or right again. */
+/** Injects or clears a fault on a host. */
 export const fault = (address, kind) => sandbox('fault', name(address), kind);
 /** Builds a package of a version; returns the path of its zip. */
 export const buildPackage = async (version, ...more) =>
   (await sandbox('package', version, ...more)).split('\n').at(-1);
-/** Either language's word, whole. */
+/** Returns a pattern that matches the whole text in either language. */
 export const either = (en, zh) => new RegExp(`^(${en}|${zh})$`);
 
 async function startDeck(data) {
@@ -68,7 +68,7 @@ const cookies = ({ locale, theme }) => [
   { name: 'deck-theme', value: theme, url: base },
 ];
 
-/** Takes what is in view; few colours are enough for a page, where `pngquant` is installed to count them. */
+/** Captures the viewport, and reduces its colours if `pngquant` is installed. */
 async function take(page, picture, { locale }) {
   if (!documents.includes(`screenshots/${picture}.`)) return;
   const file = path.join(target, `${picture}.${locale}.png`);
@@ -77,7 +77,7 @@ async function take(page, picture, { locale }) {
   spawnSync('pngquant', ['--force', '--ext', '.png', '--strip', file]);
 }
 
-/** A Deck of its own, a browser with its first page, and how pictures are taken of it. */
+/** Starts a dedicated Deck and a browser with one page. Returns them with the screenshot helpers. */
 export async function openStudio() {
   mkdirSync(target, { recursive: true });
   const data = mkdtempSync(path.join(os.tmpdir(), 'deck-screenshots-'));
@@ -93,7 +93,10 @@ export async function openStudio() {
   return {
     page,
     button: (text) => page.getByRole('button', { name: text }),
-    /** Takes an address in both looks; `ready` does and waits for what makes it complete. */
+    /**
+     * Captures an address in both language and theme variants. `ready` prepares the page and waits until it is
+     * complete.
+     */
     async both(picture, address, ready = async () => {}) {
       for (const look of checks) {
         await prefer(look);
@@ -104,13 +107,13 @@ export async function openStudio() {
           await ready(look);
           await take(page, picture, look);
         } catch (error) {
-          // The other pictures are still worth the minutes that led here.
+          // Continue: it took minutes to get here, and the other screenshots are still useful.
           console.error(`${picture}.${look.locale} was not taken:`, error);
           process.exitCode = 1;
         }
       }
     },
-    /** One page in each look beside the first, both open on an address, signed in as it is. */
+    /** Opens the address in two more pages, one per language and theme, signed in like the main page. */
     async eyes(address) {
       const storageState = await context.storageState();
       const each = async (look) => {

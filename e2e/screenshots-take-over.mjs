@@ -1,6 +1,6 @@
 import { base, either } from './screenshots-studio.mjs';
 
-/** The cluster that was let go, as it is found again. */
+/** Removes the cluster from Deck and captures how it is discovered again. */
 export async function takeOver({ page, button, both }, clusterId) {
   await page.goto(`${base}/clusters/${clusterId}`);
   await page.getByText('Actions', { exact: true }).click();

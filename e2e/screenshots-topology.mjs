@@ -1,6 +1,6 @@
 import { base, either, hosts, spare } from './screenshots-studio.mjs';
 
-/** A server that is to be retired: in the editor, and in the review. */
+/** Captures retiring a server, in the editor and in the review. */
 export async function topology({ page, button, both }, clusterId) {
   const setup = `${base}/clusters/${clusterId}/config/setup`;
   await page.goto(setup);

@@ -17,7 +17,7 @@ async function upload(page) {
   }
 }
 
-/** Chooses package and way in the language of the look and waits for what the checks say. */
+/** Selects the package and upgrade method in the given language, and waits for the check results. */
 async function check(page, { locale }, version, rolling = false) {
   const uploaded = locale === 'zh' ? '已上传' : 'uploaded';
   await page
@@ -29,7 +29,7 @@ async function check(page, { locale }, version, rolling = false) {
   await page.getByRole('list', { name: either('Order', '执行顺序') }).waitFor({ timeout: 60_000 });
 }
 
-/** Answers what Deck cannot know, types the cluster's name and begins. */
+/** Answers the questions that Deck cannot check itself, types the cluster's name and starts the upgrade. */
 async function begin(page, version) {
   const questions = page.getByRole('group', { name: 'What Deck cannot check' });
   for (const box of await questions.getByRole('checkbox').all()) await box.check();
@@ -42,7 +42,7 @@ const toTop = (locator) => locator.evaluate((element) => element.scrollIntoView(
 
 const states = (page) => page.getByRole('region', { name: either('Host status', '各主机状态') });
 
-/** The whole cluster at once, to a version that does not start, and back. */
+/** Upgrades the whole cluster at once to a version that fails to start, then rolls back. */
 async function failsAndGoesBack({ page, both }, address) {
   await both('upgrade-ways', address, (inspect) => check(page, inspect, broken));
   await both('upgrade-checks', address, async (inspect) => {
@@ -71,7 +71,7 @@ async function failsAndGoesBack({ page, both }, address) {
   await ends(page, /succeeded/);
 }
 
-/** Host by host to a version that does start, paused after the first host. */
+/** Upgrades host by host to a working version, pausing after the first host. */
 async function rolling({ page, both }, address) {
   await page.goto(address);
   await check(page, { locale: 'en' }, newer, true);

@@ -13,7 +13,7 @@ import { hosts, onEveryHost, onHost, sandbox } from './support/hosts.ts';
 import { fillSignIn, runEnds, signInByForm, startRun } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
-/** Everything secret that is entered during the browser test, right and wrong; no two alike, and long enough not to turn up by chance. */
+/** Every secret entered during the browser test, correct or not. Each is unique and too long to appear by chance. */
 const secrets = {
   'SSH password': 'Planted&ssh-4f81"Quartz',
   'wrong SSH password': 'Planted-wrong-ssh-77c2Basalt',
@@ -35,7 +35,10 @@ test.use({
   },
 });
 
-/** A key with a passphrase for ddb on the first host, where sudo asks for a password, and another password for root on the others; returns the private key. */
+/**
+ * Sets up a key with a passphrase for ddb on the first host, where sudo needs a password, and a different root
+ * password on the other hosts. Returns the private key.
+ */
 async function plant(): Promise<string> {
   const dir = mkdtempSync(path.join(tmpdir(), 'deck-key-'));
   const file = path.join(dir, 'key');
@@ -141,7 +144,7 @@ test('secrets that were entered are found in no file, log, answer, page or proce
     const needles = needlesOf({ ...secrets, 'private key': privateKey });
     const control = { begin: 'Watched-command-line-begin', end: 'Watched-command-line-end' };
     await beginWatch([...needles, ...needlesOf(control)]);
-    // Such a command lasts until the watch of its host has seen it.
+    // This command runs until its host's watcher has recorded it.
     const watched = (word: string) =>
       onEveryHost(`until grep -q ${word} /run/watch/hits; do sleep 0.2; done`);
     await watched(control.begin);
@@ -251,7 +254,7 @@ test('secrets that were entered are found in no file, log, answer, page or proce
     const log = { url: 'output of the server', body: Buffer.from(deck.log()) };
     const everything = [...(await answers()), ...shown, ...got, ...running, ...files, log];
 
-    // The search itself is proven by what must be there.
+    // Verify the search itself with a value that must be found.
     const sure = needlesOf({ name: 'market-data' }).slice(0, 1);
     const locations = everything.flatMap(({ url, body }) => found(sure, url, body));
     for (const location of ['deck.db', '/script', 'as shown', '/api/runs']) {

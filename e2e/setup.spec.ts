@@ -16,7 +16,7 @@ interface Perf {
   data: { name: string[]; state: number[] };
 }
 
-/** States by alias as the first controller tells the official client. */
+/** Returns node states by alias, read from the first controller with the official client. */
 async function states(): Promise<Map<string, number>> {
   const answer = await once<Record<string, unknown>>(controller, 'getClusterPerf', [true]);
   const rows = (Array.isArray(answer) ? answer : (answer as unknown as Perf).data) as
@@ -26,13 +26,13 @@ async function states(): Promise<Map<string, number>> {
   return new Map(rows.name.map((name, at) => [name, rows.state[at] ?? 0]));
 }
 
-/** Rows of the group's list of nodes, as its members tell the official client. */
+/** Returns the group's node list, read with the official client. */
 const listed = () => once<string[]>(controller, 'getClusterNodesCfg');
 
 const panel = (page: Page, heading: string) =>
   page.locator('section').filter({ has: page.getByRole('heading', { name: heading }) });
 
-/** Opens the review of what brings a revision's nodes back. */
+/** Opens the review for restoring a revision's nodes. */
 async function bringBack(page: Page, id: string, revision: number) {
   await page.goto(`/clusters/${id}/config/revisions`);
   await page.getByRole('button', { name: `Revert to this revision ${revision}`, exact: true }).click();

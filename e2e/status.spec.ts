@@ -57,7 +57,8 @@ test('health for anybody, a full disk said on every page, figures for Prometheus
   for (const action of ['setting.status', 'setting.metrics-token', 'setting.metrics-off'])
     await expect(page.locator('td', { hasText: action }).first()).toBeVisible();
 
-  // A small file system over the directory, whose files are open: Deck goes on and sees a full disk.
+  // Mount a small file system over the directory. Deck's files are already open, so it keeps running and sees a
+  // full disk.
   execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=4k', 'tmpfs', deck.dataDir]);
   await expect(page.getByText('DECK-DISK-FULL')).toBeVisible();
   expect((await fetch(`${deck.url}/healthz`)).status).toBe(503);

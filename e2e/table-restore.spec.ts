@@ -123,7 +123,7 @@ loadTable("${DB}", "orders").append!(table([3] as day, [3] as id))`);
       (a, b) => a - b,
     );
     expect(ids.length).toBeGreaterThanOrEqual(acknowledged);
-    // No gap and no duplicate: the table is of one moment.
+    // No gaps or duplicates: the table is a consistent snapshot.
     expect(ids).toEqual(ids.map((_, i) => i + 1));
     expect(Number(await ask(`exec count(*) from ${ticks} where id = 0`))).toBe(PARTITIONS);
   });

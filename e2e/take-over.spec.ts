@@ -6,7 +6,7 @@ import { runEnds, signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 import { removeByHand, setUpByHand } from './support/typing.ts';
 
-/** Clusters that were set up by hand, all on the same hosts, come into Deck as they are. */
+/** Clusters set up by hand, all on the same hosts, are taken over unchanged. */
 
 const made = {
   units: highAvailability(hosts, { units: true }),

@@ -11,7 +11,7 @@ const chrome = {
   zh: ['集群', '告警', '主机', '安装包', '任务', '审计', '设置', '管理员'],
 };
 
-/** Runs the scripts of one of the wizard's last two steps, whose page is opened for it. */
+/** Opens one of the wizard's last two steps and runs its scripts. */
 async function runScripts(page: Page, address: string, scripts: number): Promise<void> {
   await open(page, address);
   for (let i = 0; i < scripts; i++) {
@@ -20,17 +20,17 @@ async function runScripts(page: Page, address: string, scripts: number): Promise
   }
 }
 
-/** What holds for a page in a language whatever its theme. */
+/** Runs the checks that depend on a page's language but not on its theme. */
 async function expectReadable(page: Page, locale: 'en' | 'zh', location: string): Promise<void> {
   const words = await wordsOf(page);
   expect.soft(words.filter(foreign[locale]), `${location} in ${locale}`).toEqual([]);
   expect.soft(await scrollsSideways(page), `${location} in ${locale} scrolls sideways`).toBe(false);
 }
 
-/** Chinese is shorter and breaks elsewhere, but only the pages with the most on them could hide something from axe by that. */
+/** Chinese text is shorter and wraps differently, but that could hide something from axe only on the fullest pages. */
 const lookedAtInChinese = /^\/clusters(\/new.*|\/[^/]+)?$/;
 
-/** The navigation is the same everywhere: it is looked at on the overview. */
+/** The navigation is the same everywhere, so it is only checked on the overview. */
 const scopeOf = (address: string) =>
   /^\/clusters\/[^/]+$/.test(address) ? {} : { exclude: ['nav[aria-label=Main]'] };
 
@@ -40,7 +40,8 @@ function findingsOf(page: Page, locale: 'en' | 'zh', address: string): Promise<s
   return seenElsewhere.test(address) ? Promise.resolve([]) : findingsInBothThemes(page, scopeOf(address));
 }
 
-// The server writes times for a reader elsewhere; a difference to what the browser makes of them would be an error on its console.
+// Use a different time zone from the server's. If server and browser rendered a time differently, the browser would
+// log a console error.
 test.use({ scenario: runningCluster, timezoneId: 'Asia/Shanghai' });
 
 test('every page speaks one language, has no serious findings in either theme and fits into 1280 px', async ({

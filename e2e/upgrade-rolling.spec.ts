@@ -23,7 +23,7 @@ test.beforeAll(() => {
   zip = out.trim().split('\n').at(-1) ?? '';
 });
 
-/** Versions of the four nodes of every host, each once. */
+/** Returns the distinct versions of each host's four nodes. */
 async function versions(): Promise<string[][]> {
   const onHost = async (host: string) => {
     const said = await Promise.all(

@@ -43,10 +43,10 @@ async function check(
 
 const startScript = `${server}/clusterDemo/startController.sh`;
 const noted = '/opt/dolphindb/before-start';
-/** Has every host write down the hashes of its files whenever its controller is about to start. */
+/** Makes every host record its files' hashes just before its controller starts. */
 const noteHashes = `sed -i '2i find "$PWD" -type f -exec sha256sum {} + > ${noted}' ${startScript}`;
 
-/** What the newest backup of a host says of its metadata, and what lay there before the last start, as lines of sha256sum. */
+/** Returns the metadata hashes in a host's newest backup and those on disk before the last start, as sha256sum lines. */
 async function metadata(host: string): Promise<{ kept: string[]; found: string[] }> {
   const newest = 'cat "$(ls -t /opt/dolphindb/.deck/backups/*/manifest.json | head -1)"';
   const { items } = BackupManifest.parse(JSON.parse(await onHost(host, newest)));
@@ -62,7 +62,7 @@ async function metadata(host: string): Promise<{ kept: string[]; found: string[]
   return { kept: kept.toSorted(), found: found.toSorted() };
 }
 
-/** Answers what Deck cannot know, types the cluster's name and begins. */
+/** Answers the questions that Deck cannot check itself, types the cluster's name and starts the upgrade. */
 async function begin(page: Page, to: string): Promise<void> {
   await page.getByLabel('Type “market-data” to confirm').fill('market-data');
   const questions = page.getByRole('group', { name: 'What Deck cannot check' });
@@ -87,7 +87,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   const own = () =>
     onEveryHost(`cd ${server} && sha256sum dolphindb.lic dolphindb.cfg clusterDemo/config/controller.cfg`);
   const ownBefore = await own();
-  // The script stays as it is, and leaves a trace of having come to its end.
+  // The script is unchanged, except that it records that it ran to the end.
   await onEveryHost(`echo 'echo "$mode $version" >> ../../ran' >> ${server}/clusterDemo/upgrade.sh`);
 
   await page.goto('/settings');

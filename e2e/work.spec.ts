@@ -4,7 +4,7 @@ import { hosts } from './support/hosts.ts';
 import { signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
-/** Who runs what: the page on which a long query is found and ended. */
+/** Tests the page on which a long query is found and cancelled. */
 
 test.use({ scenario: runningCluster });
 

@@ -28,7 +28,7 @@ async function freePort() {
   return String(port);
 }
 
-/** Returns what `npm install` is given. */
+/** Returns the package argument for `npm install`. */
 const sourceOf = (way) =>
   way === 'git'
     ? `git+file://${root}#${run(root, 'git', 'rev-parse', 'HEAD')}`

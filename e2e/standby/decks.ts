@@ -7,13 +7,13 @@ import { freePort } from '../support/free-port.ts';
 import { until } from '../support/poll.ts';
 import { root } from '../support/server.ts';
 
-/** One of several Decks on a database, started as `npm start` does. */
+/** One of several Deck instances that share a database, started as by `npm start`. */
 export interface Instance {
   name: string;
   url: string;
   address: string;
   log(): string;
-  /** What /readyz says, or `down`. */
+  /** Returns the state that /readyz reports, or `down`. */
   state(): Promise<string>;
   becomes(state: string): Promise<void>;
   /** Signals the launcher and the server. */

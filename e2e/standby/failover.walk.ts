@@ -16,7 +16,7 @@ const servers = hosts.slice(0, 3);
 const [first, second, database] = hosts.slice(3) as [string, string, string];
 const newer = sandbox('VERSION').replace(/\d+$/, (last) => String(Number(last) + 1));
 
-/** Holds the first unpacking until it is killed, and notes any call that meets one that still runs. */
+/** Stalls the first unpack until it is killed, and records any call that overlaps a running one. */
 const SLOW_UNZIP = `cat >/usr/local/bin/unzip <<'END'
 #!/bin/sh
 case " $* " in *" -d "*) exec 9>/tmp/unzip.lock; flock -n 9 || touch /tmp/overlap
@@ -51,7 +51,7 @@ test('a rolling upgrade survives a paused, a killed and a cut-off Deck, and an o
     await page.goto(`${active.url}/sign-in`);
     await fillSignIn(page, administrator);
     await page.waitForURL('**/clusters');
-    // Behind a load balancer both have one name. The user never signs in again.
+    // Behind a load balancer both instances share one host name, so the user never signs in again.
     await page
       .context()
       .addCookies((await page.context().cookies()).map((each) => ({ ...each, domain: second })));

@@ -16,17 +16,20 @@ export interface CredentialSetup {
   workAs?: string;
 }
 
-/** The state before the test begins. Each level needs those above it, and uses the sandbox's defaults. */
+/** The state before the test starts. Each level needs those above it, and uses the sandbox's defaults. */
 export interface Scenario {
-  /** More accounts than the administrator, who is always made. */
+  /** Accounts in addition to the administrator, who is always created. */
   users?: { username: string; password: string; role: 'viewer' | 'operator' | 'administrator' }[];
   /** Default: root with the sandbox's password. */
   credential?: CredentialSetup;
   /** Hosts with accepted keys and gathered facts; `true` means all of the sandbox. */
   hosts?: string[] | true;
-  /** `upload`: the default package in Deck's store; `large`: one that takes its time to be sent; `download`: a version that the hosts fetch from the sandbox's server. */
+  /**
+   * `upload`: the default package in Deck's store; `large`: one that is slow to transfer; `download`: a version
+   * that the hosts fetch from the sandbox's server.
+   */
   package?: 'upload' | 'large' | 'download';
-  /** The version of an uploaded package, if the test needs another one than the sandbox's default. */
+  /** The version of an uploaded package, if it differs from the sandbox's default. */
   version?: string;
   /** Name of a licence file of the sandbox without `.lic`. */
   licence?: 'community' | 'enterprise' | 'expired' | 'too-small' | 'expiring-soon';
@@ -34,9 +37,9 @@ export interface Scenario {
   draft?: {
     name?: string;
     installDir?: string;
-    /** Addresses, where the other hosts are to stay free. */
+    /** The addresses to use, if the other hosts must stay free. */
     hosts?: string[];
-    /** GB for each data and compute node, where the test adds some; the advice takes nearly all that the machine has free. */
+    /** GB per data and compute node, for tests that add nodes. The recommended value uses nearly all of the machine's free memory. */
     memory?: number;
     /** Further parameters, for all nodes that read the file. */
     parameters?: { file: 'controller.cfg' | 'agent.cfg' | 'cluster.cfg'; name: string; value: string }[];
@@ -50,13 +53,13 @@ export const viewer = { username: 'vera', password: 'viewing-is-enough', role: '
 /** Everything up to a draft that can be deployed at once. */
 export const readyDraft: Scenario = { hosts: true, package: 'upload', licence: 'enterprise', draft: {} };
 
-/** What the configuration of the running cluster holds that only those who edit it may see. */
+/** Values in the running cluster's configuration that only users who can edit it may see. */
 export const planted = {
   metricsToken: 'Planted-token-5e1cOpal',
   s3SecretAccessKey: 'Planted-s3-key-93d7Beryl',
 };
 
-/** The same cluster deployed, with room for more nodes. It is made once and kept: a browser test that only needs a cluster begins here. */
+/** The same cluster, deployed, with room for more nodes. It is built once and cached. Browser tests that only need a cluster start here. */
 export const runningCluster: Scenario = {
   ...readyDraft,
   draft: {
@@ -82,7 +85,7 @@ export interface Arranged {
   runId?: string;
 }
 
-/** Only ends what hangs. */
+/** Only catches hangs. */
 const withinMs = 10 * 60_000;
 
 /** Sets the scenario up in the data directory of a stopped Deck, in a child process. */

@@ -6,7 +6,10 @@ import { root } from './server.ts';
 
 const made = new Map<string, Promise<string>>();
 
-/** Returns one file with the program and all of Deck that it uses, for `node --conditions=react-server`: it starts in a fraction of the time that a thousand files take. */
+/**
+ * Bundles the program and the Deck modules it uses into one file for `node --conditions=react-server`, and returns
+ * that file. It starts much faster than a thousand separate files.
+ */
 export function bundled(entry: string): Promise<string> {
   const known = made.get(entry) ?? bundle(entry);
   made.set(entry, known);
@@ -14,7 +17,7 @@ export function bundled(entry: string): Promise<string> {
 }
 
 async function bundle(entry: string): Promise<string> {
-  // Others do the same, and each sandbox counts its processes from 1.
+  // Other processes bundle too, and pids are not unique across sandboxes.
   const name = `${path.basename(entry, '.ts')}-${randomUUID()}.mjs`;
   const outfile = path.join(root, 'node_modules/.cache/programs', name);
   await build({

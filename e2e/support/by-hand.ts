@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { sandbox } from './hosts.ts';
 
 /**
- * Clusters as people set them up by hand from DolphinDB's tutorials: the same files and commands, but for addresses and directories. Deck knows nothing of them.
+ * Clusters set up by hand from DolphinDB's tutorials, with the same files and commands except for addresses and
+ * directories. Deck does not know about them.
  */
 
 interface Typed {
@@ -11,20 +12,20 @@ interface Typed {
 }
 
 export interface HandMade {
-  /** What is typed on the hosts; one round is over before the next begins. */
+  /** The commands typed on the hosts. Each round finishes before the next starts. */
   rounds: Typed[][];
   /** `host:port` of each controller. */
   controllers: string[];
   agents: string[];
-  /** Started in the web interface once the agents are there. */
+  /** Nodes started from the web interface once the agents are online. */
   workers: string[];
-  /** What its commands have made, to be removed again. */
+  /** The directories that its commands create, for cleanup. */
   directories: string[];
 }
 
 const file = (path: string, text: string) => `cat > ${path} <<'END'\n${text.trim()}\nEND`;
 
-/** Download, unpack, put the licence in its place. */
+/** Returns the commands that download and unpack the package and install the licence. */
 function unpacked(dir: string): string {
   const zip = `DolphinDB_Linux64_V${sandbox('VERSION')}.zip`;
   const licence = readFileSync(`${sandbox('LICENCES')}/enterprise.lic`).toString('base64');
@@ -38,7 +39,7 @@ function unpacked(dir: string): string {
   ].join('\n');
 }
 
-/** As in a terminal that is closed afterwards; `user` is who sits there. */
+/** Runs a command as `user`, as if in a terminal that is closed afterwards. */
 function inTerminal(dir: string, command: string, user = 'root'): string {
   const typed = `cd ${dir} && { ${command}\n}`;
   const as = user === 'root' ? 'sh' : `setpriv --reuid=${user} --regid=${user} --init-groups sh`;
@@ -133,7 +134,7 @@ const withUnit = (role: 'controller' | 'agent', dir: string) =>
     `systemctl daemon-reload; systemctl enable ddb${role}.service; systemctl start ddb${role}.service`,
   ].join('\n');
 
-/** The tutorial of high availability on three servers; started by the package's scripts, by its systemd units, or by another user. */
+/** The three-server high-availability tutorial, started by the package's scripts, by its systemd units, or by another user. */
 export function highAvailability(
   hosts: string[],
   { dir = '/home/DolphinDB', units = false, user = 'root' } = {},
@@ -174,7 +175,7 @@ export function highAvailability(
   };
 }
 
-/** The older tutorial of several servers: one controller alone on the last of them but one, `server/config`, and commands without a script. */
+/** The older multi-server tutorial: a single controller alone on the second-to-last server, `server/config`, and commands without a script. */
 export function severalServers(hosts: string[], { dir = '/DolphinDB' } = {}): HandMade {
   const home = `${dir}/server`;
   const master = hosts.at(-2) ?? '';
@@ -229,13 +230,13 @@ export function severalServers(hosts: string[], { dir = '/DolphinDB' } = {}): Ha
   };
 }
 
-/** The tutorial of several controllers on one server, or on two: an installation for each controller, and one agent a server. */
+/** The tutorial for several controllers on one or two servers: one installation per controller and one agent per server. */
 export function pseudoHighAvailability(
   hosts: string[],
   { dir = '/home/dolphindb', user = 'root' } = {},
 ): HandMade {
   const [first = '', second] = hosts;
-  // The second installation lies on the second server, where there is one.
+  // The second installation is on the second server, if there is one.
   const hostOf = (number: number) => (number === 2 && second ? second : first);
   const numbers = [1, 2, 3];
   const controllers = numbers.map((n) => `${hostOf(n)}:${9900 + n}:controller${n}`);

@@ -4,13 +4,13 @@ import { hosts, onHost } from './hosts.ts';
 
 export const configDir = '/opt/dolphindb/server/clusterDemo/config';
 
-/** Exact text of a file, also of its end. */
+/** Returns a file's exact text, including trailing whitespace. */
 export async function file(host: string, name: string): Promise<string> {
   const base64 = await onHost(host, `base64 -w0 ${configDir}/${name}`);
   return Buffer.from(base64, 'base64').toString('utf8');
 }
 
-/** What the Raft group holds, as any of its members tells the official client. */
+/** Returns the Raft group's config lines, read with the official client. */
 export async function groupLines(): Promise<string[]> {
   for (const host of hosts) {
     const client = await Client.connect(`${host}:8800`).catch(() => undefined);

@@ -35,7 +35,7 @@ function locationOf(scenario: Scenario): string {
   return path.join(sandbox('CACHE'), 'deployed', hash.digest('hex').slice(0, 16));
 }
 
-/** A cluster that no check can be using any more is removed. */
+/** Removes cached clusters that are too old for any test run to be using. */
 function sweep(folder: string): void {
   for (const name of readdirSync(folder)) {
     const old = path.join(folder, name);
@@ -43,7 +43,7 @@ function sweep(folder: string): void {
   }
 }
 
-/** Deploys the cluster, ends it and keeps what it has left on hosts and in Deck. */
+/** Deploys the cluster, stops it, and caches its files from the hosts and from Deck. */
 async function keep(location: string, scenario: Scenario): Promise<void> {
   mkdirSync(path.dirname(location), { recursive: true });
   sweep(path.dirname(location));
@@ -77,7 +77,7 @@ async function pinKeys(dataDir: string): Promise<void> {
   database.close();
 }
 
-/** Starts what was put on the hosts, in the order in which Deck does. */
+/** Starts the nodes that were put on the hosts, in the same order as Deck. */
 async function start(): Promise<void> {
   const script = (name: string) => `setsid sh ${name} </dev/null >/dev/null 2>&1`;
   await onEveryHost(

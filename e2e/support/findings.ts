@@ -7,7 +7,7 @@ declare const axe: typeof Axe;
 const source = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 interface Scope {
-  /** Selectors of what was looked at on another page. */
+  /** Selectors of elements that were already checked on another page. */
   exclude?: string[];
   /** Only these rules. */
   rules?: string[];
@@ -27,7 +27,7 @@ export async function findings(page: Page, scope: Scope = {}): Promise<string[]>
   }, scope);
 }
 
-/** Findings of the page in the theme it has, and those of its colours in the other, which it keeps. */
+/** Returns the page's findings in its current theme, plus colour findings in the other theme, which stays selected. */
 export async function findingsInBothThemes(page: Page, scope: Scope = {}): Promise<string[]> {
   const found = await findings(page, scope);
   await switchTheme(page);

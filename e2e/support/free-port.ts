@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 
-/** Below the range from which the kernel takes the ports of connections: none of them can come in between. */
+/** Below the kernel's ephemeral port range, so that no outgoing connection can take the port before it is used. */
 const [FIRST, COUNT] = [20_000, 12_000];
 const given = new Set<number>();
 
@@ -11,7 +11,7 @@ const canListen = (port: number) =>
     server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)));
   });
 
-/** Returns a loopback port that nobody listens on, another one each time. */
+/** Returns a free loopback port, a different one each time. */
 export async function freePort(): Promise<number> {
   const port = FIRST + Math.floor(Math.random() * COUNT);
   if (given.has(port) || !(await canListen(port))) return freePort();

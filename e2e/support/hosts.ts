@@ -27,13 +27,13 @@ export async function onHost(address: string, line: string, timeout = 120_000): 
 export const onEveryHost = (line: string): Promise<string[]> =>
   Promise.all(hosts.map((address) => onHost(address, line)));
 
-/** Has a shell line inside a host read a file of this machine, or write one (`<` or `>`). */
+/** Runs a shell line inside a host with a local file as its input (`<`) or output (`>`). */
 export async function pipe(address: string, line: string, direction: '<' | '>', file: string): Promise<void> {
   const { words, env } = entering(address, line);
   await run('sh', ['-c', `exec "$@" ${direction} '${file}'`, 'sh', ...words], { env });
 }
 
-/** Makes something go wrong on a host, or right again: `fault(address, 'smalldisk', '64m', '/opt')`. */
+/** Injects or clears a fault on a host: `fault(address, 'smalldisk', '64m', '/opt')`. */
 export async function fault(address: string, kind: string, ...args: string[]): Promise<void> {
   perhapsFaulty.add(address);
   const words = [sandbox('SH'), 'fault', address, kind, ...args];
@@ -43,7 +43,7 @@ export async function fault(address: string, kind: string, ...args: string[]): P
 /** Hosts that may have an injected fault. At first that is all of them. */
 const perhapsFaulty = new Set(hosts);
 
-/** Ends every DolphinDB process of a host, and the units that would start them again. */
+/** Kills every DolphinDB process on a host, and removes the units that would restart them. */
 export const killEverything = `
 for u in /etc/systemd/system/ddb*.service; do
   [ -f "$u" ] || continue
@@ -70,7 +70,7 @@ async function healOne(address: string): Promise<void> {
   await onHost(address, `${killEverything}\n${removeTraces}`);
 }
 
-/** Ends every fault, every DolphinDB process and every installation on all hosts; returns them back as they came up. */
+/** Resets all hosts to their initial state: clears faults, kills DolphinDB processes and removes installations. */
 export async function cleanHosts(): Promise<void> {
   await Promise.all(hosts.map(healOne));
 }
@@ -80,12 +80,15 @@ export interface RemoteProcess {
   exe: string;
   /** Clock ticks after boot. */
   started: string;
-  /** Names the process permanently, among those of all hosts. */
+  /** Identifies the process uniquely, across hosts and over time. */
   instance: string;
   command: string;
 }
 
-/** DolphinDB processes of one installation directory, by the executable behind /proc, in order of their pids. */
+/**
+ * Returns the DolphinDB processes of one installation directory, matched by their executable in /proc and sorted by
+ * pid.
+ */
 export async function processesOf(address: string, installDir = '/opt/dolphindb'): Promise<RemoteProcess[]> {
   return parseProcesses(await onHost(address, listProcesses()))
     .filter(({ exe }) => exe === `${installDir}/server/dolphindb`)
@@ -96,18 +99,18 @@ export async function processesOf(address: string, installDir = '/opt/dolphindb'
     .sort((a, b) => a.pid - b.pid);
 }
 
-/** SHA-256 of files on a host, in the order asked; throws when one is missing. */
+/** Returns the SHA-256 of files on a host, in the given order. Throws if one is missing. */
 export async function hashesOf(address: string, paths: string[]): Promise<string[]> {
   const out = await onHost(address, `sha256sum ${paths.map((p) => `'${p}'`).join(' ')}`);
   return out.split('\n').map((line) => line.slice(0, 64));
 }
 
-/** TCP ports that something listens on in a host. */
+/** Returns a host's listening TCP ports. */
 export async function listeningPorts(address: string): Promise<number[]> {
   const out = await onHost(address, `ss -Hltn | awk '{print $4}' | sed 's/.*://' | sort -un`);
   return out.split('\n').map(Number);
 }
 
-/** Every file below a directory with its time of change (ns) and size: equal before and after when nothing was written. */
+/** Lists every file below a directory with its change time (ns) and size. The list stays the same if nothing is written. */
 export const fileTimes = (address: string, dir: string): Promise<string> =>
   onHost(address, `find ${dir} -type f -printf '%p %T@ %s\\n' | sort`);

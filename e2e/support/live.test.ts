@@ -6,7 +6,7 @@ import { useAlertCounts } from '@/components/live/use-live';
 
 vi.mock('next/navigation', () => ({ usePathname: () => '/clusters' }));
 
-/** Drawn after the stream has told something new. */
+/** Rendered after the stream has delivered an update. */
 function Late() {
   useLiveStore().set({ alerts: { open: 5, byCluster: {} } });
   return `${useAlertCounts().open} alerts`;

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { administrator } from './arrange.ts';
 
-/** Returns the browser a session by sending the form as it is sent without scripts; no page is opened. */
+/** Signs the browser in by posting the form as it would be without scripts. Opens no page. */
 export async function signIn(page: Page, { username, password } = administrator): Promise<void> {
   await page.context().clearCookies({ name: /session_token/ });
   const form = await (await page.request.get('/sign-in', { maxRetries: 3 })).text();
@@ -23,7 +23,7 @@ export async function signInByForm(
   await page.waitForURL('**/clusters');
 }
 
-/** Fills in the form for signing in and sends it, in either language. */
+/** Fills in and submits the sign-in form, in either language. */
 export async function fillSignIn(page: Page, account: { username: string; password: string }): Promise<void> {
   await page.getByLabel(/^(User name|用户名)$/).fill(account.username);
   await page.getByLabel(/^(Password|密码)$/).fill(account.password);
@@ -47,7 +47,10 @@ export async function startRun(
   return page.url().split('/').at(-1) as string;
 }
 
-/** Presses a button that shows what an operation would do, begins it from there, and waits for its run's page; returns the password that it showed, if any. */
+/**
+ * Clicks a button that previews an operation, starts the operation from the preview, and waits for the run's page.
+ * Returns the password shown, if any.
+ */
 export async function beginShown(page: Page, name: RegExp | string): Promise<string> {
   await page.getByRole('button', { name }).click();
   const dialog = page.getByRole('dialog');
@@ -59,7 +62,7 @@ export async function beginShown(page: Page, name: RegExp | string): Promise<str
   return password;
 }
 
-/** Waits until the run whose page is open ends; fails when it ends otherwise than expected. */
+/** Waits for the run on the open page to finish. Fails if its status is not the expected one. */
 export async function runEnds(page: Page, status = 'succeeded'): Promise<void> {
   const heading = page.getByRole('heading', { level: 1 });
   await expect(heading).toContainText(
@@ -72,7 +75,7 @@ export async function runEnds(page: Page, status = 'succeeded'): Promise<void> {
   await expect(heading, errors.join('\n')).toContainText(status);
 }
 
-/** The run as `GET /api/runs/ID` gives it, asked with the page's session. */
+/** Fetches the run from `GET /api/runs/ID` with the page's session. */
 export async function runView(page: Page, runId: string) {
   const answer = await page.request.get(`/api/runs/${runId}`);
   expect(answer.status()).toBe(200);

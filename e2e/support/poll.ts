@@ -2,10 +2,10 @@ const intervalMs = 100;
 /** Backs off after slow polls, so that commands on hosts use at most half of the CPU. */
 const pauseAfter = (tookMs: number, waitedMs: number) =>
   Math.max(intervalMs, 2 * tookMs, Math.min(waitedMs / 8, 1000));
-/** Only ends what hangs: no test may break on it, however busy the machine is. */
+/** Only catches hangs. No test should hit this timeout, however busy the machine is. */
 const PATIENCE_MS = 12 * 60_000;
 
-/** Asks until `ask` gives something other than undefined or false; throws, with the last failure, when that never comes. */
+/** Polls until `ask` returns something other than undefined or false. Throws with the last failure on timeout. */
 export async function until<T>(
   what: string,
   ask: () => T | undefined | false | Promise<T | undefined | false>,

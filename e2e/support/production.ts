@@ -42,7 +42,7 @@ export interface PasswordSeen {
   outcome: string;
 }
 
-/** Returns every use of Deck's account that the nodes have seen. */
+/** Returns every use of Deck's account that the nodes have recorded. */
 export async function passwordsSeen(hosts: string[]): Promise<PasswordSeen[]> {
   const lines = (await Promise.all(hosts.map((host) => onHost(host, `cat ${RECORD}`))))
     .join('\n')
@@ -53,7 +53,7 @@ export async function passwordsSeen(hosts: string[]): Promise<PasswordSeen[]> {
   });
 }
 
-/** Empties that record. */
+/** Clears the record of password uses. */
 export const forgetPasswords = (hosts: string[]): Promise<unknown> =>
   Promise.all(hosts.map((host) => onHost(host, `: > ${RECORD}`)));
 
@@ -69,7 +69,7 @@ export function setChunkConditions(hosts: string[], conditions: object): Promise
 /** Writes stay open long enough for polls to see their chunks as CONSTRUCTING. */
 export const openWrites = { writeMs: 300 };
 
-/** Returns the cluster many chunks, and more than 200 jobs. */
+/** Loads the cluster with many chunks and more than 200 jobs. */
 export async function loadProduction(hosts: string[], dataNode: string): Promise<void> {
   await Promise.all(
     hosts.map((host) => onHost(host, `echo 0 > ${productionDir}/server/standin-recovery-ms`)),

@@ -11,7 +11,7 @@ export async function ask(script: string): Promise<unknown> {
   }
 }
 
-/** Number of the version that every node of every host answers with. */
+/** Returns the version number that each node on each host reports. */
 export async function versions(): Promise<string[]> {
   const sites = hosts.flatMap((host) => [8800, 8801, 8802, 8803].map((port) => `${host}:${port}`));
   const seen = await Promise.all(sites.map((site) => once(site, 'version', [], false)));

@@ -13,17 +13,17 @@ export const root = path.resolve(import.meta.dirname, '../..');
 export interface Deck {
   readonly url: string;
   readonly dataDir: string;
-  /** Process of the server; another one after a restart. */
+  /** The server's process id. It changes after a restart. */
   readonly pid: number;
   /** Everything the server has written to its standard output and error so far. */
   readonly log: () => string;
-  /** Ends the server like a power cut: SIGKILL, no clean-up. */
+  /** Simulates a power cut: SIGKILL, no cleanup. */
   kill9(): Promise<void>;
-  /** Starts the server again on the same data and port; ends it before, politely, when it still runs. */
+  /** Restarts the server on the same data and port. Stops it gracefully first if it is still running. */
   restart(env?: Record<string, string>): Promise<void>;
-  /** Ends the server with SIGTERM; returns its exit code. */
+  /** Stops the server with SIGTERM and returns its exit code. */
   stop(): Promise<number | null>;
-  /** Ends the server and removes its data. */
+  /** Stops the server and removes its data. */
   remove(): Promise<void>;
 }
 
@@ -41,7 +41,7 @@ async function endOf(child: ChildProcess, what: string): Promise<number | null> 
   return child.exitCode;
 }
 
-/** Starts Deck on `dataDir` (a new one when not given) and waits until it answers. */
+/** Starts Deck on `dataDir` (a new one by default) and waits until it responds. */
 export async function startDeck(
   options: { dataDir?: string; env?: Record<string, string> } = {},
 ): Promise<Deck> {

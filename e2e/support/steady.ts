@@ -4,20 +4,23 @@ import { until } from './poll.ts';
 const databaseUrl = 'dfs://steady';
 const PARTITIONS = 6;
 const againMs = 200;
-/** Between two writes and two reads: without it the clients cost more than the cluster that they prove. */
+/**
+ * The pause between writes and between reads. Without it the clients use more resources than the cluster under
+ * test.
+ */
 const restMs = 100;
-/** The client has no deadline of its own. */
+/** The client has no timeout of its own. */
 const callMs = 20_000;
-/** A client that finds no node for so long has lost its cluster. */
+/** A client that finds no node for this long has lost its cluster. */
 const patienceMs = 60_000;
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** A client of the cluster as an application has one: it reconnects to the next data node when a call fails. */
+/** A client that behaves like an application: when a call fails, it reconnects to the next data node. */
 class Application {
   private client: Client | undefined;
   private at: number;
-  /** Failures that a reconnect has mended. */
+  /** The number of failures that a reconnect fixed. */
   mended = 0;
 
   constructor(
@@ -27,7 +30,7 @@ class Application {
     this.at = first;
   }
 
-  /** Carries out `work`, on another connection when it fails; rejects when that has not helped for long. */
+  /** Runs `work`, retrying on another connection if it fails. Rejects if it keeps failing for too long. */
   async call<A>(work: (client: Client) => Promise<A>): Promise<A> {
     const end = Date.now() + patienceMs;
     for (;;) {
@@ -56,7 +59,7 @@ export interface SteadyEnd {
   mended: number;
 }
 
-/** Writes a row and reads the table again and again until it is ended. */
+/** Repeatedly writes a row and reads the table until stopped. */
 export class SteadyClients {
   private running = true;
   private written = 0;
@@ -74,7 +77,7 @@ export class SteadyClients {
     });
   }
 
-  /** Creates the table again and begins. */
+  /** Recreates the table and starts the clients. */
   static async begin(sites: string[]): Promise<SteadyClients> {
     const client = await Client.connect(sites[0] as string);
     await client.script(`if (existsDatabase("${databaseUrl}")) { dropDatabase("${databaseUrl}") }
@@ -113,7 +116,7 @@ export class SteadyClients {
     }
   }
 
-  /** Waits until every partition has been written, and the table read, after this call; rejects as `end`. */
+  /** Waits until every partition has been written and the table has been read since this call. Rejects like `end`. */
   async getThrough(): Promise<void> {
     const { written, read } = this;
     const further = () => !this.running || (this.written > written + PARTITIONS && this.read > read + 1);
@@ -121,7 +124,7 @@ export class SteadyClients {
     if (!this.running) await this.work;
   }
 
-  /** Ends both; rejects when one of them lost data or the cluster. */
+  /** Stops both clients. Rejects if either lost data or lost the cluster. */
   async end(): Promise<SteadyEnd> {
     this.running = false;
     try {
@@ -133,7 +136,7 @@ export class SteadyClients {
     }
   }
 
-  /** Ids that the table holds, each as often as it is there. */
+  /** Returns the ids in the table, including duplicates. */
   static async ids(site: string): Promise<number[]> {
     const client = await Client.connect(site);
     const ids = await client.script<Iterable<number>>(

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 
-/** Follows the event streams of a page; returns the function that tells the paths of those that are open now. */
+/** Tracks a page's event streams. Returns a function that lists the paths of the open ones. */
 export function openStreams(page: Page): () => string[] {
   const open = new Map<unknown, string>();
   page.on('request', (request) => {

@@ -42,7 +42,7 @@ interface Manifest {
   node: Record<string, { filename: string; exportedName: string; workers: Record<string, unknown> }>;
 }
 
-/** Every server action of the build, by the list that Next itself serves from. */
+/** Returns every server action in the build, from the list that Next itself uses. */
 export function serverActions(): ServerAction[] {
   const manifest = JSON.parse(
     readFileSync(path.join(root, '.next/server/server-reference-manifest.json'), 'utf8'),
@@ -55,7 +55,7 @@ export function serverActions(): ServerAction[] {
   }));
 }
 
-/** Calls a server action as a page would; returns the body of the answer. */
+/** Calls a server action as a page would, and returns the response body. */
 export async function act(
   request: APIRequestContext,
   url: string,

@@ -16,7 +16,7 @@ process.on('exit', () => {
   for (const { dir } of templates.values()) rmSync(dir, { recursive: true, force: true });
 });
 
-/** Returns a data directory in which the scenario is true: made once for each scenario, then copied. A host's new key makes a new one. */
+/** Returns a data directory set up for the scenario. It is built once per scenario and then copied, and rebuilt if a host's key changes. */
 export async function arrangedDataDir(scenario: Scenario): Promise<Template> {
   if (scenario.running) return deployedCluster(scenario);
   const keys = scenario.hosts ? await onEveryHost('cat /etc/ssh/ssh_host_ed25519_key.pub') : [];

@@ -9,11 +9,11 @@ import { arrangedDataDir } from './template.ts';
 export { expect };
 
 interface Options {
-  /** What is in Deck before the test begins; `false`: nothing, the first visit is to come. */
+  /** Deck's state before the test starts. `false` means empty, before the first visit. */
   scenario: Scenario | false;
-  /** More settings for the server's environment. */
+  /** Extra environment variables for the server. */
   deckEnv: Record<string, string>;
-  /** The browser tests of a file that have the same scenario follow each other on one server and one cluster; each also runs alone. */
+  /** Tests in a file with the same scenario run in sequence on one server and cluster. Each can also run alone. */
   shared: boolean;
 }
 
@@ -32,13 +32,13 @@ interface Fixtures {
   arranged: Arranged;
   deck: Deck;
   guard: Guard;
-  /** Names console messages that belong to the test; everything else of level error fails it, and so does an exception in a page. */
+  /** Allows expected console messages. Any other console error fails the test, as does an exception in a page. */
   allowConsole: (pattern: RegExp) => void;
-  /** Watches another page than `page` for errors. */
+  /** Watches a page other than `page` for errors. */
   watch: (page: Page) => void;
 }
 
-/** What a browser says while Deck does not answer: which error it is depends on where its socket stood at that moment. */
+/** The errors that a browser logs while Deck is down. Which one depends on the state of its socket at the time. */
 export const deckGone = /net::ERR_[A-Z_]+|Failed to fetch|TypeError: network error/;
 
 async function prepare(scenario: Scenario | false): Promise<Prepared> {
@@ -49,7 +49,7 @@ async function prepare(scenario: Scenario | false): Promise<Prepared> {
 /** The server and data that a test uses. */
 interface Stage extends Prepared {
   deck: Deck;
-  /** Which browser tests may take it over. */
+  /** Determines which browser tests can reuse it. */
   name: string;
 }
 
@@ -86,7 +86,8 @@ export const test = base.extend<Options & Fixtures, { left: { stage?: Stage } }>
 
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the names of the fixtures from the pattern
   guard: async ({}, use) => {
-    // The browser fetches icons when it likes, also while a server restarts; and a page that signs out may ask once more for the stream that ended with its session.
+    // The browser can fetch icons at any time, even during a server restart. A page that signs out may also retry
+    // the stream that closed with its session.
     const guard: Guard = { seen: [], allowed: [/\/(favicon\.ico|icon\.svg)/, /\b401\b.*\/api\/live/] };
     await use(guard);
     const unexpected = guard.seen.filter((text) => !guard.allowed.some((pattern) => pattern.test(text)));
@@ -106,7 +107,7 @@ export const test = base.extend<Options & Fixtures, { left: { stage?: Stage } }>
     watch(page);
     const { request } = page;
     const get = request.get.bind(request);
-    // A server closes a connection that was idle for a while, perhaps at the very moment of the next question.
+    // The server closes idle connections, possibly just as the next request is sent.
     request.get = (url, options) => get(url, { maxRetries: 3, ...options });
     await use(page);
   },

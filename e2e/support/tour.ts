@@ -36,10 +36,10 @@ export const clusterPages = [
   '/console/controller2',
 ];
 
-/** What the journey of the configuration looks at with axe, in both themes and at 1280 px. */
+/** Pages that the configuration e2e test already checks with axe, in both themes and at 1280 px. */
 export const seenElsewhere = /\/config\/(controller|nodes|revisions|drift)$/;
 
-/** Every page of the console, with something on it. */
+/** Returns the address of every console page, chosen so that each has content. */
 export function tour({ clusterId, hostId, runId }: InstallPaths): string[] {
   const steps = ['download', 'licence', 'configuration', 'start', 'database', 'query'];
   return [
@@ -77,7 +77,7 @@ export function tour({ clusterId, hostId, runId }: InstallPaths): string[] {
 export async function open(page: Page, address: string): Promise<void> {
   await page.goto(address);
   await page.locator('main :is(h1, p)').first().waitFor();
-  // It would leave for the vendor's console, if one of the nodes leads.
+  // If there is a leader, this page would redirect to DolphinDB's console.
   if (address.includes('/console/')) {
     const stay = page.getByRole('button', { name: /^(Stay here|留在此页)$/ });
     await stay

@@ -32,7 +32,7 @@ function leaderWith(controllers: string[], aliases: string[]): Promise<string> {
   });
 }
 
-/** Types the commands on the hosts, then starts the data and compute nodes as in the web interface; ends when all are online. */
+/** Types the commands on the hosts, then starts the data and compute nodes as the web interface does. Returns when all are online. */
 export async function setUpByHand({ rounds, controllers, agents, workers }: HandMade): Promise<void> {
   for (const round of rounds) await Promise.all(round.map(({ host, lines }) => onHost(host, lines)));
   const { DdbVectorString } = await import('dolphindb');
@@ -42,7 +42,7 @@ export async function setUpByHand({ rounds, controllers, agents, workers }: Hand
   await leaderWith(controllers, [...agents, ...workers]);
 }
 
-/** Ends all DolphinDB processes of these hosts and removes what the commands have made. */
+/** Kills all DolphinDB processes on these hosts and removes what the commands created. */
 export async function removeByHand(hosts: string[], made: HandMade[]): Promise<void> {
   const directories = made.flatMap((each) => each.directories).join(' ');
   const units = 'ddbcontroller.service ddbagent.service';

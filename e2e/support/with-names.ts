@@ -5,7 +5,7 @@ export const hostNameOf = (address: string): string => `h${address.split('.')[3]
 
 export const VERSION_DIR = '/opt/ddb/2.00.11.3';
 
-/** Returns the cluster of several servers with host names and GBK comments in its files, started by the user ddb through a link. */
+/** Returns the multi-server cluster with host names and GBK comments in its files, started by the user ddb through a link. */
 export function withNamesAsDdb(hosts: string[]): HandMade {
   const made = severalServers(hosts, { dir: VERSION_DIR });
   const [unpack = [], configure = [], ...starts] = made.rounds;

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 
-/** What a reader sees or hears: texts and labels, without what is the same in every language (commands, logs, files, values). */
+/** Returns the page's texts and labels, except language-independent content (commands, logs, files, values). */
 export function wordsOf(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const skipped =
@@ -20,10 +20,10 @@ export function wordsOf(page: Page): Promise<string[]> {
 }
 
 const chinese = /\p{Script=Han}/u;
-// Three words in a row: names such as "DolphinDB Deck" and "Deck Sandbox Enterprise" are no sentences.
+// Three words in a row. Names such as "DolphinDB Deck" and "Deck Sandbox Enterprise" do not count as sentences.
 const sentence = /\b[A-Za-z’']{2,} [A-Za-z’']{2,} [a-z’']{2,}\b/;
 
-/** Says of a text whether it is not in the page's language. */
+/** Checks whether a text is not in the page's language. */
 export const foreign = {
   zh: (text: string) => sentence.test(text) && !chinese.test(text),
   en: (text: string) => chinese.test(text),

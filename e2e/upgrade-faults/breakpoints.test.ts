@@ -47,7 +47,7 @@ function scene(calls: Record<string, number> = { work: 4 }, needed: 'needed' | '
   return { seen, reached, breakpoints, step };
 }
 
-/** Nothing in a scene waits for a clock or a file: once the queue of promises is empty, everything that can go on has gone on. */
+/** A scene never waits for a timer or a file, so all possible progress has been made once the promise queue is empty. */
 const idle = () => new Promise((resolve) => setImmediate(resolve));
 
 test('a stage that is held at its begin has no step that has even looked', async () => {

@@ -5,11 +5,11 @@ import type { Moment } from './cells.ts';
 export interface Stop {
   stage: string;
   moment: Moment;
-  /** In which host's step; absent, or without a step there: the first that comes. */
+  /** The host whose step to stop in. If omitted, or if that host has no step, the first step to run. */
   host?: string;
 }
 
-/** The stages of a run with the steps that were done before this process, and where each step belongs. */
+/** A run's stages, with the steps completed before this process started and the stage of each step. */
 export interface RunStages {
   stages: { key: string; steps: { key: string; host?: string; done: boolean }[] }[];
 }
@@ -22,7 +22,7 @@ interface StageNow {
 
 const REMOTE = new Set<PropertyKey>(['exec', 'readFile', 'writeFile', 'upload']);
 
-/** Has every remote call of a step go through `around`. */
+/** Wraps every remote call of a step in `around`. */
 function watched(conn: HostConnection, around: <T>(work: () => Promise<T>) => Promise<T>): HostConnection {
   return new Proxy(conn, {
     get(target, name) {
@@ -34,9 +34,9 @@ function watched(conn: HostConnection, around: <T>(work: () => Promise<T>) => Pr
   });
 }
 
-/** Holds a run at chosen moments of its stages until it is told to go on. */
+/** Pauses a run at chosen points in its stages until it is released. */
 export class Breakpoints {
-  /** Most remote calls that one step of an action made, by action. */
+  /** The highest number of remote calls made by one step, by action. */
   readonly calls: Record<string, number>;
   private armed: Stop[] = [];
   private holding: { opened: Promise<void>; open: () => void } | undefined;
@@ -50,18 +50,18 @@ export class Breakpoints {
     this.calls = { ...calls };
   }
 
-  /** Replaces what is armed; each stop is used once. */
+  /** Replaces the armed breakpoints. Each is used once. */
   arm(stops: Stop[]): void {
     this.armed = [...stops];
   }
 
-  /** Lets the run go on. */
+  /** Lets the run continue. */
   go(): void {
     this.holding?.open();
     this.holding = undefined;
   }
 
-  /** Returns the action with the three moments in it. */
+  /** Returns the action with breakpoints before, during and after its work. */
   wrap<A>(action: Action<A>): Action<A> {
     const { check } = action;
     const apply = async (ctx: ActionContext, args: A) => {
@@ -110,7 +110,7 @@ export class Breakpoints {
     await opened;
   }
 
-  /** The other steps of a stage that is held at its begin wait too. */
+  /** When a stage is held at its start, its other steps wait too. */
   private async begins(ctx: ActionContext): Promise<void> {
     const stop = this.take(await this.stageOf(ctx), 'before');
     if (stop) await this.hold(stop);
@@ -147,7 +147,7 @@ export class Breakpoints {
     await this.holdAt(ctx, 'in');
   }
 
-  /** A step that had less to do than usual, or nothing. */
+  /** Handles a step that had less work than usual, or none. */
   private async holdAt(ctx: ActionContext, moment: Moment): Promise<void> {
     const stop = this.take(await this.stageOf(ctx), moment, ctx.step.host);
     if (stop) await this.hold(stop);

@@ -16,7 +16,7 @@ let world: World;
 
 beforeAll(async () => {
   await cleanHosts();
-  // half of what one step usually asks of a host: the copy, the renames
+  // half of the remote calls that one step usually makes: the copy, the renames
   world = await World.make({ 'take-backup': 20, 'replace-programs': 12 });
 });
 afterAll(async () => {

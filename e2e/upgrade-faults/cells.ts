@@ -1,11 +1,11 @@
-/** When a fault falls on a stage: at its begin, while its first step works, when its work is done but not yet recorded. */
+/** When a fault hits a stage: at its start, during its first step, or when its work is done but not yet recorded. */
 export const moments = ['before', 'in', 'after'] as const;
 export type Moment = (typeof moments)[number];
 
 export const faults = ['deck', 'disk', 'leader', 'link', 'power'] as const;
 export type Fault = (typeof faults)[number];
 
-/** One fault at one moment of one stage; `goal` says what is asked of Deck afterwards, and for `back` the stage is one of a rollback. */
+/** One fault at one moment of one stage. `goal` is what Deck must do afterwards. For `back`, the stage belongs to a rollback. */
 export interface Cell {
   goal: 'finish' | 'roll-back' | 'back';
   stage: string;
@@ -14,16 +14,19 @@ export interface Cell {
 }
 
 export interface Outcome {
-  /** `untouched`: no help was needed; `none`: the fault could not happen then, as without a leader. */
+  /**
+   * `untouched`: no intervention was needed. `none`: the fault was impossible at that point, for example without a
+   * leader.
+   */
   way: 'untouched' | 'retried' | 'continued' | 'rolled-back' | 'none' | 'no-way-on';
-  /** What the run stopped with, and where, when it stopped. */
+  /** If the run stopped: the error code, and where it stopped. */
   code?: string;
   at?: string;
-  /** The run did not stop but waited for what was gone. */
+  /** The run did not stop, but waited for whatever was unavailable. */
   waited?: true;
   /** The restored metadata had the hashes of the backup's manifest before the first start. */
   metadata?: true;
-  /** What a person needs to know of a failure. */
+  /** Details of a failure, for the reader. */
   note?: string;
   seconds: number;
 }
@@ -32,7 +35,7 @@ export type Results = Record<string, Outcome>;
 
 export const keyOf = ({ goal, stage, fault, moment }: Cell): string => [goal, stage, fault, moment].join(' ');
 
-/** Stages in which a node that is gone is not started again by going on: they come after the start of the first node. */
+/** Whether the stage comes after the first node starts. In these stages, continuing does not restart a lost node. */
 const afterStart = (stages: readonly string[], stage: string): boolean =>
   stages.indexOf(stage) >= stages.indexOf('controllers');
 

@@ -3,7 +3,7 @@ import { type Cell, isLasting, type Outcome } from './cells.ts';
 import type { Deck, Picture, RunPicture } from './deck.ts';
 import { type Injected, inject, locationOf, startNodesOf } from './injections.ts';
 
-/** How long an administrator leaves a fault alone while the run neither goes on nor stops. */
+/** How long the simulated administrator leaves a fault in place while the run neither progresses nor stops. */
 const PATIENCE_MS = 60_000;
 const REST_MS = 30_000;
 /** Longer than any stage takes on a busy machine. */
@@ -16,7 +16,7 @@ const WAYS = {
   'retry-rollback': 'retried',
 } as const;
 type Choice = keyof typeof WAYS;
-/** What each is called in the process that Deck runs in. */
+/** The method name of each choice in Deck's process. */
 const METHODS = {
   retry: 'retry',
   continue: 'continue',
@@ -24,7 +24,7 @@ const METHODS = {
   'retry-rollback': 'retry',
 } as const;
 
-/** How an upgrade went on after a fault; `seconds` is added by who measures. */
+/** How an upgrade continued after a fault. The caller measures and adds `seconds`. */
 type Way = Omit<Outcome, 'seconds'>;
 
 const stopOf = ({ stage, moment, fault }: Cell) => {
@@ -32,20 +32,20 @@ const stopOf = ({ stage, moment, fault }: Cell) => {
   return { stage, moment, ...(host && { host }) };
 };
 
-/** Returns the end of a run that must not wait any longer. */
+/** Waits until a run is held or has finished, and returns it if finished. Throws on timeout. */
 export async function endOf(deck: Deck, runId?: string): Promise<RunPicture | undefined> {
   const end = await deck.settled(SETTLE_MS, runId);
   if (end === 'waits') throw new Error(`the run has not ended after ${SETTLE_MS} ms`);
   return end;
 }
 
-/** One upgrade under way, with faults falling on it one after the other. */
+/** One upgrade in progress, hit by a series of faults. */
 export class Chain {
   private stages: string[] = [];
 
   constructor(private readonly deck: Deck) {}
 
-  /** Has the run stop at the moment of a cell; call it before the run begins or while it is held. */
+  /** Sets a breakpoint at a cell's moment. Call it before the run starts or while it is held. */
   async aim(cell: Cell): Promise<void> {
     const already = this.deck.heldAt?.stage === cell.stage && cell.moment === 'before';
     if (already) return;
@@ -53,19 +53,19 @@ export class Chain {
     if (this.deck.heldAt) await this.deck.go();
   }
 
-  /** Waits for that moment; returns the run when it is over before. */
+  /** Waits for that breakpoint. Returns the run if it finishes first. */
   reached(): Promise<RunPicture | undefined> {
     return endOf(this.deck);
   }
 
-  /** What the fault of an earlier cell has led to only now: the run has failed before the next moment. */
+  /** Recovers from the delayed effect of an earlier cell's fault: the run failed before the next breakpoint. */
   async aftermath(cell: Cell, { seconds }: Outcome, run: RunPicture): Promise<Outcome> {
     const began = Date.now();
     const way = await this.recovered(cell, run);
     return { ...way, seconds: seconds + Math.round((Date.now() - began) / 1000) };
   }
 
-  /** Has the fault of a reached cell happen and sees how the upgrade comes past the stage. */
+  /** Injects the fault of a reached cell and reports how the upgrade gets past the stage. */
   async suffer(cell: Cell): Promise<Outcome> {
     this.stages = (await this.deck.ask<Picture>('picture')).run.stages.map(({ key }) => key);
     const began = Date.now();
@@ -98,7 +98,7 @@ export class Chain {
       await injected.undo();
       return this.recovered(cell);
     }
-    // a later stage misses the nodes that are gone; the run goes on until it does
+    // a later stage needs the lost nodes, so let the run continue until it gets there
     if (isLasting(this.stages, cell)) await deck.arm([]);
     else await this.holdNext(cell);
     await deck.go();
@@ -109,7 +109,7 @@ export class Chain {
     return end.status === 'succeeded' ? { way: 'untouched' } : this.recovered(cell, end);
   }
 
-  /** The fault is over; a run that still waits for nodes that are gone is cancelled. */
+  /** Called once the fault has cleared. Cancels a run that is still waiting for lost nodes. */
   private async waited(cell: Cell): Promise<Way> {
     const after = await this.deck.settled(REST_MS);
     if (after === undefined) return { way: 'untouched', waited: true };
@@ -120,7 +120,7 @@ export class Chain {
     return { ...(await this.recovered(cell, run && { ...run, code: 'cancelled' })), waited: true };
   }
 
-  /** Does what the upgrade page offers, one after the other, until the upgrade is past the stage. */
+  /** Tries the upgrade page's recovery options in turn until the upgrade is past the stage. */
   private async recovered(cell: Cell, end?: RunPicture): Promise<Way> {
     const before = await this.deck.ask<Picture>('picture');
     const { code = '', failedIn } = end ?? before.run;

@@ -1,4 +1,6 @@
-// Deck without its pages: database, engine, actions, and what the upgrade page calls, asked over IPC. The parent kills it. argv: CLUSTER_ID CALLS_JSON
+// Deck without its pages: database, engine, actions, and the upgrade page's calls, served over IPC. The parent
+// kills it.
+// argv: CLUSTER_ID CALLS_JSON
 
 import { createReadStream } from 'node:fs';
 import path from 'node:path';
@@ -88,7 +90,7 @@ async function picture(): Promise<Picture> {
   };
 }
 
-/** Without compute nodes, which an upgrade treats as it treats data nodes. */
+/** Deploys without compute nodes, because an upgrade treats them like data nodes. */
 async function deployed(): Promise<string> {
   const found = await db().cluster.findUniqueOrThrow({ where: { id: clusterId } });
   const spec = ClusterSpec.parse(found.spec);

@@ -99,7 +99,7 @@ export class Deck {
     );
   }
 
-  /** Ends it as a power cut would. */
+  /** Kills it, simulating a power cut. */
   async kill9(): Promise<void> {
     const child = this.child;
     child?.kill('SIGKILL');
@@ -107,7 +107,7 @@ export class Deck {
     this.heldAt = undefined;
   }
 
-  /** Ends it and removes its data. */
+  /** Stops it and removes its data. */
   async remove(): Promise<void> {
     await this.kill9();
     rmSync(this.dataDir, { recursive: true, force: true });
@@ -140,7 +140,7 @@ export class Deck {
     await this.ask('go');
   }
 
-  /** Waits until a run (default: that of the upgrade) is held or has ended; returns nothing while it is held, `waits` when neither comes in time. */
+  /** Waits until a run (by default the upgrade's) is held or has finished. Returns undefined if it is held, and `waits` on timeout. */
   async settled(withinMs: number, runId?: string): Promise<RunPicture | 'waits' | undefined> {
     const end = Date.now() + withinMs;
     for (;;) {

@@ -7,7 +7,7 @@ import { until } from '../support/poll.ts';
 import type { Fault } from './cells.ts';
 import type { Deck } from './deck.ts';
 
-/** Hosts that the faults fall on; the disk that fills is not on the host that loses its power, as it is made of memory. */
+/** The host that each fault hits. The disk that fills up is in memory, so it is not on the host that loses power. */
 export const locationOf: Partial<Record<Fault, string>> = {
   disk: hosts[0] ?? '',
   link: hosts[2] ?? '',
@@ -19,7 +19,7 @@ const DISK_SIZE = '300m';
 const FILL = `dd if=/dev/zero of=${DISK}/.fill bs=1M 2>/dev/null; dd if=/dev/zero of=${DISK}/.rest bs=4k 2>/dev/null; df --output=avail ${DISK} | tail -1`;
 const demo = '/opt/dolphindb/server/clusterDemo';
 
-/** Returns one host a disk of its own that can be filled; call it before anything is deployed. */
+/** Gives one host a separate disk that can be filled. Call it before anything is deployed. */
 export async function prepareDisk(): Promise<void> {
   await fault(locationOf.disk ?? '', 'smalldisk', DISK_SIZE, DISK);
 }
@@ -44,7 +44,7 @@ async function killLeader(): Promise<string | undefined> {
 const start = (script: string) =>
   `cd ${demo} && { setsid sh ${script} </dev/null >/dev/null 2>&1 & } && sleep 0.3`;
 
-/** Starts nodes that have gone with a host or a kill as an administrator would, as far as the stage before which the run is held has not stopped them anyway. */
+/** Restarts nodes lost to a host failure or a kill, as an administrator would. Only starts `roles`, those that the upgrade has not stopped yet. */
 export async function startNodesOf(host: string, roles: readonly Role[]): Promise<void> {
   const running = (await processesOf(host)).map(({ command }) => command);
   const missing = (role: Role) =>
@@ -66,9 +66,9 @@ async function startDataNode(host: string): Promise<void> {
 }
 
 export interface Injected {
-  /** Host whose nodes have gone. */
+  /** The host whose nodes were lost. */
   lost?: string;
-  /** Does what an administrator does about it, without touching any node. */
+  /** Fixes the fault as an administrator would, without touching any node. */
   undo(): Promise<void>;
 }
 
@@ -99,5 +99,5 @@ const injections: Record<Fault, (deck: Deck) => Promise<Injected | undefined>> =
   },
 };
 
-/** Makes a fault happen; returns nothing when it cannot, as there is no leader to kill. */
+/** Injects a fault. Returns undefined if that is impossible because there is no leader to kill. */
 export const inject = (kind: Fault, deck: Deck): Promise<Injected | undefined> => injections[kind](deck);

@@ -11,7 +11,7 @@ const report = (...words: unknown[]) => console.log(new Date().toISOString().sli
 const world = await World.make({});
 const { deck } = world;
 
-/** Does what a button does; returns how its run ended, or why it was refused. */
+/** Performs a button's action. Returns how its run ended, or why it was rejected. */
 async function press(what: 'retry' | 'continue' | 'rollBackAccepting' | 'end' | 'leaveHost', host = '') {
   const began = await deck.ask<string | null>(what, host).catch((error: Error) => error);
   const run = began instanceof Error ? undefined : await endOf(deck, began ?? undefined);

@@ -21,7 +21,7 @@ const end = Date.now() + BUDGET_MS;
 const late = () => Date.now() > end;
 const report = (text: string) => console.log(`${new Date().toISOString().slice(11, 19)} ${text}`);
 
-/** Leaves alone what nothing is known of here. */
+/** Writes the tables, leaving unchanged any for which there are no results. */
 function write(): void {
   const { stages, backStages } = kept;
   const text = readFileSync(document, 'utf8');
@@ -30,7 +30,7 @@ function write(): void {
   writeFileSync(document, backStages.length > 0 ? placed(first, backTable(kept), 'rollbacks') : first);
 }
 
-/** Lets the run come to its end; throws unless it has succeeded. */
+/** Lets the run finish. Throws unless it succeeds. */
 async function toTheEnd(deck: Deck, runId?: string): Promise<void> {
   await deck.arm([]);
   if (deck.heldAt) await deck.go();
@@ -38,7 +38,7 @@ async function toTheEnd(deck: Deck, runId?: string): Promise<void> {
   if (run?.status !== 'succeeded') throw new Error(`the run ${run?.status}: ${run?.code} ${run?.seen}`);
 }
 
-/** A fault at the very end may have left nodes down; then the cluster is started before it is proven. */
+/** A fault at the very end may have left nodes down. If so, starts the cluster before verifying it. */
 async function proveStarted(deck: Deck, version: string): Promise<void> {
   await prove(deck, version, 20_000).catch(async () => {
     await toTheEnd(deck, await deck.ask<string>('start'));
@@ -46,7 +46,7 @@ async function proveStarted(deck: Deck, version: string): Promise<void> {
   });
 }
 
-/** Proves the upgrade and ends it. */
+/** Verifies the upgrade and finalizes it. */
 async function finished(world: World): Promise<void> {
   const { deck, next = '' } = world;
   await proveStarted(deck, next);
@@ -54,7 +54,7 @@ async function finished(world: World): Promise<void> {
   world.upgraded();
 }
 
-/** An upgrade without a fault: which stages there are, and how many remote calls the steps make. */
+/** Runs an upgrade without faults, to record its stages and the number of remote calls per step. */
 async function plain(world: World): Promise<void> {
   const { deck } = world;
   kept.versions = [world.version, world.next ?? ''];
@@ -68,13 +68,13 @@ async function plain(world: World): Promise<void> {
   report(`without a fault: ${kept.stages.join(' ')}`);
 }
 
-/** An upgrade without a fault that waits for somebody to finalize it. */
+/** Runs an upgrade without faults and leaves it waiting to be finalized. */
 async function upgraded(world: World): Promise<void> {
   await world.begin();
   await toTheEnd(world.deck);
 }
 
-/** A rollback without a fault: which stages there are. */
+/** Runs a rollback without faults, to record its stages. */
 async function plainBack(world: World): Promise<void> {
   const { deck } = world;
   await upgraded(world);
@@ -87,7 +87,7 @@ async function plainBack(world: World): Promise<void> {
   report(`a rollback without a fault: ${kept.backStages.join(' ')}`);
 }
 
-/** Brings the run to a cell; where the fault before it bites only now, that one's outcome is what follows. False when the upgrade is over. */
+/** Advances the run to a cell. If the previous fault only takes effect now, updates that fault's outcome. Returns false if the upgrade is over. */
 async function arrived(faulty: Chain, cell: Cell, done: [Cell, Outcome][]): Promise<boolean> {
   const run = await faulty.reached();
   if (!run) return true;
@@ -100,7 +100,10 @@ async function arrived(faulty: Chain, cell: Cell, done: [Cell, Outcome][]): Prom
   return (await faulty.reached()) === undefined;
 }
 
-/** One upgrade with as many cells of one fault and moment as come to pass in it; none counts before its end is proven. */
+/**
+ * Runs one upgrade through as many cells of one fault and moment as it reaches. No result counts until the final
+ * state is verified.
+ */
 async function chain(world: World, cells: Cell[]): Promise<void> {
   const { deck } = world;
   const faulty = new Chain(deck);
@@ -132,7 +135,10 @@ async function chain(world: World, cells: Cell[]): Promise<void> {
   for (const each of done) store.note(...each);
 }
 
-/** Rolls the newest upgrade back, accepting that where new data may be lost; returns what was refused before. */
+/**
+ * Rolls back the newest upgrade, accepting the loss of new data if necessary. Returns the message if the first
+ * attempt was rejected.
+ */
 async function rollBack(deck: Deck): Promise<string | undefined> {
   try {
     await deck.ask('rollBack');
@@ -145,7 +151,7 @@ async function rollBack(deck: Deck): Promise<string | undefined> {
   }
 }
 
-/** An upgrade that Deck does not survive in one stage, rolled back; the metadata is compared before the first start. */
+/** Kills Deck in one stage of an upgrade, then rolls back. Compares the metadata before the first start. */
 async function rolledBack(world: World, cell: Cell): Promise<void> {
   const { deck } = world;
   const faulty = new Chain(deck);
@@ -175,7 +181,7 @@ async function rolledBack(world: World, cell: Cell): Promise<void> {
   store.note(cell, outcome);
 }
 
-/** True when this word is asked for, or no word of its group is. */
+/** True if this word is selected, or if no word of its group is. */
 function wanted(word: string, group: readonly string[]): boolean {
   return only.includes(word) || !group.some((each) => only.includes(each));
 }

@@ -21,7 +21,10 @@ async function versionOf({ host, port }: Node): Promise<string> {
   }
 }
 
-/** Executables on disk, what Deck has recorded of them, and what the processes run. */
+/**
+ * Checks a host's executable against Deck's record, and that its three nodes are running. Returns the executable's
+ * hash.
+ */
 async function programsOf(host: string, wanted: string): Promise<string> {
   const marker = JSON.parse(await onHost(host, `cat ${INSTALLED}/.deck.json`)) as {
     package?: { version: string; binarySha256: string };
@@ -34,7 +37,7 @@ async function programsOf(host: string, wanted: string): Promise<string> {
   return hash;
 }
 
-/** Throws what is wrong unless every node runs this version, the hosts of the cluster agree and the rows are there. */
+/** Throws unless every node runs this version, the cluster's hosts agree and the rows are present. */
 export async function prove(deck: Deck, wanted: string, withinMs = 60_000): Promise<void> {
   const nodes = await deck.ask<Node[]>('nodes');
   const hosts = [...new Set(nodes.map(({ host }) => host))];
@@ -54,7 +57,7 @@ export async function prove(deck: Deck, wanted: string, withinMs = 60_000): Prom
   );
 }
 
-/** Throws when metadata on a host differs from what the backup's manifest says; call it while nothing runs. */
+/** Throws if a host's metadata differs from the backup's manifest. Call it while no node is running. */
 export async function proveMetadata(backupId: string): Promise<void> {
   for (const host of all) {
     const location = `${INSTALLED}/.deck/backups/${backupId}`;

@@ -5,9 +5,9 @@ import { type Cell, keyOf, type Outcome, type Results } from './cells.ts';
 export interface Kept {
   /** Keys of the stages, in order. */
   stages: string[];
-  /** The same of a rollback. */
+  /** Keys of the rollback's stages, in order. */
   backStages: string[];
-  /** Remote calls of one step, by action: half of them are before a fault that falls in the step. */
+  /** Remote calls per step, by action. A fault during a step is injected after half of them. */
   calls: Record<string, number>;
   versions: [string, string];
   hosts: number;
@@ -16,7 +16,7 @@ export interface Kept {
 
 const empty: Kept = { stages: [], backStages: [], calls: {}, versions: ['', ''], hosts: 0, results: {} };
 
-/** Keeps what is known so far in a file, so that the work can be done in pieces, also several at a time. */
+/** Saves the results so far in a file, so that the work can be done in batches, even in parallel. */
 export class Store {
   readonly kept: Kept;
 

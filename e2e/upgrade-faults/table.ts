@@ -9,7 +9,7 @@ const words: Record<Fault, string> = {
   power: 'host without power',
 };
 
-/** Says in a few words how one cell ended. */
+/** Returns a short summary of a cell's outcome. */
 export function said(outcome: Outcome | undefined): string {
   if (!outcome) return 'not run';
   const { way, code, at, waited, metadata } = outcome;
@@ -111,7 +111,7 @@ export function tables(kept: Kept): string {
   ].join('\n\n');
 }
 
-/** Puts a generated part between its marks; throws when they are missing. */
+/** Inserts a generated part between its markers. Throws if they are missing. */
 export function placed(document: string, generated: string, part = 'generated'): string {
   const begin = `<!-- ${part}: begin -->`;
   const [from, to] = [document.indexOf(begin), document.indexOf(`<!-- ${part}: end -->`)];

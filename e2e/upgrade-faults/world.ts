@@ -11,7 +11,7 @@ import { prepareDisk } from './injections.ts';
 
 const run = promisify(execFile);
 
-/** Releases that share one form of metadata; the first is deployed. */
+/** Releases that share one metadata format. The first is deployed. */
 const VERSIONS = ['2.00.11.3', '2.00.11.4', '2.00.11.5', '2.00.11.6'];
 export const INSTALLED = '/opt/dolphindb';
 
@@ -63,17 +63,17 @@ export class World {
     return VERSIONS[this.at] ?? '';
   }
 
-  /** The release after this one; nothing after the last. */
+  /** The next release, or undefined after the last. */
   get next(): string | undefined {
     return VERSIONS[this.at + 1];
   }
 
-  /** Says that the cluster has the next release now. */
+  /** Records that the cluster now runs the next release. */
   upgraded(): void {
     this.at++;
   }
 
-  /** Begins the upgrade to the next release, as soon as the checks allow it. */
+  /** Starts the upgrade to the next release as soon as the checks allow it. */
   async begin(how: 'begin' | 'beginRolling' = 'begin'): Promise<void> {
     const nodes = await this.deck.ask<{ host: string }[]>('nodes');
     await tidy([...new Set(nodes.map(({ host }) => host))]);
@@ -85,7 +85,7 @@ export class World {
   }
 }
 
-/** Removes what earlier upgrades have left, so that every one has all of its work to do. */
+/** Removes leftovers of earlier upgrades, so that each upgrade has to do all of its work. */
 async function tidy(hosts: string[]): Promise<void> {
   const command = `cd ${INSTALLED}/.deck && rm -rf backups aside ./*.zip; true`;
   await Promise.all(hosts.map((host) => onHost(host, command)));

@@ -31,7 +31,10 @@ async function disabledOn(tx: Tx, id: string): Promise<string[]> {
   return (row.disabledAccounts ?? []) as string[];
 }
 
-/** Returns a cluster's accounts and groups from its leader. Throws NOT-FOUND, as `consoleAccount`, and server errors. */
+/**
+ * Returns a cluster's accounts and groups from its leader. Throws NOT-FOUND, the errors of `consoleAccount`, and
+ * server errors.
+ */
 export function accountsOf(clusterId: string): Promise<ClusterAccounts> {
   return onLeader(clusterId, async (session, own) => {
     const options = { timeoutMs: ASK_MS };
@@ -52,7 +55,7 @@ export function accountsOf(clusterId: string): Promise<ClusterAccounts> {
   });
 }
 
-/** Refuses to touch the account that Deck uses: it could lock itself out. */
+/** Rejects changes to the account that Deck uses, because Deck could lock itself out. */
 function requireOther(names: string[], own: string): void {
   if (!names.includes(own)) return;
   throw new AppError('ACCOUNT-OWN', {
@@ -65,7 +68,7 @@ function requireOther(names: string[], own: string): void {
   });
 }
 
-/** Carries a change out on the leader; what came of it is in the audit either way. */
+/** Applies a change on the leader, and audits it whether it succeeds or fails. */
 async function change(
   action: AuditRecord['action'],
   {
@@ -105,7 +108,7 @@ async function change(
   });
 }
 
-/** Creates an account on a cluster; throws as `accountsOf`. */
+/** Creates an account on a cluster. Throws like `accountsOf`. */
 export function createAccount(input: NewAccount, actor: Actor): Promise<void> {
   const { groups, isAdmin } = input;
   return change(
@@ -116,14 +119,17 @@ export function createAccount(input: NewAccount, actor: Actor): Promise<void> {
   );
 }
 
-/** Returns an account of a cluster another password; throws ACCOUNT-OWN for the one that Deck uses, and as `accountsOf`. */
+/** Sets a new password for a cluster account. Throws like `accountsOf`, and ACCOUNT-OWN for Deck's account. */
 export function resetAccountPassword({ password, ...account }: NewPassword, actor: Actor): Promise<void> {
   return change('account.password', { ...account, disabled: false }, actor, (session) =>
     resetServerPassword(session, account.name, password),
   );
 }
 
-/** Disables an account by setting a random password, because `lockUser` needs `enhancedSecurityVerification`. Throws as `resetAccountPassword`. */
+/**
+ * Disables an account by setting a random password, because `lockUser` needs `enhancedSecurityVerification`. Throws
+ * like `resetAccountPassword`.
+ */
 export function disableAccount(account: AccountRef, actor: Actor): Promise<void> {
   return change('account.disable', { ...account, disabled: true }, actor, async (session) =>
     resetServerPassword(
@@ -134,14 +140,14 @@ export function disableAccount(account: AccountRef, actor: Actor): Promise<void>
   );
 }
 
-/** Deletes an account of a cluster; throws ACCOUNT-OWN for the one that Deck uses, and as `accountsOf`. */
+/** Deletes a cluster account. Throws like `accountsOf`, and ACCOUNT-OWN for Deck's account. */
 export function deleteAccount(account: AccountRef, actor: Actor): Promise<void> {
   return change('account.delete', { ...account, disabled: false }, actor, (session) =>
     deleteServerAccount(session, account.name),
   );
 }
 
-/** Creates a group on a cluster; throws ACCOUNT-OWN where the account that Deck uses is a member, and as `accountsOf`. */
+/** Creates a group on a cluster. Throws like `accountsOf`, and ACCOUNT-OWN if Deck's account is a member. */
 export function createGroup({ members, ...group }: GroupInput, actor: Actor): Promise<void> {
   return change('group.create', { ...group, details: { members } }, actor, (session, own) => {
     requireOther(members, own);
@@ -149,7 +155,7 @@ export function createGroup({ members, ...group }: GroupInput, actor: Actor): Pr
   });
 }
 
-/** Returns a group these members and no others; throws ACCOUNT-OWN where that concerns the account that Deck uses, and as `accountsOf`. */
+/** Replaces a group's members. Throws like `accountsOf`, and ACCOUNT-OWN if Deck's account would join or leave. */
 export function setMembers({ members, ...group }: GroupInput, actor: Actor): Promise<void> {
   return change('group.members', { ...group, details: { members } }, actor, async (session, own) => {
     const before = (await serverGroups(session)).find(({ name }) => name === group.name)?.members ?? [];
@@ -161,12 +167,12 @@ export function setMembers({ members, ...group }: GroupInput, actor: Actor): Pro
   });
 }
 
-/** Deletes a group of a cluster; throws as `accountsOf`. */
+/** Deletes a cluster's group. Throws like `accountsOf`. */
 export function deleteGroup(group: AccountRef, actor: Actor): Promise<void> {
   return change('group.delete', group, actor, (session) => deleteServerGroup(session, group.name));
 }
 
-/** Allows or denies an account or a group something, or takes that back; throws ACCOUNT-OWN for the account that Deck uses, and as `accountsOf`. */
+/** Grants, denies or revokes a permission of an account or group. Throws like `accountsOf`, and ACCOUNT-OWN for Deck's account. */
 export async function changeRight(
   { how, right, object, ...account }: RightChange,
   actor: Actor,

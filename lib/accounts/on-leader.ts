@@ -7,7 +7,10 @@ import { onProvenLeader } from '@/lib/installations/sessions/leader';
 
 const ASK_MS = 10_000;
 
-/** Runs `work` on a cluster's leader, signed in with Deck's account, whose name is `own`; throws NOT-FOUND, as `consoleAccount`, and what the leader answers. */
+/**
+ * Runs `work` on a cluster's leader, signed in with Deck's account, whose name is `own`. Throws NOT-FOUND, the
+ * errors of `consoleAccount`, and the leader's errors.
+ */
 export async function onLeader<T>(
   clusterId: string,
   work: (session: DdbSession, own: string) => Promise<T>,

@@ -2,7 +2,10 @@ import { AppError } from '@/lib/errors';
 import { rights } from './rights';
 import type { RightChange } from './types';
 
-/** Returns the `objs` argument of grant, deny or revoke; empty to leave it out. Throws ACCOUNT-RIGHT for what servers do not accept. */
+/**
+ * Returns the `objs` argument of grant, deny or revoke, or an empty string to omit it. Throws ACCOUNT-RIGHT for
+ * input that servers do not accept.
+ */
 export function objectOf({ how, right, object }: Pick<RightChange, 'how' | 'right' | 'object'>): string {
   const { scope } = rights[right];
   if (scope === 'cluster') return '';

@@ -3,7 +3,7 @@ import type { Text } from '@/lib/text';
 interface Right {
   /** DolphinDB's numeric code for the permission. */
   code: number;
-  /** What it is about. */
+  /** The kind of object that it applies to. */
   scope: 'table' | 'database' | 'prefix' | 'cluster';
   text: Text;
 }
@@ -14,7 +14,7 @@ const right = (code: number, scope: Right['scope'], en: string, zh: string): Rig
   text: { en, zh },
 });
 
-/** The rights that Deck gives and takes, by the server's names. */
+/** The permissions that Deck can grant and revoke, by their server names. */
 export const rights = {
   TABLE_READ: right(0, 'table', 'Read', '读取'),
   TABLE_INSERT: right(13, 'table', 'Insert', '插入'),
@@ -39,10 +39,10 @@ export const rights = {
 } as const satisfies Record<string, Right>;
 export type RightName = keyof typeof rights;
 
-/** What `TABLE_READ` and its like are called where they hold for all tables. */
+/** The names of `TABLE_READ` and similar permissions when they apply to all tables. */
 const everywhere = /^ACCESS_(READ|INSERT|UPDATE|DELETE)$/;
 
-/** Returns the right that a server names, if Deck can take it back. */
+/** Returns the permission for a name that a server reports, if Deck can revoke it. */
 export function knownRight(name: string): RightName | undefined {
   const own = name.replace(everywhere, 'TABLE_$1');
   return own in rights ? (own as RightName) : undefined;

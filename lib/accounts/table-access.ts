@@ -1,11 +1,14 @@
 import type { CatalogSchema, ServerAccount, ServerGroup } from '@/lib/dolphindb/accounts';
 import type { AccountRight } from './types';
 
-/** What can be done with the rows of a table. */
+/** The operations on a table's rows. */
 export const deeds = ['READ', 'INSERT', 'UPDATE', 'DELETE'] as const;
 type Deed = (typeof deeds)[number];
 
-/** Returns whether a right covers a deed on a table; undefined for a catalog right while the catalogs are unknown. */
+/**
+ * Returns whether a permission covers an operation on a table. Undefined for a catalog permission if the catalogs
+ * are unknown.
+ */
 function concerns(
   { right, objects }: AccountRight,
   deed: Deed,
@@ -23,8 +26,9 @@ function concerns(
 }
 
 /**
- * Returns the right of an account or its groups that decides a deed on `dfs://database/table`: a denial before a grant, undefined
- * for neither. Without `schemas`, the result is `unknown` where a catalog right could change it.
+ * Returns the permission of an account or its groups that decides an operation on `dfs://database/table`, or
+ * undefined if there is none. A denial overrides a grant. Without `schemas`, the result is `unknown` if a catalog
+ * permission could change it.
  */
 export function tableAccess(
   account: ServerAccount,

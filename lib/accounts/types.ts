@@ -5,16 +5,16 @@ import { type RightName, rights } from './rights';
 export type { AccountRight } from '@/lib/dolphindb/accounts';
 
 export interface ClusterAccount extends ServerAccount {
-  /** Deck signs in with it. */
+  /** Whether Deck signs in with this account. */
   own: boolean;
-  /** Through Deck; a password that was set elsewhere since is not noticed. */
+  /** Disabled through Deck. Deck does not notice if the password was later reset elsewhere. */
   disabled: boolean;
 }
 
 export interface ClusterAccounts {
   accounts: ClusterAccount[];
   groups: ServerGroup[];
-  /** The databases in catalogs. Absent when nobody has a catalog right, or the leader did not list them. */
+  /** The databases in catalogs. Absent if there are no catalog permissions, or the leader did not list them. */
   schemas?: CatalogSchema[] | undefined;
 }
 
@@ -48,11 +48,11 @@ export type AccountRef = z.infer<typeof AccountRef>;
 
 export const RightChange = z.object({
   clusterId,
-  /** Of an account or a group. */
+  /** The name of an account or a group. */
   name,
   how: z.enum(['grant', 'deny', 'revoke']),
   right: z.enum(Object.keys(rights) as RightName[]),
-  /** Path of a table or database, a prefix of database paths, or `*`; empty for what is about the whole cluster. */
+  /** Path of a table or database, a prefix of database paths, or `*`. Empty for cluster-wide permissions. */
   object: z
     .string()
     .max(500)

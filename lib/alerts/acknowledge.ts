@@ -5,7 +5,10 @@ import { AppError } from '@/lib/errors';
 import { emitAlertsChange } from './events';
 import { forgetHit } from './log-lines';
 
-/** Notes who has taken care of an open alert, which ends one about a line in a log; a second one changes nothing. Throws NOT-FOUND for an alert that is over. */
+/**
+ * Records who acknowledged an open alert. This also clears a log-line alert. Acknowledging again has no effect.
+ * Throws NOT-FOUND if the alert is resolved.
+ */
 export async function acknowledgeAlert(id: string, actor: Actor): Promise<void> {
   const alert = await db().alert.findFirst({ where: { id, clearedAt: null } });
   if (!alert)

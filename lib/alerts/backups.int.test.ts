@@ -32,7 +32,7 @@ beforeEach(async () => {
 const schedule = (enabled: boolean) =>
   saveBackupSettings(clusterId, BackupSettings.parse({ enabled, everyHours: 6 }), anna);
 
-/** A backup by schedule that ends now. */
+/** Creates a scheduled backup that finishes now. */
 async function backup(status: string): Promise<string> {
   const error = {
     code: 'SSH-TIMEOUT',

@@ -15,7 +15,7 @@ import { loadExpectations, noteRun } from './planned-stops';
 import { openAlertCounts } from './queries';
 import { pruneAlerts, releaseWithheld } from './store';
 
-/** Where the evaluator learns what clusters are like. */
+/** The evaluator's sources of cluster status. */
 export interface AlertSources {
   /** Ids of the clusters that are watched. */
   clusterIds: () => string[];
@@ -45,7 +45,7 @@ function gathered(work: (key: string) => Promise<void>): (key: string) => void {
     for (const key of waiting) {
       waiting.delete(key);
       await quietly(work(key));
-      // Lets requests in between the clusters of a fleet.
+      // Yields between clusters, so that a large fleet does not block requests.
       if (waiting.size > 0) await setImmediate();
     }
     running = false;

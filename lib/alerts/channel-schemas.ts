@@ -4,7 +4,7 @@ import { severities } from './types';
 export const presets = ['json', 'wecom', 'dingtalk', 'feishu', 'slack'] as const;
 export type Preset = (typeof presets)[number];
 
-/** How a mail server is spoken to: encrypted from the start, encrypted after STARTTLS or not at all, or in the clear. */
+/** Mail server encryption: TLS from the start, mandatory STARTTLS, or none. */
 export const tlsModes = ['tls', 'starttls', 'none'] as const;
 
 const common = {
@@ -13,7 +13,7 @@ const common = {
   severity: z.enum(severities),
   language: z.enum(['en', 'zh']),
 };
-/** Left out: the stored one stays; empty: there is none any more. */
+/** Omit to keep the stored secret. An empty string removes it. */
 const secret = z.string().max(500).optional();
 const mailbox = z.email().max(254);
 const hostName = z
@@ -22,7 +22,7 @@ const hostName = z
   .max(253)
   .regex(/^[A-Za-z0-9._:-]+$/);
 
-/** An http(s) address without user name and password, which `fetch` refuses. */
+/** An http(s) address without a user name or password, because `fetch` rejects those. */
 const address = z
   .url({ protocol: /^https?$/ })
   .max(1000)
@@ -71,7 +71,7 @@ export type ChannelRow = {
   enabled: boolean;
   severity: string;
   language: string;
-  /** Messages that wait for their next try, and the last failure. */
+  /** The number of messages awaiting a retry, and the last failure. */
   waiting: number;
   lastError?: string;
   lastDeliveredAt?: string;
@@ -80,10 +80,10 @@ export type ChannelRow = {
   | { kind: 'email'; config: EmailConfig; hasPassword: boolean }
 );
 
-/** What came of sending one message. */
+/** The result of sending one message. */
 export interface Outcome {
   ok: boolean;
-  /** What the server answered (status and first line), or why there is no answer. */
+  /** The server's response (status and first line), or why there was none. */
   answer: string;
   ms: number;
   /** Mail recipients that the server rejected temporarily while it accepted others. */

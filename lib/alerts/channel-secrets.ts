@@ -1,7 +1,7 @@
 import 'server-only';
 import { unseal } from '@/lib/secrets/seal';
 
-/** What must not be read by others: a webhook's address and signing key, a mailbox's password. */
+/** A channel's secrets: a webhook's address and signing key, or a mailbox's password. */
 export interface ChannelSecrets {
   url?: string;
   secret?: string;
@@ -10,7 +10,7 @@ export interface ChannelSecrets {
 
 export const sealContext = (id: string) => `alert-channel:${id}`;
 
-/** Opens a channel's secrets; throws SECRET-UNREADABLE. */
+/** Decrypts a channel's secrets. Throws SECRET-UNREADABLE. */
 export function openSecrets(channel: { id: string; secretSealed: string | null }): ChannelSecrets {
   if (!channel.secretSealed) return {};
   return JSON.parse(unseal(channel.secretSealed, sealContext(channel.id))) as ChannelSecrets;

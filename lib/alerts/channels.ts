@@ -46,7 +46,7 @@ function columns(id: string, input: ChannelInput, before: ChannelSecrets) {
   return { name, kind, enabled, severity, language, config, secretSealed };
 }
 
-/** Stores where alerts are sent, its secrets sealed; returns its id. Throws ALERT-CHANNEL-NAME and ALERT-ADDRESS. */
+/** Creates an alert channel with its secrets encrypted, and returns its id. Throws ALERT-CHANNEL-NAME and ALERT-ADDRESS. */
 export async function createChannel(raw: ChannelInput, actor: Actor): Promise<string> {
   const input = ChannelInput.parse(raw);
   await refuseTakenName(input.name);
@@ -65,7 +65,7 @@ export async function createChannel(raw: ChannelInput, actor: Actor): Promise<st
   return id;
 }
 
-/** A password stays with its server: who only names another one must not get it sent there. */
+/** A saved password is bound to its server, so that a user cannot send it elsewhere just by changing the server. */
 function refuseMovedPassword(input: ChannelInput, before: AlertChannel): void {
   if (input.kind !== 'email' || before.kind !== 'email' || input.password !== undefined) return;
   const { host, port } = EmailConfig.parse(before.config);
@@ -76,7 +76,7 @@ function refuseMovedPassword(input: ChannelInput, before: AlertChannel): void {
   });
 }
 
-/** Changes a channel; secrets that are left out stay. Throws ALERT-CHANNEL-NAME, ALERT-ADDRESS, ALERT-PASSWORD and NOT-FOUND. */
+/** Updates a channel. Omitted secrets are kept. Throws ALERT-CHANNEL-NAME, ALERT-ADDRESS, ALERT-PASSWORD and NOT-FOUND. */
 export async function updateChannel(id: string, raw: ChannelInput, actor: Actor): Promise<void> {
   const input = ChannelInput.parse(raw);
   const before = await channelById(id);
@@ -104,14 +104,14 @@ export async function deleteChannel(id: string, actor: Actor): Promise<void> {
   });
 }
 
-/** Returns a channel with its sealed secrets; throws NOT-FOUND. */
+/** Returns a channel with its encrypted secrets. Throws NOT-FOUND. */
 export async function channelById(id: string): Promise<AlertChannel> {
   const found = await db().alertChannel.findUnique({ where: { id } });
   if (found) return found;
   throw new AppError('NOT-FOUND', { en: 'This channel no longer exists.', zh: '该渠道已不存在。' });
 }
 
-/** Returns all channels without their secrets, with how sending to them goes. */
+/** Returns all channels with their delivery status, without their secrets. */
 export async function listChannels(): Promise<ChannelRow[]> {
   const rows = await db().alertChannel.findMany({
     orderBy: { name: 'asc' },

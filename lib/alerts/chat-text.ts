@@ -3,7 +3,7 @@ import { moreAlerts, type Notice } from './compose';
 
 export type ChatService = Exclude<Preset, 'json'>;
 
-/** The most bytes of text that each service accepts. */
+/** The maximum text size in bytes that each service accepts. */
 const textBytes: Record<ChatService, number> = {
   wecom: 2048,
   dingtalk: 15_000,
@@ -30,7 +30,7 @@ function escaped(service: ChatService, text: string): string {
       .replaceAll('<', '&lt;')
       .replaceAll('>', '&gt;')
       .replace(/@(?=here|channel|everyone)/gi, '＠');
-  // WeCom and Feishu document no escape for text messages, so look-alike characters stand in.
+  // WeCom and Feishu document no escaping for text messages, so look-alike characters are substituted.
   return text.replaceAll('<', '＜').replaceAll('>', '＞').replaceAll('](', '] (');
 }
 

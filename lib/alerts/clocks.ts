@@ -18,7 +18,7 @@ interface Seen {
 }
 const seen = () => singleton('alert-clocks', (): Seen => ({ clocks: new Map() }));
 
-/** Returns the clocks of these hosts as last seen; hosts that were not seen of late are left out. */
+/** Returns the last clock measurements of these hosts. Omits hosts without a recent one. */
 export function clocksOf(addresses: string[], now: number): Record<string, Clock> {
   return Object.fromEntries(
     addresses.flatMap((address) => {
@@ -39,7 +39,7 @@ async function inspect({ id, address }: { id: string; address: string }): Promis
   }
 }
 
-/** Compares the clocks of all hosts of these clusters with Deck's, a few at a time; what cannot be seen is left out. */
+/** Compares the clocks of these clusters' hosts with Deck's, a few at a time. Skips clocks that cannot be read. */
 export async function sampleClocks(clusterIds: string[]): Promise<void> {
   const hosts = await db().host.findMany({
     where: { hostKey: { not: null }, clusters: { some: { clusterId: { in: clusterIds } } } },

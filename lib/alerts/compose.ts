@@ -5,7 +5,7 @@ import { kinds } from './kinds';
 import type { AlertKind, Severity } from './types';
 import { severityNames } from './words';
 
-/** One alert in a message: that it was raised, or that it is over. Times are ISO 8601 in UTC. */
+/** One alert in a message, either raised or resolved. Times are ISO 8601 in UTC. */
 export interface NoticeItem {
   event: 'raised' | 'cleared';
   id: string;
@@ -28,7 +28,7 @@ export interface Notice {
   outline?: { title: string; paragraphs: string[]; total: number; link: string; locale: Locale };
 }
 
-/** Every chat message begins with this, so that it can be a robot's keyword. */
+/** Every chat message starts with this, so that it can be used as a robot's keyword. */
 const KEYWORD = 'DolphinDB Deck';
 
 /** More alerts than this are only counted. */
@@ -96,7 +96,7 @@ function latest(items: NoticeItem[]): NoticeItem[] {
   return items.filter((item) => kept.has(item));
 }
 
-/** Makes one message of alerts that are sent together, the most severe first; `link` is Deck's Alerts page. */
+/** Combines alerts into one message, most severe first. `link` is Deck's Alerts page. */
 export function composeNotice(items: NoticeItem[], locale: Locale, link: string, sentAt: Date): Notice {
   const sorted = [...items].sort((a, b) => worst(a) - worst(b));
   const current = latest(sorted);
@@ -115,7 +115,7 @@ export function composeNotice(items: NoticeItem[], locale: Locale, link: string,
   return { subject, text, outline, body: { ...envelope(sentAt), subject, text, link, alerts } };
 }
 
-/** Makes one message of events that are not alerts. Their paths are resolved against `base`. */
+/** Combines events that are not alerts into one message. Their paths are resolved against `base`. */
 export function composeAnnouncement(
   items: AnnouncedEvent[],
   locale: Locale,
@@ -138,7 +138,7 @@ export function composeAnnouncement(
   return { subject, text, outline, body: { ...envelope(sentAt), subject, text, link, alerts: [], events } };
 }
 
-/** The message of the test button. */
+/** Returns the message that the test button sends. */
 export function testNotice(locale: Locale, link: string, sentAt: Date): Notice {
   const subject = pick({ en: 'DolphinDB Deck test message', zh: 'DolphinDB Deck 测试消息' }, locale);
   const reports = pick(

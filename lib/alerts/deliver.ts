@@ -14,7 +14,7 @@ const include = {
   alert: { include: { cluster: { select: { id: true, name: true } } } },
 } as const;
 
-/** Most alerts of one message; more are sent in a second one. */
+/** The maximum number of alerts per message. The rest go in another message. */
 const atOnce = 200;
 
 /** DingTalk and WeCom accept 20 messages a minute, and DingTalk blocks a faster robot for ten minutes. */
@@ -44,7 +44,7 @@ function nextBatch(waiting: Due[], now: Date): Due[] {
 /** When each chat channel was last sent to, in ms. */
 const lastSent = () => singleton('alert-last-sent', () => new Map<string, number>());
 
-/** Takes the next turn of a channel; false when a chat service has had a message too recently. */
+/** Reserves a channel's next send. Returns false if a chat service received a message too recently. */
 function takeTurn({ id, config }: Due['channel'], now: Date): boolean {
   if ((WebhookConfig.safeParse(config).data?.preset ?? 'json') === 'json') return true;
   // A clock that was set back must not silence the channel.
@@ -53,7 +53,7 @@ function takeTurn({ id, config }: Due['channel'], now: Date): boolean {
   return true;
 }
 
-/** Channels to which a message is on its way. */
+/** Channels with a send in progress. */
 const sending = () => singleton('alert-sending', () => new Set<string>());
 
 function itemOf({ event, alert }: Due): NoticeItem {
@@ -78,7 +78,7 @@ async function noteSuccess(channelId: string, due: Due[], now: Date): Promise<vo
     where: { id: { in: ids } },
     data: { deliveredAt: now, lastError: null },
   });
-  // The channel works again: what waits for a later try need not wait.
+  // The channel works again, so pending retries can be sent now.
   await db().alertDelivery.updateMany({
     where: {
       channelId,
@@ -94,7 +94,7 @@ async function noteSuccess(channelId: string, due: Due[], now: Date): Promise<vo
 /** Returns the columns that schedule the retry of a failed message, or give it up. */
 function afterFailure({ id, attempts }: { id: string; attempts: number }, lastError: string, now: Date) {
   const wait = retryAfterMs(attempts + 1);
-  // Recipients who did get an alert must also hear that it is resolved.
+  // Recipients who received an alert must also be notified when it is resolved.
   const end = () => (forgetRecipients(id) ? { deliveredAt: now } : { givenUpAt: now });
   const next = wait === undefined ? end() : { nextAt: new Date(now.getTime() + wait) };
   return { attempts: attempts + 1, lastError, ...next };
@@ -105,7 +105,7 @@ async function noteFailure(due: Due[], lastError: string, now: Date): Promise<vo
     await db().alertDelivery.update({ where: { id: row.id }, data: afterFailure(row, lastError, now) });
 }
 
-/** As many as the text of one message lists. */
+/** The number of items that one message's text lists. */
 const announcementsAtOnce = 20;
 
 async function announceTo(channelId: string, now: Date): Promise<void> {
@@ -142,7 +142,7 @@ async function sendTo(channelId: string, now: Date): Promise<void> {
   const deliveries = due.map((row) => ({ id: row.id, item: itemOf(row) }));
   const outcome = await sendAlerts(channel, deliveries, now);
   if (outcome.ok) return noteSuccess(channelId, due, now);
-  // Events that only went along early keep their own schedule.
+  // Events that were only included ahead of time keep their own retry schedule.
   const tried = due.filter(({ nextAt }) => nextAt <= now);
   await noteFailure(tried, outcome.answer, now);
 }

@@ -109,7 +109,7 @@ describe('judge', () => {
   });
 
   const input = fc.constantFrom<Input>('bad', 'between', 'good', 'missing');
-  // Long stretches of one state, as well as short ones: chance alone would seldom wait long enough.
+  // Generates long stretches of one state as well as short ones. Purely random input would rarely last long enough.
   const stretch = fc
     .tuple(fc.integer({ min: 1, max: 12 }), fc.integer({ min: 0, max: 9 }), input)
     .map(([count, wait, state]) => Array.from({ length: count }, (): [number, Input] => [wait, state]));

@@ -3,7 +3,7 @@ import type { AlertEvent, AlertKind, Observation, Rule } from './types';
 /** The state of one rule and subject between evaluations. Times in ms. */
 interface Watch {
   open: boolean;
-  /** Since when it has been bad, or good, without a break. */
+  /** When it became continuously bad, or continuously good. */
   bad?: number;
   good?: number;
   /** When it was last evaluated. */
@@ -21,7 +21,7 @@ function fromKey(key: string): { kind: AlertKind; subject: string } {
   return { kind: key.slice(0, at) as AlertKind, subject: key.slice(at + 1) };
 }
 
-/** Returns the memory of a process that has just started, in which these alerts are open. */
+/** Returns the initial state of a newly started process, with these alerts open. */
 export function memoryOf(open: { kind: AlertKind; subject: string }[], now: number): Memory {
   return new Map(open.map((alert) => [keyOf(alert), { open: true, at: now }]));
 }

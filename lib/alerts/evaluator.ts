@@ -14,7 +14,7 @@ import { openAlertKeys, storeEvents } from './store';
 import type { AlertEvent, Facts } from './types';
 
 const factsMs = 15_000;
-/** An alert waits no longer for its reason. */
+/** The longest that an alert waits for its cause to be determined. */
 const reasonMs = 5000;
 
 interface Watched {
@@ -22,11 +22,11 @@ interface Watched {
   /** Cached database facts, valid for a few seconds. */
   facts?: Facts;
   factsAt: number;
-  /** A judgement is under way; one at a time, since each builds on the one before. */
+  /** An evaluation is in progress. They run one at a time, because each builds on the previous one. */
   busy: boolean;
 }
 
-/** Judges clusters and stores what follows; there is one of it in the process. */
+/** Evaluates clusters and stores the results. There is one instance per process. */
 export class Evaluator {
   private readonly clusters = new Map<string, Watched>();
 
@@ -35,7 +35,7 @@ export class Evaluator {
     private readonly now: () => number = Date.now,
   ) {}
 
-  /** Takes over the alerts that were open before this process began. */
+  /** Loads the alerts that were open before this process started. */
   async load(): Promise<void> {
     for (const [id, open] of groupBy(await openAlertKeys(), ({ clusterId }) => clusterId))
       this.clusters.set(id, { memory: memoryOf(open, this.now()), factsAt: 0, busy: false });
@@ -76,7 +76,7 @@ export class Evaluator {
     );
     const { events, memory } = evaluate([...observations, ...gone], rules, watched.memory, now);
     await storeEvents(clusterId, await withReasons(clusterId, events), new Date(now));
-    // Only now: when storing failed, the same judgement is made again.
+    // Update the state last, so that the evaluation is repeated if storing failed.
     watched.memory = memory;
   }
 }

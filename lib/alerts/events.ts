@@ -4,12 +4,12 @@ import { singleton } from '@/lib/singleton';
 
 const emitter = () => singleton('alert-events', () => new EventEmitter().setMaxListeners(0));
 
-/** Tells this process's listeners that alerts were raised, cleared or acknowledged. */
+/** Notifies this process's listeners that alerts were raised, cleared or acknowledged. */
 export function emitAlertsChange(): void {
   emitter().emit('change');
 }
 
-/** Calls `listener` after alerts were raised, cleared or acknowledged; returns the function that ends it. */
+/** Calls `listener` after alerts were raised, cleared or acknowledged. Returns an unsubscribe function. */
 export function onAlertsChange(listener: () => void): () => void {
   emitter().on('change', listener);
   return () => {
@@ -17,7 +17,7 @@ export function onAlertsChange(listener: () => void): () => void {
   };
 }
 
-/** Has messages sent soon after `inMs`. */
+/** Schedules a delivery shortly after `inMs`. */
 export function nudgeDeliveries(inMs: number): void {
   emitter().emit('nudge', inMs);
 }

@@ -13,8 +13,8 @@ const seen = () => singleton('alert-failed-jobs', () => new Map<string, FailedJo
 export const failedJobsOf = (clusterId: string): FailedJob[] | undefined => seen().get(clusterId);
 
 /**
- * Signs in to the leader before every node is asked, and throws when that fails: a password that is no
- * longer right is tried once, since servers lock accounts out.
+ * Signs in to the leader before the nodes are queried, and throws if that fails. An outdated password is then tried
+ * only once, which matters because servers lock accounts.
  */
 export async function requireAccount(clusterId: string): Promise<void> {
   await onLeader(clusterId, async () => undefined);
@@ -42,7 +42,7 @@ async function inspect(clusterId: string): Promise<void> {
   seen().set(clusterId, [...before, ...failed]);
 }
 
-/** Asks the nodes of these clusters for jobs that failed, one cluster after the other; what cannot be asked stays as it was. */
+/** Queries these clusters' nodes for failed jobs, one cluster at a time. Keeps the previous result where a query fails. */
 export async function sampleFailedJobs(clusterIds: string[]): Promise<void> {
   if (!(await currentRules()).some(({ kind, enabled }) => kind === 'job-failed' && enabled)) return;
   for (const clusterId of clusterIds)

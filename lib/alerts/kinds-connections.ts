@@ -1,4 +1,4 @@
-/** The alerts about things that keep Deck from signing in. */
+/** Alerts about problems that prevent Deck from signing in. */
 export const connectionKinds = {
   'login-rejected': {
     name: { en: 'Login rejected', zh: '登录被拒绝' },

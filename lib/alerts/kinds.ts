@@ -14,11 +14,11 @@ export interface Limit {
 
 export interface KindInfo {
   name: Text;
-  /** When it is raised. */
+  /** Explains when it is raised. */
   explanation: Text;
   remedy: Text;
   limit?: Limit;
-  /** Each of its alerts brings its own severity. */
+  /** Each of its alerts has its own severity. */
   hasOwnSeverity?: boolean;
   standard: Omit<Rule, 'kind'>;
 }
@@ -267,7 +267,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   ...offsiteKinds,
 };
 
-/** Returns the rule that Deck brings for a kind. */
+/** Returns the default rule for a kind. */
 export function standardRule(kind: AlertKind): Rule {
   return { kind, ...kinds[kind].standard };
 }

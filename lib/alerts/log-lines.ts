@@ -34,7 +34,7 @@ type State = z.infer<typeof State>;
 
 const LINE_CHARS = 4000;
 const SHOWN_CHARS = 500;
-/** A node that writes faster than this is read on in the next round. */
+/** The maximum number of reads per log and round. The rest is read in the next round. */
 const MOST_STEPS = 16;
 
 const known = () =>
@@ -44,7 +44,7 @@ const known = () =>
     busy: false,
   }));
 
-/** Returns the lines that were found of late in the logs of a cluster; undefined until they were looked for. */
+/** Returns the recent matches in a cluster's logs. Undefined until the first scan. */
 export const logHitsOf = (clusterId: string): LogHit[] | undefined => known().states.get(clusterId)?.hits;
 
 async function stateOf(clusterId: string): Promise<State> {
@@ -59,7 +59,7 @@ async function keep(clusterId: string, now: State): Promise<void> {
   await db().logWatch.upsert({ where: { clusterId }, create: { clusterId, state }, update: { state } });
 }
 
-/** Returns the entries that a log has got since it was read up to `from`, and where it ends now; nothing of one that is read for the first time. */
+/** Returns the log entries added since offset `from`, and the new end offset. The first read of a log returns no entries. */
 export async function linesSince(
   reader: LogReader,
   from: number | undefined,
@@ -79,7 +79,7 @@ export async function linesSince(
   return { lines, end: follower.cursor.offset };
 }
 
-/** An expression that takes too long is not tried again until it is another one. */
+/** An expression that times out is not tried again until it is changed. */
 function found(pattern: LogPattern, lines: string[]): string | undefined {
   const { slow } = known();
   if (slow.has(pattern.text)) return undefined;
@@ -150,8 +150,8 @@ async function inspect(clusterId: string, enabled: LogPattern[]): Promise<void> 
 }
 
 /**
- * Looks through the new lines in the logs of these clusters, one cluster after the other; what cannot be
- * read now is read later, and nothing is read twice.
+ * Scans the new log lines of these clusters, one cluster at a time. Lines that cannot be read now are read later,
+ * and none is read twice.
  */
 export async function sampleLogLines(clusterIds: string[]): Promise<void> {
   const memory = known();

@@ -1,6 +1,6 @@
 import { createContext, Script } from 'node:vm';
 
-/** What lines are looked through for. */
+/** The text or regular expression to search lines for. */
 export interface Wanted {
   text: string;
   isRegex: boolean;
@@ -9,7 +9,7 @@ export interface Wanted {
 /** Time limit for all of a node's new lines. Matching blocks the event loop. */
 const MATCH_MS = 100;
 
-/** Its expressions can be ended, which those of the outer one cannot. */
+/** A separate context, because its regular expressions can be interrupted, unlike those of the main one. */
 const apart = createContext({ lines: [] as string[], text: '' });
 const inspect = new Script(
   '(() => { const found = new RegExp(text, "i"); return lines.findIndex((line) => found.test(line)); })()',

@@ -18,12 +18,12 @@ export const PatternInput = z.object({
   severity: z.enum(severities),
   enabled: z.boolean(),
   clusterId: z.string().max(60).nullable(),
-  /** Aliases; none: all nodes. */
+  /** Node aliases. Empty means all nodes. */
   nodes: z.array(z.string().regex(/^[^\s,]{1,100}$/)).max(200),
 });
 export type PatternInput = z.infer<typeof PatternInput>;
 
-/** What lines in logs are looked through for, as pages show it. */
+/** A log search pattern, as pages show it. */
 export interface LogPattern extends Omit<PatternInput, 'id' | 'name'> {
   id: string;
   name: Text;
@@ -31,7 +31,7 @@ export interface LogPattern extends Omit<PatternInput, 'id' | 'name'> {
   updatedBy: string;
 }
 
-/** Names of those that Deck brings, by their ids. */
+/** Names of the built-in patterns, by id. */
 const names: Record<string, Text> = {
   'disk-full': { en: 'Disk full', zh: '磁盘已满' },
   'out-of-memory': { en: 'Out of memory', zh: '内存不足' },
@@ -39,7 +39,7 @@ const names: Record<string, Text> = {
   errors: { en: 'Any error', zh: '任意错误' },
 };
 
-/** Returns everything that logs are looked through for, by name. */
+/** Returns all log patterns, sorted by name. */
 export async function listPatterns(): Promise<LogPattern[]> {
   const rows = await db().logPattern.findMany({ include: { cluster: { select: { name: true } } } });
   return rows
@@ -68,11 +68,11 @@ function requireUsable(pattern: PatternInput): void {
   }
 }
 
-/** Stores what logs are looked through for from now on; throws ALERT-PATTERN for an expression that cannot be used. */
+/** Saves a log pattern, which applies from now on. Throws ALERT-PATTERN for an unusable expression. */
 export async function savePattern(input: PatternInput, actor: Actor): Promise<void> {
   requireUsable(input);
   const { id, nodes, ...values } = input;
-  // A name that Deck brings stays one in both languages.
+  // An unchanged built-in name is stored as empty, so that it stays translated.
   const own = id && [names[id]?.en, names[id]?.zh].includes(values.name) ? '' : values.name;
   const data = { ...values, name: own, nodes: nodes.join(','), updatedBy: actor.userName };
   await db().$transaction(async (tx) => {
@@ -94,7 +94,7 @@ export async function savePattern(input: PatternInput, actor: Actor): Promise<vo
   });
 }
 
-/** Logs are no longer looked through for this; its alerts are cleared. */
+/** Deletes a log pattern. Its alerts are cleared. */
 export async function deletePattern(id: string, actor: Actor): Promise<void> {
   await db().$transaction(async (tx) => {
     const { name } = await tx.logPattern.delete({ where: { id } });

@@ -4,7 +4,7 @@ import { minuteOf } from './format-minute';
 import type { Observed, Rule, Scene } from './types';
 
 const hourMs = 3_600_000;
-/** Beginning is tried every minute; what hinders it once may be over by the next time. */
+/** Failed starts before an alert is raised. Starting is retried every minute, and a blocker may be temporary. */
 const REFUSALS = 3;
 
 type Schedule = Extract<ScheduleState, { on: true }>;
@@ -55,7 +55,7 @@ function evaluated(schedule: Schedule, intervals: number, now: number): Observed
     : { state: 'good', message: fine, seen: '' };
 }
 
-/** The backups that the cluster's schedule takes: the last one failed, one cannot begin, or none was good for so many intervals. */
+/** Observes the cluster's scheduled backups: the last one failed, one cannot start, or none succeeded for `threshold` intervals. */
 export function observeBackups({ facts, now }: Scene, { threshold }: Rule): Observed[] {
   const { backups } = facts;
   return [backups.on ? evaluated(backups, threshold ?? 0, now) : { state: 'good', message: fine, seen: '' }];

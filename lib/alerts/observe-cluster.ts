@@ -8,7 +8,7 @@ function controllersAreSettled({ status, busy }: Scene): boolean {
   return status?.nodes.every(({ role, alias }) => role !== 'controller' || !busy.has(alias)) ?? false;
 }
 
-/** So many controllers were stopped on purpose that no majority is wanted. */
+/** Whether so many controllers were stopped on purpose that no majority is expected. */
 function isStoppedOnPurpose({ status, stopped }: Scene, total: number): boolean {
   const off = status?.nodes.filter(({ role, alias }) => role === 'controller' && stopped.has(alias)) ?? [];
   return total - off.length < majority(total);
@@ -16,7 +16,7 @@ function isStoppedOnPurpose({ status, stopped }: Scene, total: number): boolean 
 
 const majority = (total: number) => Math.floor(total / 2) + 1;
 
-/** An HA cluster whose controllers can be asked, or are seen from their hosts, and name no leader. */
+/** Observes an HA cluster that has no leader, while its controllers can be queried or checked from their hosts. */
 export function* observeLeader(scene: Scene): Iterable<Observed> {
   const { status } = scene;
   if (!status?.quorum || status.source === 'none' || !controllersAreSettled(scene)) return;
@@ -28,7 +28,7 @@ export function* observeLeader(scene: Scene): Iterable<Observed> {
   };
 }
 
-/** Fewer controllers than a majority. */
+/** Observes whether fewer than a majority of controllers are alive. */
 export function* observeQuorumLost(scene: Scene): Iterable<Observed> {
   const { status } = scene;
   if (!status?.quorum || status.source === 'none' || !controllersAreSettled(scene)) return;
@@ -44,7 +44,10 @@ export function* observeQuorumLost(scene: Scene): Iterable<Observed> {
   };
 }
 
-/** Exactly a majority of controllers, and not all; once it is lost, this says nothing any more. */
+/**
+ * Observes whether only a bare majority of controllers is alive, and not all. Reports nothing once the majority is
+ * lost.
+ */
 export function* observeQuorumRisk(scene: Scene): Iterable<Observed> {
   const { status } = scene;
   if (!status?.quorum || status.source === 'none' || !controllersAreSettled(scene)) return;
@@ -67,7 +70,7 @@ function daysLeft({ status, facts, now }: Scene): { days: number; last: string }
   return last === undefined || days === undefined ? undefined : { days, last };
 }
 
-/** Days that the licence has left, as long as it has any. */
+/** Observes the days left until the licence expires. */
 export function* observeLicenceEnd(scene: Scene, { threshold }: Rule): Iterable<Observed> {
   const left = daysLeft(scene);
   if (!left) return;
@@ -82,7 +85,7 @@ export function* observeLicenceEnd(scene: Scene, { threshold }: Rule): Iterable<
   };
 }
 
-/** A licence whose last day has passed. */
+/** Observes whether the licence has expired. */
 export function* observeLicenceExpired(scene: Scene): Iterable<Observed> {
   const left = daysLeft(scene);
   if (!left) return;
@@ -95,7 +98,7 @@ export function* observeLicenceExpired(scene: Scene): Iterable<Observed> {
 
 const seconds = (ms: number) => `${ms >= 0 ? '+' : ''}${(ms / 1000).toFixed(1)} s`;
 
-/** Each host's clock against the middle one of all. */
+/** Compares each host's clock with the median of all. */
 export function observeClocks({ facts }: Scene, { threshold }: Rule): Observed[] {
   const clocks = Object.entries(facts.clocks).sort(([, a], [, b]) => a.offsetMs - b.offsetMs);
   const middle = clocks[Math.floor((clocks.length - 1) / 2)]?.[1];
@@ -137,7 +140,7 @@ export function* observeAge({ status, now }: Scene, { threshold }: Rule): Iterab
 
 const listed = 5;
 
-/** Configuration entries that are not the same everywhere. */
+/** Observes configuration entries that are not the same everywhere. */
 export function* observeDrift({ facts }: Scene): Iterable<Observed> {
   const names = facts.drift;
   if (!names) return;

@@ -2,16 +2,16 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
 const script = fileURLToPath(new URL('../sandbox.sh', import.meta.url));
-const UP_WITHIN_MS = 240_000; // the first time ever, the root file system is made
+const UP_WITHIN_MS = 240_000; // the very first start builds the root file system
 
 export interface Outcome {
   code: number;
   out: string;
 }
 
-/** A sandbox in throw-away name spaces, and a shell inside it that reaches its hosts. */
+/** A sandbox in disposable namespaces, with a shell inside it that can reach its hosts. */
 export interface Sandbox {
-  /** Runs one shell line beside the hosts; stdout and stderr come together. */
+  /** Runs one shell line in the sandbox, outside the hosts. stdout and stderr are merged. */
   run(line: string, withinMs?: number): Promise<Outcome>;
   /** Runs one shell line as root inside a host. */
   inHost(host: number, line: string): Promise<Outcome>;
@@ -19,7 +19,10 @@ export interface Sandbox {
   end(): Promise<void>;
 }
 
-/** Which rung of the ladder this machine allows: 1, 2, or 0 when it allows no hosts at all. */
+/**
+ * Returns the sandbox level that this machine supports: 1 (hosts with systemd), 2 (without systemd) or 0 (no
+ * hosts).
+ */
 export function rung(): number {
   const told = spawnSync('bash', [script, 'rung'], { encoding: 'utf8' }).stdout;
   return Number(/^rung (\d)/.exec(told)?.[1] ?? 0);
@@ -28,7 +31,7 @@ export function rung(): number {
 /** Quotes a word for a POSIX shell. */
 export const quote = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
 
-/** Brings up `hosts` hosts. Throws with what the script said when they do not come up. */
+/** Starts `hosts` hosts. Throws with the script's output if they do not start. */
 export async function startSandbox(hosts: number, extraEnv: Record<string, string> = {}): Promise<Sandbox> {
   const child = spawn('bash', [script, 'with', String(hosts), '--', 'bash'], {
     env: { ...process.env, ...extraEnv },

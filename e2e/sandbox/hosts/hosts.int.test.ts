@@ -22,7 +22,7 @@ const options =
 const byKey = (user: string, host: number, line: string) =>
   sandbox.run(`ssh ${options} -o BatchMode=yes -i "$SANDBOX_KEY" ${user}@10.0.0.${host} ${quote(line)}`);
 
-/** Signs in with a password that a helper program hands over, as there is no terminal. */
+/** Signs in with a password supplied by a helper program, because there is no terminal. */
 const byPassword = (user: string, password: string, line: string) =>
   sandbox.run(
     `ask=$(mktemp) && printf '#!/bin/sh\\necho %s\\n' ${quote(password)} > $ask && chmod 700 $ask; ` +

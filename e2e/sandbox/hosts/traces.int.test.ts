@@ -34,7 +34,7 @@ const controlGroups = () =>
 interface Started {
   child: ChildProcess;
   name: string;
-  /** Exit code, however early it comes. */
+  /** The exit code, even if the process exits early. */
   ended: Promise<number | null>;
 }
 
@@ -113,7 +113,7 @@ test('what is left when everything is killed at once is swept by the next one', 
   expect(controlGroups()).not.toContain(name);
 });
 
-/** Runs shell lines as root in a network of their own, where they may do no harm. */
+/** Runs shell lines as root in an isolated network, where they can do no harm. */
 function inEmptyNetwork(lines: string) {
   const setUp = 'mount -t tmpfs tmpfs /run; ip link set lo up';
   return spawnSync('unshare', ['--net', '--mount', 'bash', '-c', `${setUp}; ${lines}`], {

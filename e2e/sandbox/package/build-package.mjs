@@ -48,10 +48,10 @@ function readCommand() {
   if (!versionForm.test(version)) fail(`"${version}" is not a version such as 2.00.11.3`);
   if (values.variant && !['ABI', 'JIT'].includes(values.variant)) fail('the variant is ABI or JIT');
   if (!Number.isInteger(padMb) || padMb < 0 || padMb > 4000) fail('--pad takes whole megabytes up to 4000');
-  // a padded package has the plain one's name, so it never lies in the folder that is served
+  // a padded package has the same name as the plain one, so it is kept out of the served folder
   const out = path.resolve(values.out ?? (padMb ? `${zips}-pad${padMb}` : zips));
   const downloads = process.env.SANDBOX_DOWNLOADS || 'https://www.dolphindb.cn/downloads/';
-  // absent for an ordinary package, whose key and bytes stay what they were
+  // `broken` is omitted for an ordinary package, so that it does not affect its key and bytes
   return { version, variant: values.variant, padMb, downloads, ...(values.broken && { broken: true }), out };
 }
 
@@ -63,13 +63,13 @@ function hashOf(folders, words) {
   return hash.digest('hex');
 }
 
-/** The simulator executable of this version: from the cache, or built now. */
+/** Returns the simulator executable for this version, from the cache or newly built. */
 function standinExecutable({ version, variant, broken }) {
   if (process.env.SANDBOX_STANDIN_EXE) return process.env.SANDBOX_STANDIN_EXE;
   const lock = createHash('sha256')
     .update(readFileSync(path.join(here, '../../../package-lock.json')))
     .digest('hex');
-  // The simulator takes the functions of its version from these.
+  // These modules tell the simulator which functions its version has.
   const shared = ['dolphindb/capabilities', 'dolphindb/releases', 'dolphindb/signature', 'lint/version'].map(
     (name) => readFileSync(path.join(here, `../../../lib/${name}.ts`), 'utf8'),
   );

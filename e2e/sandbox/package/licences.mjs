@@ -1,4 +1,5 @@
-// Writes sandbox licence files in DolphinDB's form: one CSV line, then a signature in base64 (here random-looking, worthless).
+// Writes sandbox licence files in DolphinDB's format: one CSV line, then a base64 signature (here a random-looking
+// dummy).
 // node licences.mjs DIR
 import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -11,7 +12,8 @@ function dateIn(days, now) {
   return new Date(now + days * day).toISOString().slice(0, 10).replaceAll('-', '.');
 }
 
-// expiration, GB a node, cores a node, nodes, client, then bindCPU, modules, version and one field of unknown meaning
+// expiration, GB per node, cores per node, nodes, client, then bindCPU, modules, version and one field of unknown
+// meaning
 const kinds = {
   community: () => ['2042.01.01', 8, 2, 3, 'Trial Users', 0, -1, '', 1],
   enterprise: (now) => [dateIn(5 * 365, now), 64, 16, 50, 'Deck Sandbox Enterprise', 0, -1, '', 1],
@@ -32,7 +34,7 @@ export function licenceText(kind, now = Date.now()) {
   return `${line}\n${wrapped}`;
 }
 
-/** Writes one file `<kind>.lic` a kind into `dir`. */
+/** Writes one `<kind>.lic` file per kind into `dir`. */
 export function writeLicences(dir) {
   mkdirSync(dir, { recursive: true });
   for (const kind of licenceKinds) writeFileSync(path.join(dir, `${kind}.lic`), licenceText(kind));

@@ -1,4 +1,5 @@
-// The sandbox's images for `docker pull`: as much of a registry as an engine asks its mirror for.
+// Serves the sandbox's images to `docker pull`. Implements only the registry calls that an engine sends to a
+// mirror.
 import { createHash } from 'node:crypto';
 import { createReadStream, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
@@ -6,7 +7,7 @@ import path from 'node:path';
 const form = /^\/v2\/(?:[\w./-]+\/(manifests|blobs)\/(sha256:)?([\w.-]+))?$/;
 const manifestType = 'application/vnd.docker.distribution.manifest.v2+json';
 
-/** Answers a request for an image in `dir`; false when it asks for something else. */
+/** Handles a request for an image in `dir`. Returns false for any other request. */
 export function answerRegistry({ url, method }, response, dir) {
   const found = form.exec(url.split('?')[0]);
   if (!found) return false;

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { quote, rung, type Sandbox, startSandbox } from '../hosts/driver';
 
-// The scripts send signals to everything of their user, so they only ever run in a sandbox host.
+// The scripts signal every process of their user, so they only ever run in a sandbox host.
 
 const builder = fileURLToPath(new URL('./build-package.mjs', import.meta.url));
 const newer = '2.00.12.2';
@@ -42,7 +42,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** A shell line as root in clusterDemo of a fresh installation in /opt/a, with the variables of a login. */
+/** Runs a shell line as root in clusterDemo of a fresh installation in /opt/a, with a login environment. */
 const inDemo = (line: string, where = 'a') =>
   sandbox.inHost(80, `cd /opt/${where}/server/clusterDemo && export USER=root TERM=xterm && { ${line}\n}`);
 

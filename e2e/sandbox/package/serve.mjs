@@ -27,7 +27,7 @@ function find(url) {
   return stat?.isFile() ? { file, size: stat.size, mtime: stat.mtime } : undefined;
 }
 
-// wget -c and curl -C - ask for "bytes=N-"
+// wget -c and curl -C - request "bytes=N-"
 function firstByte(range, size) {
   const from = /^bytes=(\d+)-$/.exec(range ?? '')?.[1];
   return from === undefined ? 0 : Number(from) < size ? Number(from) : -1;

@@ -9,11 +9,11 @@ export interface Identity {
   user: string;
   isAdmin: boolean;
   rights?: User['rights'];
-  /** It is a group. */
+  /** Set only for a group. */
   members?: string[];
 }
 
-/** Registers what other nodes ask a controller about accounts; passwords change on the leader only. */
+/** Registers a controller's handlers for account requests from other nodes. Passwords change on the leader only. */
 export function registerAccounts(
   peers: Peers,
   group: Group,
@@ -81,7 +81,7 @@ export function registerAccounts(
     return group.propose((state) => {
       const known = state.users[q.user];
       if (!known) throw new ServerError(`The user or group ${q.user} doesn't exist.`);
-      // A change without an object replaces all entries of that right.
+      // A change without an object replaces all entries for that permission.
       const kept = ([about]: [string, unknown]) => about !== q.about && !about.startsWith(`${q.about} `);
       const others = Object.fromEntries(Object.entries(known.rights ?? {}).filter(kept));
       known.rights = q.state ? { ...others, [q.about]: q.state } : others;

@@ -7,7 +7,7 @@ import { keysOf } from './https.ts';
 import type { Node } from './node.ts';
 import { parseSite, type Site, siteText } from './sites.ts';
 
-/** Starts and stops the data and compute nodes of this host as processes of their own, which outlive the agent. */
+/** Returns the pids of the node with this alias. Data and compute nodes are separate processes that outlive the agent. */
 
 function processesOf(alias: string): number[] {
   const own = readlinkSync('/proc/self/exe').replace(/ \(deleted\)$/, '');
@@ -57,7 +57,7 @@ function launch(node: Node, order: StartOrder): ChildProcess {
   const site = parseSite(order.site);
   if (!site) throw new ServerError(`Invalid site ${order.site}.`);
   const logs = dirname(node.files.log ?? join(node.homeDir, '..', 'log', 'agent.log'));
-  // Nodes that start together must not each make the certificate that they share.
+  // Nodes that start together must not each generate their shared certificate.
   if (order.settings.some(([key]) => key === 'enableHTTPS')) keysOf(node);
   const out = openSync(join(logs, `${site.alias}.output.txt`), 'a');
   const err = openSync(join(logs, `${site.alias}.err.txt`), 'a');
@@ -80,7 +80,7 @@ function launch(node: Node, order: StartOrder): ChildProcess {
   }
 }
 
-/** Registers the agent's orders. */
+/** Registers the agent's command handlers. */
 export function registerAgent(node: Node): void {
   node.peers.onJson('agent.start', (order: StartOrder) => {
     node.log.info(`receive startDataNodeAgent ${order.site}`);

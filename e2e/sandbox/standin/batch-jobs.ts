@@ -16,7 +16,7 @@ export interface BatchJob {
   result?: unknown;
 }
 
-/** A job that runs by the clock; minutes of the day, days since 1970. */
+/** A scheduled job. Times are minutes of the day and dates are days since 1970. */
 export interface ScheduledJob {
   id: string;
   user: string;
@@ -49,7 +49,7 @@ export class BatchJobs {
   private readonly cancels = new Map<string, () => void>();
   private minute = 0;
 
-  /** Returns the id or, where it is taken, one with digits behind it. */
+  /** Returns the id, with a numeric suffix if it is already taken. */
   private free(id: string, taken: { id: string }[]): string {
     for (let n = 0, name = id; ; name = `${id}${String(n++).padStart(3, '0')}`)
       if (!taken.some((job) => job.id === name)) return name;
@@ -82,7 +82,7 @@ export class BatchJobs {
     return job.id;
   }
 
-  /** A job that is not there is only noted in the log, since 2.00.7. */
+  /** An unknown job is not an error: since 2.00.7, DolphinDB only logs it. */
   cancel(id: string): void {
     this.cancels.get(id)?.();
   }

@@ -67,7 +67,7 @@ export function bootNode({ args, log }: CommandLine): Node {
   const licence = loadLicence(join(serverDir, 'dolphindb.lic'), RELEASE);
   const config = settings(args);
   const role = roleOf(config);
-  // The mode may stand behind it, as in a row of cluster.nodes.
+  // The mode may follow the site, as in a row of cluster.nodes.
   const self = parseSite((config.get('localSite') ?? '').split(',', 1)[0] ?? '');
   if (!self) throw new StartRefused(`Invalid localSite [${config.get('localSite') ?? ''}].`);
   logStart(log, config, licence);

@@ -1,5 +1,6 @@
-// Builds the simulator executable: node build.mjs --version 2.00.11.3 [--variant ABI] [--broken] [--node FILE] --out FILE
-// --node: the Node that it runs on, where it is to run; default is this one.
+// Builds the simulator executable: node build.mjs --version 2.00.11.3 [--variant ABI] [--broken] [--node FILE]
+// --out FILE
+// --node: path of the Node binary on the machine that will run it; defaults to the current one.
 import { execFileSync } from 'node:child_process';
 import { createHash, randomUUID } from 'node:crypto';
 import {
@@ -57,7 +58,8 @@ async function bundle() {
     target: 'node20',
     format: 'cjs',
     define: {
-      // Without its optional native helpers ws uses plain JavaScript; asked for, Node warns of them in the server's output.
+      // Makes ws use plain JavaScript. If it tries its optional native helpers, Node prints warnings to the
+      // server's output.
       'process.env.WS_NO_BUFFER_UTIL': '"1"',
       'process.env.WS_NO_UTF_8_VALIDATE': '"1"',
       STANDIN_VERSION: JSON.stringify(values.version),
@@ -70,14 +72,14 @@ async function bundle() {
   return result.outputFiles[0].text;
 }
 
-/** What the launcher has Node run: the programme behind its own bytes. */
+/** The code that the launcher passes to Node. It runs the program appended after the launcher's own bytes. */
 const running = (size) =>
   `const m=new(require("module"))("/dolphindb");m._compile(require("fs").readFileSync("/proc/self/exe").toString("utf8",${size}),m.id)`;
 
-/** Compiles the launcher; `size` is its own, which its code names. */
+/** Compiles the launcher. `size` is the launcher's own size, which is embedded in its code. */
 function compile(target, size) {
   const named = Object.entries({ NODE: values.node, CODE: running(String(size).padStart(6)) });
-  // At an address of its own: Node wants the usual one.
+  // Linked at a separate address, because Node needs the default one.
   const place = ['-Wl,-Ttext-segment=0x10000000000', '-mcmodel=large', '-static', '-nostdlib'];
   const plain = ['-ffreestanding', '-fno-stack-protector', '-fcf-protection=none', '-Wl,--build-id=none'];
   const words = [...named.map(([name, text]) => `-D${name}=${JSON.stringify(text)}`), ...place, ...plain];
@@ -92,7 +94,7 @@ function executable(code, target) {
   renameSync(made, target);
 }
 
-/** Keeps the executables used last. */
+/** Keeps only the most recently used executables. */
 function prune() {
   const entries = readdirSync(cacheDir)
     .filter((name) => /^[0-9a-f]{24}$/.test(name))

@@ -14,7 +14,7 @@ async function putDatabase(group: Group, meta: DatabaseMeta): Promise<void> {
   });
 }
 
-/** Registers what other nodes ask a controller about databases; only the leader answers. */
+/** Registers a controller's handlers for database requests from other nodes. Only the leader serves them. */
 export function registerCatalogue(peers: Peers, group: Group, requireLeader: () => void): void {
   const leading = <Q, A>(method: string, handler: (request: Q) => Promise<A> | A): void =>
     peers.onJson<Q, A>(method, (request) => {

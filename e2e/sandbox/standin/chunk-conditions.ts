@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** What a test asks of the leader in `standin-chunks.json`, beside its executable. */
+/** The conditions that a test sets for the leader in `standin-chunks.json`, next to its executable. */
 interface ChunkConditions {
   /** How long each write keeps its chunks CONSTRUCTING. */
   writeMs?: number;
-  /** Replicas that are reported as bad although no recovery starts, by the alias of their node: the start of the chunks' paths. */
+  /** Replicas to report as bad without starting a recovery. Maps a node alias to a chunk path prefix. */
   stale?: Record<string, string>;
   corrupted?: Record<string, string>;
 }
@@ -17,7 +17,7 @@ export function readConditionsFrom(serverDir: string): void {
   file = join(serverDir, 'standin-chunks.json');
 }
 
-/** Returns the conditions as they are now. */
+/** Returns the current conditions. */
 export function chunkConditions(): ChunkConditions {
   const text = file && existsSync(file) ? readFileSync(file, 'utf8') : '';
   return JSON.parse(text.trim() || '{}') as ChunkConditions;

@@ -4,7 +4,7 @@ import { StartRefused } from './errors.ts';
 import { METADATA_FORMAT } from './metadata-format.ts';
 import { writeDurably } from './raft-store.ts';
 
-/** A data node's metadata in CHUNK_METADATA: an edit log that grows with every write, and a checkpoint that says which release wrote it. */
+/** A data node's metadata in CHUNK_METADATA: an edit log that grows with every write, and a checkpoint that records which release wrote it. */
 
 type Edit = { path: string; rows: number } | { dropped: string };
 
@@ -32,7 +32,10 @@ function formatOf(checkpoint: string): number {
   }
 }
 
-/** Reads what a data node knows of its chunks and compares it with what is there; a newer release turns the metadata into its own form. Throws StartRefused. */
+/**
+ * Loads a data node's chunk metadata and compares it with the chunks on disk. A newer release converts the metadata
+ * to its own format. Throws StartRefused.
+ */
 export function loadChunkMetadata(metadataDir: string, storageDir: string): void {
   const folder = join(metadataDir, 'CHUNK_METADATA');
   const checkpoint = join(folder, 'checkpoint.0');
@@ -41,7 +44,7 @@ export function loadChunkMetadata(metadataDir: string, storageDir: string): void
   const chunks = new Set<string>();
   for (const edit of edits(join(folder, 'editlog.0'))) {
     if ('path' in edit) chunks.add(edit.path);
-    // A dropped table takes its partitions' folders with it.
+    // Dropping a table also removes its partitions' folders.
     else for (const path of [...chunks]) if (`${path}/`.startsWith(`${edit.dropped}/`)) chunks.delete(path);
   }
   for (const path of chunks)

@@ -8,9 +8,9 @@ import { parseSite, type Role, type Site, siteText } from './sites.ts';
 export interface Cluster {
   /** The leading controller, when one is known. */
   leader(): Site | undefined;
-  /** Alias that getControllerAlias answers. */
+  /** The alias that getControllerAlias returns. */
   controllerAlias(): string;
-  /** Asks the leading controller, waiting a few seconds for one. */
+  /** Sends a request to the leader, waiting a few seconds if there is none. */
   ask<A>(method: string, request?: unknown, timeoutMs?: number): Promise<A>;
   /** enableClientAuth of the controllers. */
   clientAuth(): boolean;
@@ -36,13 +36,16 @@ export interface HeartbeatAnswer {
 const FRESH_MS = 5500;
 const LEADER_WAIT_MS = 5000;
 const BEAT_MS = 500;
-/** Between heartbeats while all is well: a check keeps dozens of nodes alive on two cores. */
+/**
+ * Heartbeat interval while the cluster is healthy. It is long because a test run keeps dozens of nodes alive on two
+ * cores.
+ */
 const CALM_MS = 1750;
 const AGAIN_MS = 150;
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Waits for a leader with a bound. */
+/** Waits up to `waitMs` for a leader. */
 export async function awaitLeader(find: () => Site | undefined, waitMs = LEADER_WAIT_MS): Promise<Site> {
   const until = Date.now() + waitMs;
   for (;;) {
@@ -65,7 +68,7 @@ export class RemoteCluster implements Cluster {
     private readonly controllers: Site[],
   ) {}
 
-  /** Begins to report; `sample` is asked for every heartbeat. */
+  /** Starts sending heartbeats. `sample` is called for each one. */
   start(sample: () => Heartbeat): void {
     const beat = (): void => {
       const leader = this.leader();
@@ -88,7 +91,7 @@ export class RemoteCluster implements Cluster {
     this.acceptances.push(listener);
   }
 
-  /** Whether this controller has lately accepted the node and named this leader, and is still connected. */
+  /** Whether this controller recently accepted the node and reported this leader, and is still connected. */
   private isCalm(controller: Site, leader: Site): boolean {
     const last = this.answers.get(controller.alias);
     if (!last || last.answer.refused || last.answer.leader !== siteText(leader)) return false;
@@ -128,7 +131,7 @@ export class RemoteCluster implements Cluster {
       try {
         return await this.peers.askJson<A>(leader, method, request, timeoutMs);
       } catch (error) {
-        // During an election the old leader is gone or refuses; every request to it may be repeated.
+        // During an election the old leader is down or rejects requests. Every request to it is safe to retry.
         const refused = error instanceof ServerError && !error.message.startsWith('<NotLeader>');
         if (refused || Date.now() > until) throw error;
         await pause(AGAIN_MS);

@@ -27,7 +27,7 @@ import {
   vectorOf,
 } from './script/values.ts';
 
-/** What the official client makes of an encoded object; it must also have read every byte. */
+/** Decodes an encoded object with the official client, which must consume every byte. */
 function read(value: Value): unknown {
   const bytes = encode(value);
   const object = DdbObj.parse(new Uint8Array(bytes), true);

@@ -32,7 +32,7 @@ const zstring = (text: string): Buffer => Buffer.from(`${text}\0`);
 const zstrings = (texts: string[]): Buffer =>
   texts.length ? Buffer.from(`${texts.join('\0')}\0`) : Buffer.alloc(0);
 
-/** Kinds of text that the engine keeps as strings travel as STRING. */
+/** Text-like types that the engine stores as strings are sent as STRING. */
 const wireType = (type: number): number => (WIDE_TEXT.has(type) ? T.STRING : type);
 
 const raw = (items: Items): Buffer => {
@@ -114,7 +114,7 @@ export function encode(value: Value): Buffer {
   }
 }
 
-/** Reads objects one after the other out of a request. */
+/** Reads consecutive objects from a request. */
 class Reader {
   constructor(
     private readonly data: Buffer,

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { StartRefused } from './errors.ts';
 import { type NodeRow, parseNodeRow } from './sites.ts';
 
-/** Lines that carry a setting; comments and blank lines fall away. */
+/** Returns the lines that hold a setting, without comments and blank lines. */
 export function settingLines(text: string): string[] {
   return text
     .split(/\r?\n/)
@@ -26,7 +26,7 @@ function readText(path: string, what: string): string {
   }
 }
 
-/** Reads a `key=value` file; a blank first line or a missing file stops the start. */
+/** Reads a `key=value` file. A blank first line or a missing file aborts startup. */
 export function readSettings(path: string, what: string): string[] {
   const text = readText(path, what);
   if (firstLineBlank(text))
@@ -53,7 +53,7 @@ export function readNodesFile(path: string): string[] {
   return rows;
 }
 
-/** The first fault in rows of cluster.nodes, or undefined. */
+/** Returns the first error in the rows of cluster.nodes, or undefined. */
 export function nodeLinesFault(lines: string[]): string | undefined {
   const seen = new Set<string>();
   for (const line of lines) {
@@ -89,7 +89,7 @@ export function parseClusterLine(line: string): Qualified | undefined {
   return { qualifier, key: pair[0].slice(dot + 1), value: pair[1] };
 }
 
-/** The first fault of cluster.cfg that keeps a controller from starting, or undefined. */
+/** Returns the first error in cluster.cfg that prevents a controller from starting, or undefined. */
 export function clusterConfigFault(lines: string[]): string | undefined {
   for (const line of lines) {
     const item = parseClusterLine(line);
@@ -102,7 +102,7 @@ export function clusterConfigFault(lines: string[]): string | undefined {
   return;
 }
 
-/** Values of which the documentation says that they stop the start. */
+/** Checks for values that are documented to prevent startup. */
 export function settingFault(key: string, value: string): string | undefined {
   if (key === 'defaultJobParallelism' && !(/^\d+$/.test(value) && Number(value) >= 1 && Number(value) <= 64))
     return 'defaultJobParallelism must be an integer between 1 and 64.';
@@ -110,7 +110,7 @@ export function settingFault(key: string, value: string): string | undefined {
   return;
 }
 
-/** Settings of one node out of cluster.cfg: general, then wildcard, then exact alias; `<ALIAS>` expanded. */
+/** Returns one node's settings from cluster.cfg: general, then wildcard, then exact alias. `<ALIAS>` is expanded. */
 export function nodeSettings(lines: string[], node: Pick<NodeRow, 'alias'>): Map<string, string> {
   const ranked = lines
     .map(parseClusterLine)

@@ -37,12 +37,12 @@ const DEFAULT_TIMEOUT_S = 8;
 /** Heartbeat time-outs are shortened by this, so that tests need not wait as long as operators do. */
 const TIMEOUT_SCALE = 0.75;
 
-/** What only controllers do: liveness, start and stop orders, accounts, the catalogue; as handlers that other nodes call. */
+/** Controller-only duties (liveness, start and stop commands, accounts, the catalogue), as handlers that other nodes call. */
 export class Controller implements Cluster {
   private readonly liveness = new Liveness(() => this.timeoutMs());
-  /** Rows in force: those of this process's start; later edits of cluster.nodes wait for a restart. */
+  /** The rows read when this process started. Later edits of cluster.nodes take effect after a restart. */
   private bootRows: NodeRow[];
-  /** What joined or left before this process's start: only cluster.nodes tells of it now. */
+  /** Nodes added or removed before this process started. For these, only cluster.nodes counts. */
   private before: Pick<GroupState, 'added' | 'removed'> = { added: [], removed: [] };
   restartInterval: number;
   readonly recovery: Recovery;
@@ -61,7 +61,7 @@ export class Controller implements Cluster {
     this.register();
   }
 
-  /** Called once the group has its state: from here on edits of cluster.nodes wait for the next start. */
+  /** Called once the group has its state. Later edits of cluster.nodes take effect at the next start. */
   begin(): void {
     const { nodes, added, removed } = this.group.state;
     this.bootRows = nodeRows(nodes);
@@ -87,10 +87,10 @@ export class Controller implements Cluster {
     return JSON.parse(answer.toString('utf8')) as A;
   }
 
-  /** Rows in force now. */
+  /** Returns the rows currently in effect. */
   rows(): NodeRow[] {
     const { state } = this.group;
-    // What has gone from the lists and comes again counts as new.
+    // An entry that leaves the lists and reappears counts as new.
     this.before = {
       added: this.before.added.filter((line) => state.added.includes(line)),
       removed: this.before.removed.filter((alias) => state.removed.includes(alias)),
@@ -170,7 +170,7 @@ export class Controller implements Cluster {
     return answer;
   }
 
-  /** Throws what a follower answers. */
+  /** Throws the error that a follower responds with, unless this is the leader. */
   requireLeader(): void {
     if (this.group.isLeader()) return;
     const leader = this.group.leader();
@@ -244,7 +244,7 @@ export class Controller implements Cluster {
     );
   }
 
-  /** Checks the group's configuration; throws with the first fault. */
+  /** Checks the group's configuration and throws the first error. */
   validate(state: GroupState): void {
     const fault = clusterConfigFault(state.config);
     if (fault) throw new ServerError(fault);

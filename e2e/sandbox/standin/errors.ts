@@ -1,4 +1,4 @@
-/** An error whose text is sent to the client as the server's answer. */
+/** An error whose text is sent to the client as the response. */
 export class ServerError extends Error {
   /** Set once the text carries the `function(args) => ` prefix. */
   wrapped = false;

@@ -3,7 +3,7 @@ import { newUser, type User } from './passwords.ts';
 import type { DatabaseMeta } from './script/host.ts';
 import type { Site } from './sites.ts';
 
-/** What the controllers own together; plain JSON, replaced as a whole by every change. */
+/** The controllers' shared state. It is plain JSON, and every change replaces all of it. */
 export interface GroupState {
   /** Rows of cluster.nodes without the header. */
   nodes: string[];
@@ -12,9 +12,9 @@ export interface GroupState {
   users: Record<string, User>;
   ticketSecret: string;
   databases: Record<string, DatabaseMeta>;
-  /** Rows that addNode or addAgentToController made known without a restart. */
+  /** Rows that addNode or addAgentToController added without a restart. */
   added: string[];
-  /** Aliases that removeNode took out without a restart. */
+  /** Aliases that removeNode removed without a restart. */
   removed: string[];
   /** Aliases stopped by stopDataNode, which datanodeRestartLevel=CRASH leaves alone. */
   stopped: string[];
@@ -27,7 +27,7 @@ export interface Group {
   isLeader(): boolean;
   leader(): Site | undefined;
   term(): number;
-  /** Changes the state; resolves when a majority has it, rejects when this is not the leader or no majority answers. */
+  /** Changes the state. Resolves once a majority has it. Rejects if this is not the leader or no majority responds. */
   propose(change: (state: GroupState) => void): Promise<void>;
   stop(): void;
 }

@@ -7,7 +7,7 @@ import type { Peers } from './peer.ts';
 import { string, stringVector, type Value } from './script/values.ts';
 import { Security } from './security.ts';
 
-/** Calls the functions of accounts as an administrator of a cluster that is only this one. */
+/** Calls the account functions as an administrator of a single-node cluster. */
 function administrator() {
   const answers = new Map<string, (question: unknown) => unknown>();
   const state = initialState([], []);

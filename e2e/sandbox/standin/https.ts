@@ -8,7 +8,10 @@ import type { Node } from './node.ts';
 
 const TLS_HANDSHAKE = 0x16;
 
-/** Reads `keys/server.crt` and `keys/serverPrivate.key`, and makes a self-signed pair for `publicName` unless both exist. Workers use their agent's. */
+/**
+ * Reads `keys/server.crt` and `keys/serverPrivate.key`. Creates a self-signed pair for `publicName` unless both
+ * exist. Workers use their agent's keys.
+ */
 export function keysOf(node: Node): { cert: Buffer; key: Buffer } {
   const dir = node.config.get('keyPath') ?? join(node.home, 'keys');
   const [cert, key] = [join(dir, 'server.crt'), join(dir, 'serverPrivate.key')];

@@ -10,14 +10,14 @@ export interface Job {
   remotePort: number;
   description: string;
   received: number;
-  /** It has read a stored table. */
+  /** Whether it has read a stored table. */
   isQuery?: boolean;
   cancel(): void;
 }
 
 const KEPT = 1000;
 
-/** Runs `work` until it ends or is cancelled; then the outcome rejects at once, and the work hears of it. */
+/** Runs `work` until it finishes or is cancelled. Cancelling rejects the promise at once and signals the work. */
 export function cancellable<A>(work: (signal: AbortSignal) => Promise<A>, stop: AbortController): Promise<A> {
   return new Promise((resolve, reject) => {
     stop.signal.onabort = () => reject(new ServerError('The task was cancelled.'));
@@ -25,11 +25,11 @@ export function cancellable<A>(work: (signal: AbortSignal) => Promise<A>, stop: 
   });
 }
 
-/** Requests that run now on this node. */
+/** The requests currently running on this node. */
 export class Jobs {
   private readonly all = new Map<string, Job>();
 
-  /** The last queries, oldest first. */
+  /** The most recent queries, oldest first. */
   readonly completed: (Job & { ended: number; error: string })[] = [];
 
   list = (): Job[] => [...this.all.values()];

@@ -18,7 +18,7 @@ export interface Licence {
 
 const SIGNATURE_BYTES = 256;
 
-/** A limit to compare: zero and less mean that there is none (see docs/assumptions.md). */
+/** Returns a comparable limit. Zero or less means unlimited (see docs/assumptions.md). */
 export const limitOf = (limit: number): number => (limit > 0 ? limit : Number.POSITIVE_INFINITY);
 
 function authorizationOf(clientName: string): string {
@@ -28,7 +28,7 @@ function authorizationOf(clientName: string): string {
   return /test/i.test(clientName) ? 'test' : 'commercial';
 }
 
-/** Reads a licence text; undefined when it is not in DolphinDB's form. */
+/** Parses a licence. Returns undefined if it is not in DolphinDB's format. */
 export function parseLicence(text: string): Licence | undefined {
   const [head = '', ...rest] = text.split(/\r?\n/);
   const fields = head.split(',').map((field) => field.trim());
@@ -59,7 +59,7 @@ export const today = (): number =>
 
 const release = (version: string): number[] => version.split('.').map(Number);
 
-/** A limit counts only the numbers it has: `3.00` covers 3.00.2. */
+/** Compares only as many version parts as the limit has: `3.00` covers 3.00.2. */
 function newerThan(version: string, limit: string): boolean {
   const [a, b] = [release(version), release(limit)];
   const at = b.findIndex((part, i) => part !== (a[i] ?? 0));

@@ -24,7 +24,7 @@ async function loaded(): Promise<LicenceTerms> {
   }
 }
 
-/** What Deck says about the controller; `garbage` when it does not take the file for a licence. */
+/** Returns Deck's prediction for the controller, or `garbage` if Deck does not recognize the file as a licence. */
 function predicted(text: string, running: LicenceTerms): LicenceWay | 'garbage' {
   let candidate: LicenceTerms;
   try {

@@ -1,13 +1,13 @@
 import type { Heartbeat } from './cluster.ts';
 
-/** Who has been heard from lately. */
+/** Tracks which nodes have sent a heartbeat recently. */
 export class Liveness {
   private readonly seen = new Map<string, { at: number; beat: Heartbeat }>();
   private readonly offlineSince = new Map<string, number>();
 
   constructor(private readonly limitMs: () => number) {}
 
-  /** Takes a heartbeat; true when the node was not known as online before. */
+  /** Records a heartbeat. Returns true if the node was not known to be online before. */
   hear(alias: string, beat: Heartbeat): boolean {
     const fresh = !this.online(alias);
     this.seen.set(alias, { at: Date.now(), beat });
@@ -15,7 +15,7 @@ export class Liveness {
     return fresh;
   }
 
-  /** Forgets a node whose connection ended; true when it was online. */
+  /** Forgets a node whose connection closed. Returns true if it was online. */
   lose(alias: string): boolean {
     return this.seen.delete(alias);
   }
@@ -37,7 +37,7 @@ export class Liveness {
     return Date.now() - (this.offlineSince.get(alias) as number);
   }
 
-  /** Counts a node's time offline from now on, after it was told to start. */
+  /** Resets a node's offline timer after it was ordered to start. */
   restartClock(alias: string): void {
     this.offlineSince.set(alias, Date.now());
   }

@@ -13,7 +13,7 @@ export interface Logger {
 
 const clock = { wall: Date.now(), mono: process.hrtime.bigint() };
 
-/** `YYYY-MM-DD HH:MM:SS.ffffff` in local time, as every line of a DolphinDB log begins. */
+/** Returns `YYYY-MM-DD HH:MM:SS.ffffff` in local time, the prefix of every DolphinDB log line. */
 export function logTime(): string {
   const micros = BigInt(clock.wall) * 1000n + (process.hrtime.bigint() - clock.mono) / 1000n;
   const at = new Date(Number(micros / 1000n));
@@ -37,7 +37,7 @@ export function openLog(path: string | undefined, minimum: string | undefined): 
       try {
         writeSync(target, line);
       } catch {
-        // A full disk or a closed pipe must not end the server.
+        // A full disk or a closed pipe must not crash the server.
       }
     }
   };
@@ -50,7 +50,7 @@ export function openLog(path: string | undefined, minimum: string | undefined): 
   };
 }
 
-/** Size of a log in bytes; -1 when there is none, as getServerLogLength answers. */
+/** Returns the size of a log in bytes, or -1 if there is none, like getServerLogLength. */
 export function logLength(path: string): number {
   try {
     const file = openSync(path, 'r');

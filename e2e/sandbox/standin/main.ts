@@ -33,7 +33,7 @@ function serve(node: Node): () => Promise<NodeServer> {
   };
 }
 
-/** SIGTERM and SIGINT end the server safely; the two error lines are normal then. */
+/** SIGTERM and SIGINT shut the server down safely. The two error lines are normal in that case. */
 function endOnSignal(log: Logger, stop: () => void): void {
   let ending = false;
   const end = (signal: number): void => {
@@ -52,14 +52,14 @@ function endOnSignal(log: Logger, stop: () => void): void {
 
 async function main(): Promise<void> {
   const args = parseArgs(process.argv.slice(1));
-  // A test that wants a node there and not ready need not be quicker than its start.
+  // Lets a test keep a node running but not ready, without racing against its startup.
   if (existsSync(`/run/standin-halts-${args.get('mode')}`)) process.kill(process.pid, 'SIGSTOP');
   const log = openCommandLog(args);
   process.on('uncaughtException', (error) => refuse(log, error));
   process.on('unhandledRejection', (reason) => refuse(log, reason as Error));
   let stop = (): void => {};
   endOnSignal(log, () => stop());
-  // With a console the process ends with its input, which in the background is at once.
+  // With a console, the process exits when its input closes. In the background that happens immediately.
   if (args.get('console') !== '0') process.stdin.on('end', () => process.exit(0)).resume();
   try {
     const node = bootNode({ args, log });

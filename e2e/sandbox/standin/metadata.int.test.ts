@@ -17,7 +17,7 @@ describe('metadata that does not fit', () => {
 
   const demo = (installation: Installation, ...parts: string[]) => join(installation.clusterDemo, ...parts);
 
-  /** A controller with this in the file of its metadata, which must end with the line. */
+  /** Starts a controller with `text` in a metadata file, and expects it to exit after logging `line`. */
   async function refused(
     files: Record<string, string>,
     path: string[],

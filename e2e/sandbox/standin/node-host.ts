@@ -9,7 +9,7 @@ import type { NodeRow } from './sites.ts';
 const RPC_MS = 120_000;
 const ROWS_FRESH_MS = 2000;
 
-/** Looks nodes up in the leader's list, remembered for two seconds. */
+/** Looks up nodes in the leader's list, which is cached for two seconds. */
 export class NodeDirectory {
   private rows: NodeRow[] = [];
   private at = 0;
@@ -27,7 +27,7 @@ export class NodeDirectory {
   }
 }
 
-/** What the script engine sees of a node (script/host.ts). */
+/** Returns the script engine's interface to a node (script/host.ts). */
 export function nodeHost(node: Node): NodeHost {
   const directory = new NodeDirectory(node);
   const host: NodeHost = {
@@ -58,7 +58,10 @@ export function nodeHost(node: Node): NodeHost {
   return host;
 }
 
-/** The same node as a session of this user may use it: only accounts with rights change databases or read tables. */
+/**
+ * Wraps the node with permission checks for a user's session: only privileged accounts can change databases or read
+ * tables.
+ */
 export function guardedHost(host: NodeHost, isAdmin: () => boolean): NodeHost {
   const need = (what: string): void => {
     if (!isAdmin()) throw new ServerError(`<NoPrivilege>Not granted to ${what}.`);

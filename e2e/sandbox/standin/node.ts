@@ -10,7 +10,7 @@ import type { NodeHost } from './script/host.ts';
 import type { Session } from './session.ts';
 import type { Role, Site } from './sites.ts';
 
-/** One running node: what functions, sessions and the script engine reach for. */
+/** One running node, as used by functions, sessions and the script engine. */
 export interface Node {
   role: Role;
   self: Site;
@@ -20,7 +20,7 @@ export interface Node {
   home: string;
   /** Value of `-home`. */
   homeDir: string;
-  /** Settings in force: the file's, overridden by the command line. */
+  /** Effective settings: the file's, overridden by the command line. */
   config: Map<string, string>;
   /** Paths as given on the command line, made absolute. */
   files: { config?: string; clusterConfig?: string; nodes?: string; log?: string };
@@ -30,13 +30,13 @@ export interface Node {
   meter: Meter;
   jobs: Jobs;
   batch: BatchJobs;
-  /** Of the connected clients, by id. */
+  /** Sessions of the connected clients, by id. */
   sessions: Map<string, Session>;
   cluster: Cluster;
   /** On controllers the same object as `cluster`. */
   controller?: Controller;
   host: NodeHost;
-  /** Answers `getServerLog*` for a node of this host; agents know their nodes' logs. */
+  /** Returns the log file of a node on this host, for `getServerLog*`. Agents know their nodes' logs. */
   logOf(alias: string): string | undefined;
 }
 
@@ -46,10 +46,10 @@ declare const STANDIN_BROKEN: boolean;
 
 /** Release number, e.g. `2.00.11.3`. */
 export const RELEASE = STANDIN_VERSION;
-/** A release that turns the metadata into its own form and then fails to start, on purpose. */
+/** A release that converts the metadata to its own format and then deliberately fails to start. */
 export const BROKEN = STANDIN_BROKEN;
 
-/** Answer of version(): DolphinDB's form, and it says what it is. */
+/** The result of version(). It has DolphinDB's format but identifies the simulator. */
 export const VERSION_TEXT = `${STANDIN_VERSION} 2023.11.20 LINUX${STANDIN_VARIANT ? `_${STANDIN_VARIANT}` : ''} x86_64 (Deck stand-in)`;
 
 export const isTrue = (value: string | undefined): boolean =>

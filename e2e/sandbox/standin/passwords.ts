@@ -4,9 +4,9 @@ export interface User {
   salt: string;
   hash: string;
   isAdmin: boolean;
-  /** It is a group, with these users. */
+  /** Set only for a group: its users. */
   members?: string[];
-  /** What was granted or denied, by right and object. */
+  /** Grants and denials, by permission and object. */
   rights?: Record<string, 'allow' | 'deny'>;
 }
 
@@ -31,7 +31,7 @@ export function makeTicket(secret: string, user: string): string {
   return Buffer.from(`${text}|${sign(secret, text)}`).toString('base64');
 }
 
-/** The user of a ticket, or undefined when it is forged or has run out. */
+/** Returns a ticket's user, or undefined if the ticket is forged or has expired. */
 export function ticketUser(secret: string, ticket: string): string | undefined {
   const [user, until, signature] = Buffer.from(ticket, 'base64').toString('utf8').split('|');
   if (!user || signature !== sign(secret, `${user}|${until}`) || Number(until) < Date.now()) return;

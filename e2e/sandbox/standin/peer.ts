@@ -1,7 +1,7 @@
 import { WebSocket } from 'ws';
 import { ServerError } from './errors.ts';
 
-/** Node-to-node requests over the servers' own ports: one WebSocket a direction, each frame `u32 head length, JSON head, body`. */
+/** Node-to-node requests over the servers' own ports: one WebSocket per direction, each frame `u32 head length, JSON head, body`. */
 
 type Handler = (body: Buffer, from: string) => Promise<Buffer>;
 
@@ -34,7 +34,7 @@ function unframe(data: Buffer): { head: Head; body: Buffer } {
   return { head: JSON.parse(data.toString('utf8', 4, 4 + length)) as Head, body: data.subarray(4 + length) };
 }
 
-/** The same, or undefined when whoever connected does not speak this protocol. */
+/** Like `unframe`, but returns undefined if the peer does not use this protocol. */
 function readable(data: Buffer): { head: Head; body: Buffer } | undefined {
   try {
     return unframe(data);
@@ -43,7 +43,7 @@ function readable(data: Buffer): { head: Head; body: Buffer } | undefined {
   }
 }
 
-/** One outgoing connection; opened on first use, dropped when a request goes unanswered. */
+/** One outgoing connection. Opened on first use and dropped when a request gets no response. */
 class Link {
   private socket: WebSocket | undefined;
   private opening: Promise<WebSocket> | undefined;
@@ -121,19 +121,19 @@ export class Peers {
 
   constructor(private readonly alias: string) {}
 
-  /** Registers the answer to `method`. */
+  /** Registers the handler for `method`. */
   on(method: string, handler: Handler): void {
     this.handlers.set(method, handler);
   }
 
-  /** Same for JSON requests and answers. */
+  /** Like `on`, for JSON requests and responses. */
   onJson<Q, A>(method: string, handler: (request: Q, from: string) => Promise<A> | A): void {
     this.on(method, async (body, from) =>
       Buffer.from(JSON.stringify((await handler(JSON.parse(body.toString('utf8')) as Q, from)) ?? null)),
     );
   }
 
-  /** Calls back when the connection that carries a node's heartbeats ends. */
+  /** Calls `listener` when a node's heartbeat connection closes. */
   onLost(listener: (alias: string) => void): void {
     this.lost.push(listener);
   }
@@ -142,7 +142,7 @@ export class Peers {
     return this.links.get(`${site.host}:${site.port}/${channel}`)?.isOpen ?? false;
   }
 
-  /** Sends to a node; `channel` keeps long transfers off the connection of the heartbeats. */
+  /** Sends a request to a node. `channel` keeps long transfers off the heartbeat connection. */
   ask(
     site: { host: string; port: number },
     method: string,
@@ -170,7 +170,7 @@ export class Peers {
     return JSON.parse((await this.ask(site, method, body, timeoutMs, channel)).toString('utf8')) as A;
   }
 
-  /** Answers a request that does not leave this process. */
+  /** Handles a request within this process. */
   local(method: string, body: Buffer): Promise<Buffer> {
     const handler = this.handlers.get(method);
     return handler ? handler(body, this.alias) : Promise.reject(new ServerError(`No handler for ${method}.`));

@@ -1,7 +1,7 @@
 import { readFileSync, statfsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 
-/** Figures of one process, as a heartbeat carries them: bytes, nanoseconds, percent. */
+/** One process's metrics, as sent in a heartbeat: bytes, nanoseconds, percent. */
 export interface PerfSample {
   maxConnections: number;
   maxMemSize: number;
@@ -73,7 +73,7 @@ function disk(dir: string | undefined): { capacity: number; free: number } {
 
 const median = (sorted: number[]): number => sorted[Math.floor(sorted.length / 2)] ?? 0;
 
-/** Measures this process from /proc; one instance a process. */
+/** Measures this process from /proc. Use one instance per process. */
 export class Meter {
   sent = 0;
   received = 0;

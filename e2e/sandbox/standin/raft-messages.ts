@@ -5,7 +5,7 @@ export interface VoteRequest {
   candidate: string;
   index: number;
   stateTerm: number;
-  /** A question whether a vote would be given; changes nothing. */
+  /** A pre-vote: only asks whether the vote would be granted, and changes nothing. */
   trial: boolean;
 }
 
@@ -32,7 +32,7 @@ export function holdsEnough({ stateTerm, index }: VoteRequest, own: Snapshot): b
   return stateTerm > own.term || (stateTerm === own.term && index >= own.index);
 }
 
-/** Counts ones until `wanted` is reached or all have answered. */
+/** Sums the votes until `wanted` is reached or all nodes have responded. */
 export function firstMajority(asked: Promise<number>[], wanted: number): Promise<number> {
   return new Promise((resolve) => {
     let sum = 0;

@@ -9,7 +9,7 @@ export interface Proposal {
   reject(error: Error): void;
 }
 
-/** The changes that a leader has been asked for: one that waits for its majority, the others behind it. */
+/** A leader's queue of proposed changes. One waits for its majority and the others wait behind it. */
 export class Proposals {
   private readonly queue: Proposal[] = [];
   private pending: (Proposal & { index: number; timer: NodeJS.Timeout }) | undefined;
@@ -23,7 +23,7 @@ export class Proposals {
     return this.pending ? undefined : this.queue.shift();
   }
 
-  /** From now on the proposal waits for a majority that holds the entry. */
+  /** Starts waiting for a majority to store the proposal's entry. */
   await(proposal: Proposal, index: number): void {
     const timer = setTimeout(
       () => this.failAll(new ServerError('<UnknownLeader>No majority of controllers answered.')),
@@ -32,7 +32,7 @@ export class Proposals {
     this.pending = { ...proposal, index, timer };
   }
 
-  /** A majority holds the entry. */
+  /** Called when a majority has stored the entry. */
   settle(index: number): void {
     if (this.pending?.index !== index) return;
     clearTimeout(this.pending.timer);

@@ -78,7 +78,7 @@ export class RaftStore {
     }
     try {
       const snapshot = JSON.parse(readFileSync(this.path('Snapshot'), 'utf8')) as Snapshot;
-      // A log that goes further than the snapshot: files of two states were mixed.
+      // A log that is ahead of the snapshot means that files from two states were mixed.
       if (!logged || isAfter(snapshot, logged)) return snapshot;
     } catch {
       // Reported below like any other damage.

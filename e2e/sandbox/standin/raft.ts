@@ -28,7 +28,7 @@ export interface RaftOptions {
 }
 
 const GROUP = 'DFSMaster';
-/** A controller that has just started asks earlier; where a leader is alive nobody agrees. */
+/** A newly started controller calls an election sooner. If a leader is alive, it gets no votes. */
 const FIRST_WAIT = 0.2;
 
 /** Raft with whole-state entries: the newest snapshot is the log. */
@@ -94,7 +94,7 @@ export class Raft implements Group {
     this.timer = setTimeout(() => this.run(this.campaign()), wait);
   }
 
-  /** A failing disk is logged and does not end the server. */
+  /** A disk failure is logged and does not stop the server. */
   private run(work: Promise<void>): void {
     work.catch((error: Error) => this.options.log.error(`[Raft] ${error.message}`));
   }

@@ -86,7 +86,7 @@ describe('a data node that was away while others wrote', () => {
     const written = 10;
     for (let at = 0; at < written; at++) {
       const dies = at === 3;
-      // Halted, it keeps the write under way until it is killed.
+      // Suspending the node keeps the write in progress until the node is killed.
       if (dies) expect(sandbox.kill(/:datanode3 /, 'SIGSTOP')).toBe(1);
       const writing = write(client, 1000 + at);
       if (dies) {

@@ -32,10 +32,13 @@ export interface RecoveryTask {
 const DELAY_MS = 1500;
 const RECOVER_MS = 60_000;
 const KEPT_TASKS = 1000;
-/** So many moves of a chunk fail while it is written; the next one waits for the writer, so that a test ends. */
+/** How many moves of a chunk fail while it is being written. The next one waits for the writer, so that tests finish. */
 const BUSY_FAILURES = 6;
 
-/** How long a replica that is behind waits before it catches up, in ms: the file `standin-recovery-ms` beside the executable, else STANDIN_RECOVERY_MS. */
+/**
+ * How long a lagging replica waits before it catches up, in ms. Read from the file `standin-recovery-ms` next to
+ * the executable, or else from STANDIN_RECOVERY_MS.
+ */
 function delayMs(serverDir: string): number {
   const file = join(serverDir, 'standin-recovery-ms');
   const given = existsSync(file) ? readFileSync(file, 'utf8') : process.env.STANDIN_RECOVERY_MS;
@@ -60,7 +63,7 @@ const taskFor = (url: string, chunk: ChunkMeta, dest: string): RecoveryTask => (
   failure: '',
 });
 
-/** What the leader does about replicas that missed writes: once their node is back they catch up, one database and node at a time. */
+/** The leader's recovery of replicas that missed writes. They catch up once their node is back, one database and node at a time. */
 export class Recovery {
   private tasks: RecoveryTask[] = [];
   private readonly rejected = new Map<string, number>();
@@ -78,12 +81,12 @@ export class Recovery {
     return this.tasks;
   }
 
-  /** True while one of the replicas is behind although its node is there. */
+  /** True while a replica is behind although its node is online. */
   recovering(chunk: ChunkMeta): boolean {
     return lagging(chunk).some((alias) => this.controller.online(alias));
   }
 
-  /** Begins what is due. */
+  /** Starts any recovery that is due. */
   look(): void {
     for (const database of Object.values(this.controller.group.state.databases)) {
       const behind = new Set(database.chunks.flatMap(lagging));
@@ -93,7 +96,7 @@ export class Recovery {
     }
   }
 
-  /** Begins to copy or move replicas; chunks that the destination has, or the source has not, are skipped. */
+  /** Starts copying or moving replicas. Skips chunks that the destination already has or the source lacks. */
   copy(ids: string[], dest: string, order: Pick<ChunkCopy, 'source' | 'deleteSource'>): void {
     for (const alias of [order.source, dest])
       if (!this.controller.online(alias)) throw new ServerError(`The node ${alias} is not available.`);
@@ -108,7 +111,7 @@ export class Recovery {
     }
   }
 
-  /** A chunk that is being written cannot be moved: its task ends at once. */
+  /** A chunk that is being written cannot be moved, so its task is aborted at once. */
   private rejects(url: string, chunk: ChunkMeta, dest: string): boolean {
     const times = this.rejected.get(chunk.id) ?? 0;
     if (times >= BUSY_FAILURES || !openChunks(this.node.host).has(chunk.id)) return false;
@@ -139,7 +142,7 @@ export class Recovery {
     };
     this.node.log.info(`Recovery of ${tasks.length} chunks on ${alias} begins.`);
     try {
-      // Read again and again: a test holds it by `Infinity` until it has seen it.
+      // The delay is re-read each time, so a test can set it to `Infinity` until it has observed the recovery.
       for (const began = Date.now(); Date.now() - began < delayMs(this.node.serverDir); ) await sleep(100);
       set('In-Progress');
       const site = this.controller.rows().find((row) => row.alias === alias);

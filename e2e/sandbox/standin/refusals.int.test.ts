@@ -138,7 +138,7 @@ describe('a controller that must not start', () => {
     expect(second).toMatchObject({ code: 1 });
     expect(second.output).toContain('error code 98');
 
-    // cluster.cfg edited by hand is loaded by the function, as without Raft the file is the truth.
+    // The function loads manual edits of cluster.cfg, because without Raft the file is the source of truth.
     writeFileSync(join(installation.clusterDemo, 'config/cluster.cfg'), 'maxMemSize=16\n');
     expect(await client.ask('loadClusterNodesConfigs')).toEqual(['maxMemSize=16']);
 

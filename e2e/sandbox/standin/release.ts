@@ -10,7 +10,7 @@ import { texts } from './script/vectors.ts';
 /** Signatures of DolphinDB's function reference, by name. */
 declare const STANDIN_SIGNATURES: Record<string, string>;
 
-/** The file `standin-differences.json` beside the executable, with which a test makes this server differ from its version. */
+/** The file `standin-differences.json` next to the executable. Tests use it to make this server deviate from its version. */
 interface Differences {
   /** Functions that it does not have. */
   remove?: string[];
@@ -26,7 +26,7 @@ const file = join(dirname(process.execPath), 'standin-differences.json');
 export const differences = (): Differences =>
   existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8') || '{}') as Differences) : {};
 
-/** Scripts call their built-ins in loops, so only functions of Deck's table can be changed. */
+/** Scripts call built-ins in loops, so only functions in Deck's capability table can be changed. */
 export function hasFunction(name: string): boolean {
   const capability = capabilityOf(name);
   return !capability || (hasArrived(RELEASE, capability.since) && !differences().remove?.includes(name));

@@ -1,4 +1,7 @@
-/** Damage to single replicas. It is kept with the chunk in the catalogue, so it outlives restarts, and repairs really undo it. */
+/**
+ * Simulates damage to individual replicas. It is stored with the chunk in the catalogue, so it survives restarts
+ * and repairs really undo it.
+ */
 import { readdir, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ServerError } from './errors.ts';
@@ -45,7 +48,7 @@ export function unlist(chunk: Chunk, alias: string): void {
   delete chunk.faults?.[alias];
 }
 
-/** Makes one replica's version and rows those of the chunk. The replicas that differ from it are recovered from scratch. */
+/** Makes one replica's version and rows authoritative for the chunk. Replicas that differ from it are recovered from scratch. */
 export function follow(chunk: Chunk, alias: string): void {
   const rowsOn = (node: string) => chunk.behind?.[node]?.rows ?? chunk.rows;
   const [version, rows] = [versionOn(chunk, alias), rowsOn(alias)];
@@ -74,7 +77,7 @@ export function damage(host: NodeHost, id: string, alias: string, fault: Fault):
   });
 }
 
-/** Registers how a data node damages its own files: it cuts every column file to one byte. */
+/** Registers the handler that makes a data node damage its own files, by truncating every column file to one byte. */
 export function registerFaults(host: NodeHost): void {
   host.onRpc('chunk.corrupt', async (body) => {
     const folder = join(host.storageDir, unpack<{ folder: string }>(body).request.folder);

@@ -25,14 +25,14 @@ function keys(dir: string): void {
   writeFileSync(join(dir, 'serverPrivate.key'), privateKey, { mode: 0o600 });
 }
 
-/** Storage directories of a data or compute node; relative paths count from the node's home. */
+/** Returns the storage directories of a data or compute node. Relative paths are resolved against the node's home. */
 export function volumesOf(config: Map<string, string>, home: string): string[] {
   const listed = (config.get('volumes') ?? '').split(',').map((path) => path.trim());
   const volumes = listed.filter((path) => path !== '').map((path) => resolve(home, path));
   return volumes.length ? volumes : [join(home, 'storage')];
 }
 
-/** Where CHUNK_METADATA of a data node lies. */
+/** Returns the location of a data node's CHUNK_METADATA. */
 export function chunkMetaDir(config: Map<string, string>, home: string): string {
   const set = config.get('chunkMetaDir');
   return set ? resolve(home, set) : (volumesOf(config, home)[0] as string);

@@ -27,7 +27,7 @@ export class Security {
     return Number(this.config.get(key) ?? fallback);
   }
 
-  /** Counts a login; throws while the user is locked, even with the right password. The documentation does not give the text. */
+  /** Counts a login attempt. Throws while the user is locked, even with the right password. The error text is not documented. */
   attempt(user: string, ip: string, isRight: boolean): void {
     if (!this.isOn) return;
     const [key, now] = [`${user} ${ip}`, Date.now()];

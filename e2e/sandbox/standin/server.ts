@@ -10,7 +10,10 @@ import { Session } from './session.ts';
 
 const MAX_MESSAGE = 2 ** 31;
 
-/** A loopback address other than 127.0.0.1 is bound alone, so that several test hosts share one machine. */
+/**
+ * For a loopback address other than 127.0.0.1, binds only that address, so that several test hosts can share one
+ * machine.
+ */
 function bindAddress(host: string): string {
   return /^127\./.test(host) && host !== '127.0.0.1' ? host : '0.0.0.0';
 }
@@ -63,7 +66,7 @@ export class NodeServer {
     });
   }
 
-  /** Binds the port; a taken one refuses the start with the documented line. */
+  /** Binds the port. If it is in use, startup fails with the documented log line. */
   listen(): Promise<void> {
     const { port, host } = this.node.self;
     return new Promise((resolve, reject) => {

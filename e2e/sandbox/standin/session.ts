@@ -37,7 +37,7 @@ export class Session implements Caller {
     private readonly node: Node,
     private readonly remote: Remote,
     private readonly print: (message: Buffer) => void,
-    /** Ends the connection. */
+    /** Closes the connection. */
     readonly end: () => void = () => {},
   ) {
     this.remoteIp = remote.ip;
@@ -56,7 +56,7 @@ export class Session implements Caller {
     );
   }
 
-  /** Answers one request of the WebSocket API. */
+  /** Handles one WebSocket API request. */
   async handle(data: Buffer): Promise<Buffer> {
     try {
       const request = parseRequest(data);
@@ -102,7 +102,7 @@ export class Session implements Caller {
     if (command === 'login') await this.call('login', [string(user), string(password)]);
   }
 
-  /** Bytes that its variables take. */
+  /** Returns the size of its variables in bytes. */
   memory = (): number => this.script.memory();
 
   private requireLogin(name: string | undefined): void {

@@ -13,7 +13,7 @@ import type { NodeServer } from './server.ts';
 import { nodeRows, siteText } from './sites.ts';
 import { SoloGroup } from './solo-group.ts';
 
-/** raftElectionTick counts 10 ms; the simulator waits a sixth of it, so that a re-election takes seconds, not a quarter of a minute. */
+/** raftElectionTick is in units of 10 ms. The simulator waits a sixth of it, so that a re-election takes a few seconds instead of 15. */
 const ELECTION_SCALE = 6;
 const DEFAULT_TICK = 800;
 const RAFT_GROUP = 1;
@@ -32,7 +32,7 @@ function filesState(node: Node): GroupState {
   return initialState(rows, config);
 }
 
-/** What keeps a controller from starting although its files could be read. */
+/** Checks for problems that prevent a controller from starting even though its files are readable. */
 function check(node: Node, state: GroupState): void {
   const fault = clusterConfigFault(state.config);
   if (fault) throw new StartRefused(fault);
@@ -51,7 +51,7 @@ function nodesText(lines: string[]): string {
   return [['localSite', 'mode', 'computeGroup', 'zone'].slice(0, columns).join(','), ...lines, ''].join('\n');
 }
 
-/** Writes what the group owns back into this controller's files when it differs from what they say. */
+/** Writes the group's state back to this controller's files if they differ from it. */
 function writeBack(node: Node, state: GroupState, dfsMeta: string): void {
   const { nodes, clusterConfig } = node.files;
   const current = (path: string): string[] =>
@@ -68,7 +68,7 @@ function writeBack(node: Node, state: GroupState, dfsMeta: string): void {
   }
 }
 
-/** Calls back only when what the group owns on disk has changed. */
+/** Calls `act` only when the part of the group's state that is kept on disk has changed. */
 function onChange(act: (state: GroupState) => void, from: GroupState): (state: GroupState) => void {
   const key = (state: GroupState): string =>
     JSON.stringify([state.nodes, state.config, Object.keys(state.databases)]);
@@ -84,7 +84,7 @@ function raftGroup(node: Node, dfsMeta: string): Raft {
   const store = new RaftStore(join(node.home, 'raft'), RAFT_GROUP);
   const stored = store.loadSnapshot();
   const hard = store.loadHard();
-  // A newer release turns the metadata into its own form as soon as it starts.
+  // A newer release converts the metadata to its own format as soon as it starts.
   if (hard) store.saveHard(hard);
   const initial = stored?.state ?? filesState(node);
   check(node, initial);
@@ -112,7 +112,10 @@ function soloGroup(node: Node, dfsMeta: string): SoloGroup {
   return new SoloGroup(node.self, state, paths, (next, before) => writeBackFiles(node, next, before));
 }
 
-/** Without Raft the files are the truth: only what a function has changed is written, an edit by hand stays. */
+/**
+ * Without Raft the files are the source of truth. Only changes made by a function are written, so manual edits are
+ * kept.
+ */
 function writeBackFiles(node: Node, next: GroupState, before: GroupState): void {
   const { nodes, clusterConfig } = node.files;
   if (nodes && next.nodes.join('\n') !== before.nodes.join('\n')) writeDurably(nodes, nodesText(next.nodes));

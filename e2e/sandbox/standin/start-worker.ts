@@ -10,7 +10,7 @@ import { registerStorage } from './script/serve.ts';
 import type { NodeServer } from './server.ts';
 import { parseSite, type Site, siteText } from './sites.ts';
 
-/** How long an agent that the nodes file does not know waits to be added before it gives up. */
+/** How long an agent that is not in the nodes file waits to be added before it gives up. */
 const UNKNOWN_AGENT_MS = 15_000;
 const FIRST_CONTACT_MS = 3000;
 

@@ -2,10 +2,10 @@ import { decode, encode } from './codec.ts';
 import { ServerError } from './errors.ts';
 import type { Value } from './script/values.ts';
 
-/** Requests and answers of the WebSocket API. */
+/** Requests and responses of the WebSocket API. */
 
 export interface Request {
-  /** Printed output is wanted (`API2`). */
+  /** Whether the client wants printed output (`API2`). */
   prints: boolean;
   command: 'connect' | 'script' | 'function' | 'variable';
   /** Connect: what follows the first line; script: the source. */

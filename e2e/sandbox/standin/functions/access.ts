@@ -44,7 +44,7 @@ const check = (call: Call, user: string, password: string): Promise<Identity | n
         ip: call.caller.remoteIp,
       });
 
-/** Rights on objects by their number. */
+/** Object permissions by numeric code. */
 const objectRights = new Map([
   [0, 'TABLE_READ'],
   [4, 'DB_MANAGE'],
@@ -52,7 +52,7 @@ const objectRights = new Map([
   [16, 'DB_READ'],
 ]);
 
-/** The columns of rights on objects. */
+/** The columns for object permissions. */
 const objectColumns = (all: Identity[]): Record<string, Value> => {
   const objects = (right: string, state: string) =>
     stringVector(

@@ -24,7 +24,7 @@ function replicasText(
     .join(',');
 }
 
-/** Answer of getClusterChunksStatus. */
+/** Returns the result of getClusterChunksStatus. */
 export function chunkTable(node: Node): Value {
   const { controller } = node;
   const chunks = dfsFiles(node);
@@ -50,7 +50,7 @@ export function chunkTable(node: Node): Value {
   });
 }
 
-/** Answer of getRecoveryTaskStatus. */
+/** Returns the result of getRecoveryTaskStatus. */
 export function recoveryTable({ controller }: Node, release: string): Value {
   const tasks = controller?.recovery.list() ?? [];
   const older: Record<string, string> = hasArrived(release, ['1.30.22', '2.00.10'])

@@ -16,7 +16,7 @@ import {
   texts,
 } from './registry.ts';
 
-/** Servers since early 2025 answer getClusterPerf everywhere. */
+/** Servers since early 2025 support getClusterPerf on every node. */
 function anywhere(): boolean {
   const [major = 0, middle = 0, minor = 0] = RELEASE.split('.').map(Number);
   return major >= 3 ? middle > 0 || minor >= 3 : major === 2 && minor >= 15;

@@ -11,7 +11,7 @@ import {
   texts,
 } from './registry.ts';
 
-/** What guests see of cluster.cfg. */
+/** The parts of cluster.cfg that guests can see. */
 const INSENSITIVE = [
   'webLoginRequired',
   'webModules',
@@ -30,7 +30,7 @@ const refuse = (why: string): never => {
 async function clusterLines(call: Call): Promise<string[]> {
   const { controller, cluster, files } = call.node;
   if (!controller) return cluster.ask<string[]>('ctl.config');
-  // Without Raft the file is the truth: an edit by hand is loaded here.
+  // Without Raft the file is the source of truth, so manual edits are loaded here.
   if (!controller.group.highAvailability && files.clusterConfig) {
     const lines = settingLines(readFileSync(files.clusterConfig, 'utf8'));
     await controller.group.propose((state) => {

@@ -4,10 +4,10 @@ import { allBuiltins } from '../script/registry.ts';
 import { boolVector, intVector, stringVector, table } from '../script/values.ts';
 import { needText, type ServerFunction } from './registry.ts';
 
-/** Stands for "any number" in maxParamCount, and for functions that the reference does not describe. */
+/** Means "any number" in maxParamCount. Also used for functions that the reference does not describe. */
 const MANY = 255;
 
-/** The functions that describe the others; `serverNames` lists those outside the script engine. */
+/** Returns the functions that describe other functions. `serverNames` lists those outside the script engine. */
 export function definitions(serverNames: () => string[]): Record<string, ServerFunction> {
   const names = (): string[] =>
     [...new Set([...serverNames(), ...allBuiltins().map(([name]) => name)])].filter(hasFunction).sort();

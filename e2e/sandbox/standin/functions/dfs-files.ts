@@ -7,7 +7,7 @@ import { intVector, longVector, stringVector, table, type Value } from '../scrip
 /** A chunk with its path; only file chunks have a size. */
 type DfsFile = ChunkMeta & { file: string; size: number };
 
-/** The definitions of a database and its tables; they lie where its first partition lies. */
+/** Returns the file chunks that define a database and its tables. They are stored with its first partition. */
 export function fileChunks(database: DatabaseMeta): DfsFile[] {
   const { url, chunks, definition } = definitionOf(database);
   const held = chunks.filter((chunk) => chunk.replicas.length > 0);
@@ -37,7 +37,7 @@ export function dfsFiles({ cluster }: Node): DfsFile[] {
 const sitesOf = ({ replicas, behind, version }: DfsFile) =>
   replicas.map((alias) => `${alias}:${behind?.[alias]?.version ?? version}:0`).join();
 
-/** Answer of getDFSDirectoryContent: filetype 0 is a directory, 4 a partition, 5 a file. */
+/** Returns the result of getDFSDirectoryContent. filetype 0 is a directory, 4 a partition, 5 a file. */
 export function directoryTable(node: Node, path: string): Value {
   const prefix = path.replace(/\/*$/, '/');
   const entries = new Map<string, DfsFile | undefined>();

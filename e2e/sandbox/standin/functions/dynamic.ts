@@ -15,7 +15,7 @@ import {
   text,
 } from './registry.ts';
 
-/** What setDynamicConfig takes. */
+/** The settings that setDynamicConfig accepts. */
 const DYNAMIC = [
   'dfsChunkNodeHeartBeatTimeout',
   'OLAPCacheEngineSize',
@@ -36,7 +36,7 @@ const WORDS = new Set(['logLevel', 'enableMultiThreadMerge', 'enableComputeNodeP
 const LEVELS = ['DEBUG', 'INFO', 'WARNING', 'ERROR'];
 const GB = 2 ** 30;
 
-/** Settings with a getter of their own, and their defaults. Only the getter shows a change: getConfig keeps the value of the start. */
+/** Settings that have their own getter, with their defaults. Only the getter shows a change: getConfig keeps the startup value. */
 const WITH_GETTER: Record<string, string> = {
   raftElectionTick: '800',
   computeNodeCachingDelay: '360',
@@ -107,7 +107,7 @@ function electionTicks(args: Value[]): string | undefined {
 const dynamicNames = (): string[] =>
   hasFunction('setMemLimitOfAllTempResults') ? [...DYNAMIC, 'memLimitOfAllTempResults'] : DYNAMIC;
 
-/** Values of a running process, lost with it. */
+/** Runtime settings, which are lost when the process exits. */
 export const dynamic: Record<string, ServerFunction> = {
   getDynamicConfig: dynamicNames,
   setDynamicConfig(args, call) {

@@ -18,7 +18,7 @@ import { remote } from './remote.ts';
 import { replicas } from './replicas.ts';
 import { streaming } from './streaming.ts';
 
-/** Every function that the node itself answers; the script engine's built-ins come after them. */
+/** Every function that the node itself implements. They take precedence over the script engine's built-ins. */
 const FUNCTIONS: Record<string, ServerFunction> = {
   ...identity,
   ...access,
@@ -44,7 +44,7 @@ function requireArguments(name: string, count: number): void {
     );
 }
 
-/** Returns a function as this release has it. */
+/** Returns a function as it behaves in this release. */
 export function findFunction(name: string): ServerFunction | undefined {
   const run = Object.hasOwn(FUNCTIONS, name) && hasFunction(name) ? FUNCTIONS[name] : undefined;
   if (!run) return undefined;
@@ -60,7 +60,7 @@ adaptBuiltins((name, found) => {
   return { ...found, run: async (args, site) => asReleased(name, await found.run(args, site)) };
 });
 
-/** What may be called before login when enableClientAuth is on. */
+/** Functions that can be called before login when enableClientAuth is on. */
 export const GUEST_FUNCTIONS = new Set([
   'isClientAuth',
   'getNodeType',

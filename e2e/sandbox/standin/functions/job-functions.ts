@@ -24,7 +24,7 @@ function columns<R>(
   );
 }
 
-/** Milliseconds of the wall clock, which is what the server's times mean. */
+/** Converts to local wall-clock milliseconds, which the server uses for its times. */
 const local = (ms: number): number => ms - new Date(ms).getTimezoneOffset() * 60_000;
 
 function numbers(value: Value | undefined): number[] {

@@ -44,7 +44,7 @@ function read(path: string): Licence {
   return licence;
 }
 
-/** Why a running node does not take this licence; undefined when it does. */
+/** Returns why a running node rejects this licence, or undefined if it accepts it. */
 function updateFault(old: Licence, fresh: Licence): string | undefined {
   if (fresh.clientName !== old.clientName) return 'the client name must not change.';
   if (fresh.authorization !== old.authorization) return 'the authorization must not change.';
@@ -68,7 +68,7 @@ function renew(node: Node): Licence {
   return fresh;
 }
 
-/** Alias and end date of every node that answers. */
+/** Returns the alias and licence expiry date of every node that responds. */
 async function endDates(call: Call, update: boolean): Promise<Value> {
   const rows = await call.node.cluster.ask<NodeRow[]>('ctl.rows');
   const found: { alias: string; end: number }[] = [];
@@ -80,7 +80,7 @@ async function endDates(call: Call, update: boolean): Promise<Value> {
       found.push({ alias: row.alias, end: Number(text(end)) });
     } catch (error) {
       if (error instanceof ServerError && update) throw error;
-      // A node that does not answer is left out, as the module does.
+      // A node that does not respond is skipped, as in the module.
     }
   }
   return table({

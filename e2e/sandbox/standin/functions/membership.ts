@@ -22,7 +22,7 @@ function lineOf({ role, computeGroup, zone, ...site }: NodeRow): string {
   return [siteText(site), role, computeGroup, zone].join(',').replace(/,+$/, '');
 }
 
-/** Rows that are in force and rows that wait for a restart: a new node must differ from both. */
+/** Returns the rows in effect and those pending a restart. A new node must differ from both. */
 function knownLines(controller: Controller): string[] {
   const inForce = controller.rows();
   const sites = new Set(inForce.map(siteText));
@@ -57,7 +57,7 @@ function newRows(args: Parameters<ServerFunction>[0]): NodeRow[] {
   }));
 }
 
-/** The rules of one new node beside the form of its row. */
+/** Checks the rules for a new node, other than the format of its row. */
 function acceptNode(controller: Controller, row: NodeRow): void {
   const rows = controller.rows();
   if (!rows.some((known) => known.role === 'agent' && known.host === row.host))

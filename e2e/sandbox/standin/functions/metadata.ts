@@ -15,7 +15,7 @@ import {
 
 const ASK_MS = 20_000;
 
-/** What the live data nodes know of the databases; of several states the newest. */
+/** Returns the database metadata held by the live data nodes, taking the newest revision of each. */
 async function domainsOf({ node }: Call): Promise<Record<string, DatabaseMeta>> {
   const sites = node.controller?.liveDataNodes() ?? [];
   const answers = await Promise.all(
@@ -28,7 +28,7 @@ async function domainsOf({ node }: Call): Promise<Record<string, DatabaseMeta>> 
   return Object.fromEntries(sorted.map((meta) => [meta.url, meta]));
 }
 
-/** Accounts as a file, and metadata from the data nodes: what a cluster gets new controllers with. */
+/** Functions for giving a cluster new controllers: accounts come from a file, metadata from the data nodes. */
 export const metadata: Record<string, ServerFunction> = {
   backupSettings(args, call) {
     requireAdmin(call, 'backupSettings');

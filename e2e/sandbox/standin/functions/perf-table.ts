@@ -69,7 +69,7 @@ function shown(row: PerfRow): PerfRow {
   return { ...row, perf: { ...silent, maxConnections, maxMemSize, workerNum } };
 }
 
-/** Releases without the column isLeader list no controller but the one that answers, `self`. */
+/** Releases without the isLeader column list only the responding controller, `self`. */
 export function perfTable(rows: PerfRow[], self: string): Value {
   const everyController = hasArrived(RELEASE, capabilities.getClusterPerf.columnsSince?.isLeader);
   const all = rows

@@ -14,7 +14,7 @@ import {
   VOID,
 } from '../script/values.ts';
 
-/** Who calls: the session of a connection. */
+/** The caller: a connection's session. */
 export interface Caller {
   sid: string;
   user: string;
@@ -34,7 +34,7 @@ export interface Call {
 export type Result = Value | string | string[] | boolean | number | bigint | undefined | null;
 export type ServerFunction = (args: Value[], call: Call) => Result | Promise<Result>;
 
-/** A plain JS answer as an object: string STRING, boolean BOOL, integer INT, bigint LONG, string[] STRING vector. */
+/** Converts a plain JS result to an object: string STRING, boolean BOOL, integer INT, bigint LONG, string[] STRING vector. */
 export function asValue(result: Result): Value {
   if (result === undefined || result === null) return VOID;
   if (typeof result === 'string') return string(result);
@@ -74,7 +74,7 @@ export function texts(value: Value | undefined, name: string): string[] {
   throw new ServerError(`The argument ${name} must be a string scalar or vector.`);
 }
 
-/** The name of a function that is given as an argument, or by its name. */
+/** Returns the name of a function argument, passed either as a function or as its name. */
 export function functionName(value: Value | undefined): string {
   if (value?.form === 'functiondef') return value.name;
   const name = text(value);
@@ -82,7 +82,7 @@ export function functionName(value: Value | undefined): string {
   return name;
 }
 
-/** Arguments as an error text repeats them; passwords too, as the real server does. */
+/** Formats arguments for an error message. Includes passwords, as the real server does. */
 export function describeArguments(args: Value[]): string {
   return args
     .map((arg) => (arg.form === 'functiondef' ? arg.name : (JSON.stringify(toJson(arg)) ?? '')))
@@ -95,13 +95,13 @@ export function requireAdmin(call: Call, name: string): void {
   if (!call.caller.isAdmin) throw new ServerError(`Only administrators execute function ${name}`);
 }
 
-/** Functions of controllers: elsewhere the documented refusal. */
+/** For controller-only functions. Throws the documented error on other nodes. */
 export function requireController(call: Call, name: string): NonNullable<Node['controller']> {
   if (!call.node.controller) throw new ServerError(`Only master or single mode supports function ${name}`);
   return call.node.controller;
 }
 
-/** A controller that leads: followers answer `<NotLeader>host:port:alias`. */
+/** For leader-only functions. Followers respond with `<NotLeader>host:port:alias`. */
 export function requireLeader(call: Call, name: string): NonNullable<Node['controller']> {
   const controller = requireController(call, name);
   controller.requireLeader();

@@ -20,7 +20,7 @@ export async function remoteCall(call: Call, target: Target, name: string, args:
   return decode(await node.peers.ask(target, 'fn.call', body, CALL_MS, 'data')).value;
 }
 
-/** Answers such calls; `run` executes in a session of the given user. */
+/** Handles remote calls. `run` executes in a session of the given user. */
 export function serveRemoteCalls(
   node: Node,
   run: (name: string, args: Value[], user: string, isAdmin: boolean) => Promise<Value>,

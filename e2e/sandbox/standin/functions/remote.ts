@@ -67,7 +67,7 @@ function joinVectors(parts: Vector[]): Vector {
   return vector(first.type, joined);
 }
 
-/** Answers of several nodes under each other, with a trailing `node` column. */
+/** Concatenates the results of several nodes, with a trailing `node` column. */
 function unite(answers: { alias: string; value: Value }[], withAlias: boolean): Value {
   if (answers.length === 0) return { form: 'void' };
   const tables = answers.map(({ value }): Table => {

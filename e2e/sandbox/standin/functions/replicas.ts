@@ -72,7 +72,7 @@ function leading(call: Call, name: string, alias?: string) {
   return { host: call.node.host, chunks };
 }
 
-/** Repairs of replicas. As on the server, none of them protects the last replica, or the best one. */
+/** Replica repair functions. As on the real server, none of them protects the last replica or the best one. */
 export const replicas: Record<string, ServerFunction> = {
   async deleteReplicas(args, call) {
     const [ids, alias] = [texts(args[0], 'chunkId'), needText(args, 1, 'nodeAlias')];
@@ -81,7 +81,7 @@ export const replicas: Record<string, ServerFunction> = {
       await changeChunk(host, id, async (chunk, folder) => {
         await host.rpc(alias, 'chunk.drop', pack({ folders: [folder] }));
         unlist(chunk, alias);
-        // What remains is the truth now, even if it has fewer rows.
+        // The remaining replicas are now authoritative, even if they have fewer rows.
         const [first] = chunk.replicas;
         if (first && chunk.replicas.every((each) => faultOf(chunk, each) === 'short')) follow(chunk, first);
       });
@@ -102,7 +102,7 @@ export const replicas: Record<string, ServerFunction> = {
       if (!chunk.replicas.includes(alias))
         throw new ServerError(`The node ${alias} has no replica of ${id}.`);
       follow(chunk, alias);
-      // The manual's trap: a node can stay in state 3 until it reports again.
+      // A pitfall from the manual: a node can stay in state 3 until it reports again.
       chunk.faults = { [alias]: 'waiting' };
     });
   },

@@ -2,7 +2,7 @@ import { subscriptions } from '../script/functions/streams.ts';
 import { nulls, record, T, table, type Value, vectorOf } from '../script/values.ts';
 import type { ServerFunction } from './registry.ts';
 
-/** The status tables of streaming with their documented columns; only `subWorkers` has rows, and of them only the topic. */
+/** The streaming status tables with their documented columns. Only `subWorkers` has rows, and only their topic is filled in. */
 const TABLES: Record<string, Record<string, number>> = {
   pubConns: { client: T.STRING, queueDepthLimit: T.INT, queueDepth: T.INT, tables: T.STRING },
   subConns: {

@@ -1,4 +1,4 @@
-/** Syntax tree of a script. Expressions are plain data, so that a query's can travel to a data node. */
+/** Syntax tree of a script. Expressions are plain data, so that a query can be sent to a data node. */
 import type { Value } from './values.ts';
 
 export interface Arg {
@@ -28,14 +28,14 @@ export interface Select {
 }
 export interface Call {
   k: 'call';
-  /** A name, or an expression that gives a function. */
+  /** A name, or an expression that evaluates to a function. */
   fn: string | Expr;
   args: Arg[];
   line: number;
 }
 export type Expr =
   | { k: 'lit'; value: Value }
-  /** A value that travels beside a query shipped to a data node. */
+  /** A value sent to a data node along with a query. */
   | { k: 'bound'; index: number }
   | { k: 'name'; name: string; line: number }
   | Call

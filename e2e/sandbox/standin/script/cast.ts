@@ -71,7 +71,7 @@ function monthOf(days: number): number {
 const firstDay = (month: number): number => Date.UTC(Math.floor(month / 12), month % 12, 1) / 86_400_000;
 const modulo = (x: number, n: number): number => x - Math.floor(x / n) * n;
 
-/** Between two temporal types; exact in bigint where either counts nanoseconds. */
+/** Casts between two temporal types. Uses bigint for exactness if either counts nanoseconds. */
 function temporal(v: Vector, type: number): Vector {
   if (v.type === T.MONTH) return temporal(mapNumbers(v, T.DATE, firstDay), type);
   if (type === T.MONTH) return mapNumbers(temporal(v, T.DATE), T.MONTH, monthOf);

@@ -9,10 +9,10 @@ import { T, table, type Value, vectorOf } from './values.ts';
 const cluster = new FakeCluster([]);
 afterAll(() => cluster.close());
 
-/** More chunks than an answer brings over the wire. */
+/** More chunks than one response can carry. */
 const CHUNKS = 25_000;
 
-/** With another `id` of the first chunk of the second database. */
+/** Builds the chunk table. `id` sets the id of the second database's first chunk. */
 function chunks(id = 'c1'): Value {
   const rows = Array.from({ length: CHUNKS }, (_, i) => i);
   return table({

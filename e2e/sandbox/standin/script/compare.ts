@@ -20,7 +20,7 @@ function test(op: string) {
   return fn;
 }
 
-/** One flag per entry of a SYMBOL's dictionary, spread over its rows. */
+/** Computes one flag per entry of a SYMBOL's dictionary, then maps the flags to its rows. */
 function perEntry(v: Vector, flag: (text: string) => boolean): Vector {
   const flags = v.dict!.map((text) => (flag(text) ? 1 : 0));
   const codes = v.data as Int32Array;
@@ -29,7 +29,7 @@ function perEntry(v: Vector, flag: (text: string) => boolean): Vector {
   return vector(T.BOOL, out);
 }
 
-/** Both sides in a type in which they compare; NULL is then the least value, as on the server. */
+/** Converts both sides to a comparable type. NULL becomes the smallest value, as on the server. */
 function align(a: Vector, b: Vector): [Items, Items] {
   if (storageOf(a.type) === 'any' && storageOf(b.type) !== 'any') return align(castVector(a, b.type), b);
   if (storageOf(b.type) === 'any' && storageOf(a.type) !== 'any') return align(a, castVector(b, a.type));
@@ -40,7 +40,7 @@ function align(a: Vector, b: Vector): [Items, Items] {
   return [castVector(a, type).data as unknown as Items, castVector(b, type).data as unknown as Items];
 }
 
-/** Compares item by item; a vector of one item stands for all. */
+/** Compares item by item. A one-item vector is compared with every item. */
 export function compare(op: string, a: Vector, b: Vector, n: number): Vector {
   const fn = test(op);
   if (a.dict && b.data.length === 1 && isText(b.type)) {
@@ -82,7 +82,7 @@ export function like(a: Vector, pattern: Vector): Vector {
   );
 }
 
-/** Whether each item lies within a pair, both ends included. */
+/** Whether each item is within a pair's range, inclusive. */
 export function inPair(a: Vector, bounds: Vector): Vector {
   const low = compare('>=', a, slice(bounds, 0, 1), a.data.length).data as Int8Array;
   const high = compare('<=', a, slice(bounds, 1, 2), a.data.length).data as Int8Array;

@@ -15,7 +15,7 @@ import { collect } from './vectors.ts';
 /** What the engine needs of the session it runs in. */
 export interface Env {
   print(text: string): void;
-  /** Hears that a stored table is queried. */
+  /** Called when a stored table is queried. */
   queried?(): void;
   /** The server's own functions; undefined when there is none of that name. */
   call(name: string, args: Value[]): Promise<Value> | undefined;
@@ -43,7 +43,7 @@ export class Engine {
     private readonly signal?: AbortSignal,
   ) {}
 
-  /** Lets the node answer others now and then, and ends what was cancelled. */
+  /** Periodically yields so that the node can serve other requests. Throws if the job was cancelled. */
   async rest(): Promise<void> {
     if (performance.now() - this.rested > BUSY_MS) {
       await nextTurn();
@@ -121,7 +121,7 @@ export class Engine {
     return this.invoke({ form: 'functiondef', name }, await this.arguments(expr.args, scope, !known));
   }
 
-  /** Evaluates arguments; with `lenient` a name that means nothing here is taken for a function of the server. */
+  /** Evaluates arguments. With `lenient`, an unknown name is treated as a server function. */
   private async arguments(args: Arg[], scope: Scope, lenient: boolean): Promise<Evaluated> {
     const result: Evaluated = { values: [], named: new Map(), labels: [] };
     for (const arg of args) {
@@ -180,7 +180,7 @@ export class Engine {
   }
 }
 
-/** Puts named arguments in their places among the positional ones. */
+/** Merges named arguments into the positional ones. */
 function place(name: string, params: string[], args: Evaluated): Value[] {
   const values: Value[] = args.values.slice();
   for (const [key, value] of args.named) {

@@ -1,4 +1,4 @@
-/** What a script run fails with: the server's own one-line text. */
+/** A script failure, with the server's one-line error text. */
 export class ScriptError extends Error {
   override name = 'ScriptError';
 

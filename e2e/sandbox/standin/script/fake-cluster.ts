@@ -27,7 +27,7 @@ export class FakeCluster {
     for (const alias of dataNodes) this.startNode(alias);
   }
 
-  /** Starts a data node as a new process would: with nothing but its disk. */
+  /** Starts a data node like a new process, with no state except its disk. */
   startNode(alias: string): void {
     this.handlers.set(alias, new Map());
     this.down.delete(alias);

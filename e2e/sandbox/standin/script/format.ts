@@ -18,7 +18,7 @@ function numberText(value: number): string {
   return String(Number(value.toFixed(6)));
 }
 
-/** Text of a scalar as `string()` gives it; NULL is the empty string. */
+/** Formats a scalar as `string()` does. NULL is the empty string. */
 export function formatScalar(s: Scalar): string {
   const { type, value } = s;
   if (value === null) return '';
@@ -28,7 +28,7 @@ export function formatScalar(s: Scalar): string {
   return typeof value === 'bigint' ? String(value) : numberText(value);
 }
 
-/** Texts of a whole vector. */
+/** Formats every item of a vector. */
 export function formatVector(v: Vector): string[] {
   if (v.type === T.STRING || v.dict) return strings(v);
   const result = new Array<string>(v.data.length);
@@ -58,7 +58,7 @@ function headTexts(v: Vector, n: number): string[] {
   return Array.from({ length: n }, (_, i) => formatValue(at(v, i)));
 }
 
-/** What `print` writes for a value. */
+/** Returns the output of `print` for a value. */
 export function formatValue(value: Value): string {
   switch (value.form) {
     case 'void':
@@ -88,7 +88,7 @@ export function formatValue(value: Value): string {
   }
 }
 
-/** What `typestr` answers. */
+/** Returns the result of `typestr`. */
 export function typeText(value: Value): string {
   switch (value.form) {
     case 'void':

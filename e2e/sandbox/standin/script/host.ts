@@ -15,17 +15,17 @@ export interface ChunkMeta {
   rows: number;
   /** Aliases of the data nodes that hold a replica. */
   replicas: string[];
-  /** Counts the writes. */
+  /** The number of writes. */
   version: number;
   /** Time of the last write, in ms since 1970. Backups and restores skip chunks whose times are equal. */
   updatedAt?: number;
-  /** The physical index of its table, where that does not follow from the table's name. */
+  /** Its table's physical index, if that is not derived from the table's name. */
   index?: string;
   /** Replicas that missed writes: the version and the rows that they have. */
   behind?: Record<string, { version: number; rows: number }>;
 }
 
-/** One database as the controller group records it; plain JSON, so that it can travel and be written to disk. */
+/** One database as the controller group records it. Plain JSON, so that it can be sent and written to disk. */
 export interface DatabaseMeta {
   url: string;
   engine: string;
@@ -33,9 +33,9 @@ export interface DatabaseMeta {
   /** Engine-specific JSON: partition scheme, tables with column names and types, partition columns. */
   definition: unknown;
   chunks: ChunkMeta[];
-  /** Counts the changes; a change that another one came before is refused. */
+  /** Incremented by each change. A change based on an outdated revision is rejected. */
   revision?: number;
-  /** Names the last change, so that its repetition is known. */
+  /** Identifies the last change, so that a retry of it is recognized. */
   change?: string;
 }
 
@@ -46,18 +46,18 @@ export interface NodeHost {
   storageDir: string;
   /** Absolute directory of CHUNK_METADATA: chunkMetaDir, else the first volume. */
   metadataDir: string;
-  /** Configuration value in force on this node, or undefined. */
+  /** Returns the effective configuration value on this node, or undefined. */
   config(key: string): string | undefined;
   /** Catalogue of the cluster; every call goes to the leading controller and rejects when there is none. */
   listDatabases(): Promise<DatabaseMeta[]>;
   putDatabase(meta: DatabaseMeta): Promise<void>;
   dropDatabase(url: string): Promise<void>;
-  /** Alias of the node that keeps the writers' queue. */
+  /** Returns the alias of the lock keeper, the node that manages the writers' queue. */
   lockKeeper(): Promise<string>;
   liveDataNodes(): Promise<DataNodeSite[]>;
   replicationFactor(): Promise<number>;
-  /** Sends `body` to handler `method` on another node (or this one) and resolves with its answer. */
+  /** Sends `body` to handler `method` on another node (or this one) and resolves with its response. */
   rpc(alias: string, method: string, body: Buffer): Promise<Buffer>;
-  /** Registers the handler that answers `rpc` calls to this node. */
+  /** Registers a handler for `rpc` calls to this node. */
   onRpc(method: string, handler: (body: Buffer) => Promise<Buffer>): void;
 }

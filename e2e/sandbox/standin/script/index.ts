@@ -11,7 +11,7 @@ import type { Value } from './values.ts';
 export type { Env } from './engine.ts';
 export { ScriptError } from './errors.ts';
 
-/** Helper definitions of the official client, which the server answers natively. */
+/** The official client's helper definitions, which the server implements natively. */
 const CLIENT_HELPERS = /^\s*def (?:invoke|jsrpc|pnode_run) \(.*\) \{\n(?:[ \t].*\n)*\}/;
 
 function sizeOf(value: Value): number {
@@ -19,7 +19,7 @@ function sizeOf(value: Value): number {
   return value.form === 'vector' ? 8 * value.data.length : 16;
 }
 
-/** Anything thrown, as the error a client is shown; foreign errors keep their text. */
+/** Converts anything thrown to the error that a client sees. Other errors keep their text. */
 function asScriptError(error: unknown): ScriptError {
   if (error instanceof ScriptError) return error;
   return new ScriptError(error instanceof Error ? error.message : String(error));
@@ -32,13 +32,13 @@ export class ScriptSession {
     this.engine = new Engine(host, env);
   }
 
-  /** The engine of one job, on the session's variables. */
+  /** Returns an engine for one job that shares the session's variables. */
   private until(signal: AbortSignal | undefined): Engine {
     const { host, env, globals } = this.engine;
     return new Engine(host, env, globals, signal);
   }
 
-  /** Runs a script and gives the value of its last statement; throws `ScriptError`. */
+  /** Runs a script and returns the value of its last statement. Throws `ScriptError`. */
   async run(source: string, signal?: AbortSignal): Promise<Value> {
     try {
       return await runScript(
@@ -52,8 +52,8 @@ export class ScriptSession {
   }
 
   /**
-   * Calls a function that this session defined, or a built-in; undefined when there is neither, so that the server can look
-   * among its own (`env.call` is not asked here).
+   * Calls a function that this session defined, or a built-in. Returns undefined if there is neither, so that the
+   * server can try its own functions (`env.call` is not used here).
    */
   async call(name: string, args: Value[], signal?: AbortSignal): Promise<Value | undefined> {
     const own = this.engine.globals.get(name);
@@ -71,7 +71,7 @@ export class ScriptSession {
     }
   }
 
-  /** Bytes that the session's variables take, more or less. */
+  /** Returns the approximate size of the session's variables in bytes. */
   memory(): number {
     return [...this.engine.globals.vars.values()].reduce((sum, value) => sum + sizeOf(value), 16);
   }

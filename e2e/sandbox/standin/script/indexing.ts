@@ -20,7 +20,7 @@ export function column(t: Table, name: string): Vector | undefined {
   return t.columns.find((c) => c.name.toLowerCase() === name.toLowerCase())?.vector;
 }
 
-/** Row numbers that an index means, for a thing of `n` rows; a pair is a half-open range. */
+/** Returns the row numbers that an index selects. A pair is a half-open range. */
 function positions(index: Value): Int32Array {
   const v = asVector(index);
   if (v.type === T.BOOL) return flagged(v);

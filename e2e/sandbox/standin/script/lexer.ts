@@ -50,7 +50,7 @@ function unescaped(text: string): string {
   return text.replace(/\\([ntr\\"'])/g, (_, c: string) => ({ n: '\n', t: '\t', r: '\r' })[c] ?? c);
 }
 
-/** Splits a script into tokens; line ends inside brackets are dropped, as the language drops them. */
+/** Splits a script into tokens. Newlines inside brackets are dropped, as in DolphinDB. */
 export class Lexer {
   private pos = 0;
   private readonly tokens: Token[] = [];

@@ -44,7 +44,7 @@ const BIGINT_OPS: Record<string, (x: bigint, y: bigint) => bigint> = {
   '%': (x, y) => x - floorDiv(x, y) * y,
 };
 
-/** Length of the result of an operation on two vectors, of which one item stands for all. */
+/** Returns the result length of an operation on two vectors. A one-item vector is applied to every item. */
 function lengthOf(a: Vector, b: Vector): number {
   const [x, y] = [a.data.length, b.data.length];
   if (x === y || y === 1) return x;
@@ -117,12 +117,12 @@ function arithmetic(op: string, a: Vector, b: Vector): Vector {
   return bigintLoop(op, wide(p), wide(q), type);
 }
 
-/** The counts behind a vector as LONG, without a change of unit. */
+/** Returns a vector's raw counts as LONG, without converting units. */
 function rawLong(v: Vector): Vector {
   return isWide(v.type) ? vector(T.LONG, v.data) : castVector(v, T.LONG);
 }
 
-/** NULL without a type takes the other side's. */
+/** An untyped NULL takes the other operand's type. */
 function untyped(v: Vector, other: number): Vector {
   if (storageOf(v.type) !== 'any') return v;
   return castVector(

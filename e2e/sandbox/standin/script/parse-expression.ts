@@ -17,9 +17,9 @@ const LEVELS: string[][] = [
 ];
 const PAIR_LEVEL = 6;
 
-/** Parses expressions; statements inside function bodies are read by the callback, which breaks the import circle. */
+/** Parses expressions. A callback parses the statements inside function bodies, which avoids a circular import. */
 export class ExpressionParser {
-  /** Inside a where or having clause `=` compares. */
+  /** Inside a where or having clause, `=` is a comparison. */
   private equals = false;
 
   constructor(

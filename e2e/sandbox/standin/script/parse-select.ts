@@ -39,7 +39,7 @@ function orderItem(parser: ExpressionParser): { expr: Expr; desc: boolean } {
   return { expr, desc };
 }
 
-/** Reads a whole select or exec expression; clauses may stand on lines of their own. */
+/** Parses a whole select or exec expression. Clauses may be on separate lines. */
 export function parseSelect(parser: ExpressionParser): Select {
   const { tokens } = parser;
   const start = tokens.next();

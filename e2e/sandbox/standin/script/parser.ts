@@ -33,7 +33,7 @@ class StatementParser {
     while (this.tokens.peek().t === 'nl' || this.tokens.isOp(';')) this.tokens.next();
   }
 
-  /** A braced block, or the one statement that stands in its place. */
+  /** Parses a braced block or a single statement. */
   block(): Statement[] {
     this.tokens.skipLines();
     if (!this.tokens.takeOp('{')) return [this.statement()];
@@ -143,7 +143,7 @@ class StatementParser {
   }
 }
 
-/** The statements of a script; `line://N` in its first line, as DolphinDB's console sends it, sets the number of the line after it. */
+/** Parses a script into statements. A first line of `line://N`, as DolphinDB's console sends it, sets the number of the next line. */
 export function parseScript(source: string): Statement[] {
   const m = /^line:\/\/(\d+)\r?\n/.exec(source);
   return new StatementParser(m ? source.slice(m[0].length) : source, m ? Number(m[1]) : 1).script();

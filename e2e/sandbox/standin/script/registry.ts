@@ -7,7 +7,7 @@ import { texts } from './vectors.ts';
 export interface CallSite {
   engine: Engine;
   name: string;
-  /** What each argument was called where it stood: a variable's name or its `as` alias. */
+  /** Each argument's label at the call site: a variable's name or its `as` alias. */
   labels: (string | undefined)[];
 }
 export type Builtin = {

@@ -1,12 +1,12 @@
 import type { Value } from './values.ts';
 
-/** Variables in sight: a session's, a function's own, or a query's columns. */
+/** The variables in scope: a session's, a function's, or a query's columns. */
 export class Scope {
   readonly vars = new Map<string, Value>();
 
   constructor(
     readonly parent?: Scope,
-    /** Values that `bound` nodes of an expression stand for. */
+    /** The values that an expression's `bound` nodes refer to. */
     readonly bounds: readonly Value[] = parent?.bounds ?? [],
   ) {}
 

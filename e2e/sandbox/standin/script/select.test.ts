@@ -14,7 +14,7 @@ function rows(value: Value): string[] {
   return [value.columns.map((c) => c.name).join(' '), ...lines];
 }
 
-/** The same with the column types before it. */
+/** Like `rows`, preceded by the column types. */
 function typed(value: Value): string[] {
   return value.form === 'table'
     ? [value.columns.map((c) => c.vector.type).join(' '), ...rows(value)]

@@ -13,7 +13,7 @@ import { keepDomain, keptDomains } from './store/domain.ts';
 import { exclusively } from './store/lock.ts';
 import { pack, unpack } from './store/wire.ts';
 
-/** Lets appends to the same folder wait for each other. */
+/** Serializes appends to the same folder. */
 class Turns {
   private readonly last = new Map<string, Promise<unknown>>();
 
@@ -34,7 +34,7 @@ async function log(host: NodeHost, entry: unknown): Promise<void> {
   await appendFile(join(folder, 'editlog.0'), `${JSON.stringify(entry)}\n`);
 }
 
-/** Brings the replicas of this node up to date that missed writes while it was away. */
+/** Updates this node's replicas that missed writes while it was offline. */
 async function recover(host: NodeHost, url: string): Promise<void> {
   const database = await findDatabase(host, url);
   if (!database) return;
@@ -51,7 +51,7 @@ export interface ChunkCopy {
   deleteSource: boolean;
 }
 
-/** Makes replicas on this node: all or none. The source gives up its own only when the catalogue has the new ones. */
+/** Creates replicas on this node, all or none. The source deletes its own only after the catalogue has the new ones. */
 async function copy(host: NodeHost, { url, ids, source, deleteSource }: ChunkCopy): Promise<void> {
   const database = await findDatabase(host, url);
   if (!database) return;
@@ -69,7 +69,7 @@ async function copy(host: NodeHost, { url, ids, source, deleteSource }: ChunkCop
   if (deleteSource) await host.rpc(source, 'chunk.drop', pack({ folders }));
 }
 
-/** Registers what a data node does for the others: append to, query, drop and recover its replicas. */
+/** Registers a data node's handlers to append to, query, drop and recover its replicas. */
 export function registerStorage(host: NodeHost): void {
   const turns = new Turns();
   const engine = new Engine(host, { print: () => undefined, call: () => undefined });
@@ -93,7 +93,7 @@ export function registerStorage(host: NodeHost): void {
   host.onRpc('chunk.drop', async (body) => {
     const { request } = unpack<{ folders: string[] }>(body);
     for (const folder of request.folders) {
-      // The log first: metadata may know less than there is, never more.
+      // Log first: the metadata may list less than is on disk, but never more.
       await log(host, { dropped: folder });
       await rm(join(host.storageDir, folder), { recursive: true, force: true });
     }

@@ -15,7 +15,7 @@ interface Outcome {
 }
 const DONE: Outcome = { value: VOID };
 
-/** Runs a function's body: the value of its `return`, else nothing. */
+/** Runs a function's body and returns the value of its `return`, if any. */
 export async function runBody(engine: Engine, body: Statement[], scope: Scope): Promise<Value> {
   const outcome = await runBlock(engine, body, scope);
   return outcome.leave === 'return' ? outcome.value : VOID;
@@ -109,7 +109,7 @@ function described(target: Expr): string {
   return target.k === 'lit' ? 'A literal' : 'This expression';
 }
 
-/** `current` with what stands at `index` replaced: an item of a vector, an entry of a dict, a column of a table. */
+/** Returns `current` with the element at `index` replaced: a vector item, a dict entry or a table column. */
 function replaced(current: Value, index: Value, value: Value): Value {
   if (current.form === 'vector')
     return replacedItem(current, Number(index.form === 'scalar' ? index.value : -1), value);

@@ -18,7 +18,7 @@ import { FakeCluster } from './fake-cluster.ts';
 const cluster = new FakeCluster();
 afterAll(() => cluster.close());
 
-/** A session as Deck has it, without the wire. */
+/** Returns a session with Deck's interface but no network connection. */
 function sessionOn(script: ReturnType<FakeCluster['session']>): DdbSession {
   const run = async (source: string) => toValue(parseObject(encode(await script.run(source)), true));
   return { run } as unknown as DdbSession;

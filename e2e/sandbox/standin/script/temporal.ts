@@ -106,7 +106,7 @@ export function readTemporal(source: string): (TemporalLiteral & { length: numbe
   return { ...widen(fraction(T.TIMESTAMP, T.NANOTIMESTAMP, seconds, m[7])), length };
 }
 
-/** Parts of one day/clock position used by casts: nanoseconds per unit of each temporal type that has a fixed length. */
+/** Nanoseconds per unit of each fixed-length temporal type, used by casts. */
 export const UNIT_NANOS: Record<number, number> = {
   [T.DATE]: DAY * 1e6,
   [T.TIME]: 1e6,
@@ -119,7 +119,7 @@ export const UNIT_NANOS: Record<number, number> = {
   [T.DATEHOUR]: 3600e9,
 };
 
-/** Whether a type says which day it is. */
+/** Whether a type includes a date. */
 export const hasDate = (type: number): boolean =>
   type === T.DATE ||
   type === T.MONTH ||

@@ -58,7 +58,7 @@ export class TokenStream {
     while (this.peek().t === 'nl') this.pos++;
   }
 
-  /** Takes `word` even when line ends stand before it; otherwise stays where it is. */
+  /** Consumes `word` even if newlines precede it. Otherwise consumes nothing. */
   takeWordAcrossLines(...words: string[]): boolean {
     let ahead = 0;
     while (this.peek(ahead).t === 'nl') ahead++;

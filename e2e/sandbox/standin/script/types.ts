@@ -1,4 +1,4 @@
-/** DolphinDB's type ids, with what the engine must know of each. */
+/** DolphinDB's type ids, with the details that the engine needs for each. */
 export const T = {
   VOID: 0,
   BOOL: 1,
@@ -32,7 +32,7 @@ export const T = {
   BLOB: 32,
 } as const;
 
-/** What a type's values are held in: `int32` covers INT and the 4-byte temporal types, `text` everything kept as strings. */
+/** How a type's values are stored: `int32` covers INT and the 4-byte temporal types, `text` everything kept as strings. */
 export type Storage =
   | 'int8'
   | 'int16'

@@ -56,7 +56,7 @@ export interface Table {
   name: string;
   columns: Column[];
 }
-/** A function as a value; `impl` is the engine's own and never travels. */
+/** A function as a value. `impl` is internal to the engine and is never sent. */
 export interface FunctionDef {
   form: 'functiondef';
   name: string;
@@ -186,7 +186,7 @@ export function pair(
 export function dict(keys: Vector, values: Vector): Dict {
   return { form: 'dict', keys, values };
 }
-/** A dict with STRING keys and mixed values, as `schema()` and `license()` answer. */
+/** Builds a dict with STRING keys and mixed values, like the results of `schema()` and `license()`. */
 export function record(entries: Record<string, Value>): Dict {
   return dict(stringVector(Object.keys(entries)), anyVector(Object.values(entries)));
 }

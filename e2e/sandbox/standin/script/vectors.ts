@@ -90,7 +90,7 @@ function joinSymbols(parts: Vector[], total: number): Vector {
   return vector(T.SYMBOL, items, dict);
 }
 
-/** Vectors one after the other, converted to `type` when it is given, else to their common type. */
+/** Concatenates vectors, converted to `type` if given, or else to their common type. */
 export function concat(
   parts: Vector[],
   type: number = parts.reduce<number>((t, p) => commonType(t, p.type), T.VOID),
@@ -130,7 +130,7 @@ export function asVector(value: Value, n?: number): Vector {
   }
 }
 
-/** What `[a, b, c]` makes: one typed vector where the items allow it, else an ANY vector. */
+/** Evaluates `[a, b, c]`: a typed vector if the items allow it, or else an ANY vector. */
 export function collect(items: Value[]): Vector {
   let type: number = T.VOID;
   for (const item of items) {
@@ -151,7 +151,7 @@ export function texts(value: Value): string[] {
 export const sliceTable = (t: Table, from: number, to: number): Table =>
   mapColumns(t, (v) => slice(v, from, to));
 
-/** Items of any value that can be walked over by `for` and `each`. */
+/** Returns the items of any value that `for` and `each` can iterate over. */
 export function itemsOf(value: Value): Value[] {
   const v = value.form === 'dict' ? value.keys : asVector(value);
   return Array.from({ length: v.data.length }, (_, i) => at(v, i));

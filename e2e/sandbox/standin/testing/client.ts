@@ -1,21 +1,21 @@
 import './polyfill.ts';
 import { DDB, type DdbObj } from 'dolphindb';
 
-// The client announces every connection and every end of one on the console.
+// The client logs every connect and disconnect to the console.
 const { log } = console;
 console.log = (...words: unknown[]) => {
   if (!String(words[0]).includes('ws://')) log(...words);
 };
 
-/** A halted node is given up after it; a busy one answers within. */
+/** Long enough for a busy node to respond. Calls to a suspended node fail after this time. */
 const ANSWER_MS = 60_000;
 
-/** The unmodified official client with the deadline that it lacks. */
+/** The unmodified official client, wrapped with the timeout that it lacks. */
 export class Client {
   readonly prints: string[] = [];
   private constructor(readonly ddb: DDB) {}
 
-  /** `login`: as admin with the published password, with this one, or not at all. */
+  /** `login`: true signs in as admin with the default password, a string with that password, and false not at all. */
   static async connect(site: string, login: boolean | string = true): Promise<Client> {
     const ddb = new DDB(`ws://${site}`, { autologin: false });
     ddb.print_message = false;
@@ -36,7 +36,7 @@ export class Client {
   call = (name: string, args: unknown[] = [], ms = ANSWER_MS): Promise<DdbObj> =>
     this.within(this.ddb.call(name, args as DdbObj[], { urgent: true }), ms);
 
-  /** Calls and converts the answer to plain JS. */
+  /** Calls a function and converts the result to plain JS. */
   ask = async <A>(name: string, args: unknown[] = [], ms = ANSWER_MS): Promise<A> =>
     (await this.call(name, args, ms)).data() as A;
 
@@ -57,7 +57,7 @@ export class Client {
   }
 }
 
-/** Connects, asks one thing, closes. */
+/** Connects, makes one call and disconnects. */
 export async function once<A>(
   site: string,
   name: string,

@@ -16,7 +16,7 @@ import {
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Only ends what hangs: no test may break on it, however busy the machine is. */
+/** Only catches hangs. No test should hit this timeout, however busy the machine is. */
 const PATIENCE_MS = 5 * 60_000;
 
 /** Installations of the simulator in a temporary directory, laid out like DolphinDB's package. */
@@ -76,7 +76,7 @@ export class Sandbox {
     return { server, clusterDemo };
   }
 
-  /** Runs DolphinDB's start script and returns at once, as that does. */
+  /** Runs DolphinDB's start script and returns immediately, as the script does. */
   start(installation: Installation, role: 'controller' | 'agent'): void {
     const out = openSync(join(installation.clusterDemo, `${role}.nohup`), 'w');
     const [command = '', ...args] = SCRIPTS[role].split(' ').slice(1);
@@ -89,7 +89,7 @@ export class Sandbox {
     closeSync(out);
   }
 
-  /** Runs a start command to its end: exit code and what it printed. */
+  /** Runs a start command until it exits. Returns its exit code and output. */
   runToEnd(
     installation: Installation,
     role: 'controller' | 'agent',
@@ -148,7 +148,7 @@ export function logOf(installation: Installation, name: string): string {
   return existsSync(path) ? readFileSync(path, 'utf8') : '';
 }
 
-/** Polls until `check` gives something true; throws with `what` when that never comes. */
+/** Polls until `check` returns a truthy value. Throws with `what` on timeout. */
 export async function until<A>(what: string, check: () => Promise<A> | A): Promise<NonNullable<A>> {
   const end = Date.now() + PATIENCE_MS;
   for (;;) {

@@ -2,7 +2,7 @@ import { Client, once } from './client.ts';
 import type { Files, Installation, Sandbox } from './cluster.ts';
 import { ENTERPRISE, licenceText, until } from './cluster.ts';
 
-/** The seed's HA cluster: three hosts with a controller, an agent, a data node and a compute node each. */
+/** The HA test cluster: three hosts, each with a controller, an agent, a data node and a compute node. */
 
 export const HOSTS = ['127.0.0.80', '127.0.0.81', '127.0.0.82'];
 export const controllerSite = (n: number): string => `${HOSTS[n - 1]}:8800`;
@@ -59,7 +59,7 @@ export interface PerfRow {
 export const perf = (site: string): Promise<PerfRow[]> =>
   once<PerfRow[]>(site, 'getClusterPerf', [true], false);
 
-/** The leader that every one of these controllers names, or undefined. */
+/** Returns the leader that all of these controllers agree on, or undefined. */
 export async function agreedLeader(sites: string[]): Promise<string | undefined> {
   const names = await Promise.all(sites.map((site) => once<string>(site, 'getActiveMaster', [], false)));
   return new Set(names).size === 1 && names[0] ? names[0] : undefined;

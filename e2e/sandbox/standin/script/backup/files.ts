@@ -22,7 +22,7 @@ export interface SavedScheme {
   partitionType: string;
   database: Omit<Definition, 'tables'>;
   table: TableDefinition;
-  /** Of the server that wrote it. */
+  /** The release of the server that wrote it. */
   release: string;
 }
 
@@ -73,6 +73,6 @@ export async function checksumOf(folder: string): Promise<string> {
   return hash.digest('hex');
 }
 
-/** The partition as the functions take it: with a leading slash, without database and physical index. */
+/** Returns the partition path that the functions accept: with a leading slash, without database and physical index. */
 export const partitionPath = (path: string, url: string): string =>
   path.slice(url.length - 'dfs:/'.length, path.lastIndexOf('/'));

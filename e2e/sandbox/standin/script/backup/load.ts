@@ -62,7 +62,7 @@ async function prepare(host: NodeHost, { url, table, create }: RestoreRequest, s
   return database;
 }
 
-/** Removes partitions from a table; the caller has the writers' turn. */
+/** Removes partitions from a table. The caller must hold the write lock. */
 export async function removePartitions(host: NodeHost, url: string, table: string, partitions: string[]) {
   const { database } = await needTable(host, url, table);
   const gone = database.chunks.filter((c) => c.table === table && partitions.includes(c.partition));

@@ -1,4 +1,4 @@
-/** The progress of backups and restores on this node, and what tests ask of them. */
+/** The progress of backups and restores on this node, and the conditions that tests set for them. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -8,7 +8,7 @@ import { at } from '../values.ts';
 
 type Kind = 'backup' | 'restore';
 
-/** The file `standin-backup.json` beside the executable. Partitions count from the last change of the file. */
+/** The file `standin-backup.json` next to the executable. Partitions are counted from the file's last change. */
 interface Conditions {
   /** Waits after this many partitions until the file changes. `standin-backup.held` exists while it waits. */
   hold?: Partial<Record<Kind, number>>;
@@ -35,7 +35,7 @@ export interface Task {
 const POLL_MS = 50;
 
 export const tasks: Task[] = [];
-/** Where the conditions are read from; tests without a process of their own change it. */
+/** The directory that the conditions are read from. In-process tests change it. */
 export const conditionsAt = { dir: dirname(process.execPath) };
 let known = { text: '', backup: 0, restore: 0 };
 
@@ -52,7 +52,7 @@ const reached = (what: 'hold' | 'full', kind: Kind): boolean =>
 /** Whether the next partition will wait or fail, so that the work before it should be committed now. */
 export const stopsNext = (kind: Kind): boolean => reached('hold', kind) || reached('full', kind);
 
-/** Called before each partition: waits, fails or ends a cancelled job. */
+/** Called before each partition. Waits, fails or stops a cancelled job as needed. */
 export async function nextPartition(engine: Engine, kind: Kind): Promise<void> {
   await engine.rest();
   if (reached('hold', kind)) {
@@ -70,7 +70,7 @@ export async function nextPartition(engine: Engine, kind: Kind): Promise<void> {
   known[kind]++;
 }
 
-/** Returns a text that one of the node's own functions answers; item `i` where it answers a tuple. */
+/** Calls one of the node's own functions and returns the result as text, or item `i` if it is a tuple. */
 export async function askNode(engine: Engine, name: string, i = 0): Promise<string> {
   const answer = await engine.env.call(name, []);
   const item = answer?.form === 'vector' ? at(answer, i) : answer;

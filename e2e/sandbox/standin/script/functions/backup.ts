@@ -1,4 +1,4 @@
-/** Backups by copying files, and what reads them. Backups by SQL statement are not simulated. */
+/** File-copy backups and the functions that read them. Backups by SQL statement are not simulated. */
 import { join } from 'node:path';
 import { directoryArg, flagArg, listArg, matches } from '../backup/arguments.ts';
 import {

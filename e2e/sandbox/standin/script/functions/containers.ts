@@ -82,7 +82,7 @@ builtin('array dataType initialSize capacity defaultValue', (args, site) => {
       : castVector(asVector(int(0), made.data.length), type);
 });
 
-/** `each(f, X, …)`: the function over the items of its arguments; tables come back one under the other only when asked. */
+/** `each(f, X, …)`: applies the function to the items of its arguments. Tables are not concatenated automatically. */
 async function each(args: Value[], site: CallSite): Promise<Value> {
   const [fn, ...lists] = args;
   if (fn?.form !== 'functiondef') throw badArgument(site.name, 'The first argument must be a function');

@@ -102,7 +102,7 @@ builtin('existsDatabase dbUrl', async (args, site) => {
   return bool((await findDatabase(site.engine.host, url)) !== undefined);
 });
 
-/** Removes folders on every live data node; what a node that is away still holds is never read again. */
+/** Removes folders on every live data node. Copies left on an offline node are never read again. */
 export async function dropFolders(host: NodeHost, folders: string[]): Promise<void> {
   const sites = await host.liveDataNodes();
   await Promise.all(sites.map((site) => host.rpc(site.alias, 'chunk.drop', pack({ folders }))));

@@ -35,7 +35,7 @@ export function columnDefinitions(columns: { name: string; type: number }[]): Ta
   };
 }
 
-/** Where replicas of a database's partitions are: one row a partition. */
+/** Returns the replica locations of a database's partitions, one row per partition. */
 function sites(database: Database, table?: string): Table {
   const chunks = database.chunks.filter((c) => table === undefined || c.table === table);
   return {

@@ -9,7 +9,7 @@ import { boolVector, string, stringVector, table, type Value } from '../values.t
 
 const optional = (value: Value | undefined): string | undefined => listArg(value)?.[0];
 
-/** Makes a table equal to its backup. */
+/** Restores a table to match its backup exactly. */
 function mirror(site: CallSite, folder: string, url: string, name: string): Promise<unknown> {
   checkUrl(url);
   return restoreFrom(site.engine, { folder, url, table: name, create: true, force: false, snapshot: true });
@@ -29,7 +29,7 @@ builtin(
       table: target.name,
       create: false,
       force: flagArg(args, 4, site, false),
-      // The default of the older servers, so that a caller who relies on the default is found out.
+      // Uses the default of older servers, to catch callers that rely on the default.
       snapshot: pattern === '%' && flagArg(args, 7, site, true),
       wanted: (chunk) => matches(chunk.path, pattern),
     });

@@ -2,7 +2,7 @@ import { badArgument } from '../errors.ts';
 import { builtin, type CallSite, textArg } from '../registry.ts';
 import { string, type Table, type Value, VOID } from '../values.ts';
 
-/** The tables that `streamTable` has made. */
+/** The tables created by `streamTable`. */
 export const streamTables = new WeakSet<Table>();
 
 /** Subscriptions of this process to its own stream tables, by topic. */

@@ -17,7 +17,7 @@ async function bytesIn(folder: string): Promise<number> {
   return sizes.reduce((sum, size) => sum + size, 0);
 }
 
-/** What this node holds of the tables; chunks without rows are left out, as on the server. */
+/** Lists the tablets stored on this node. Chunks without rows are omitted, as on the server. */
 builtin('getTabletsMeta chunkPath tableName diskUsage top', async (args, site) => {
   const { host } = site.engine;
   const path = isGiven(args[0]) ? textArg(args, 0, site) : '%';

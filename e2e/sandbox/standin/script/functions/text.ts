@@ -4,7 +4,7 @@ import { builtin, numberArg, textArg } from '../registry.ts';
 import { at, strings, T, type Value, VOID, vector } from '../values.ts';
 import { asVector, texts } from '../vectors.ts';
 
-/** Applies a function of texts item by item; a scalar stays a scalar. */
+/** Applies a string function item by item. A scalar stays a scalar. */
 function eachText(value: Value, type: number, fn: (text: string) => string | number): Value {
   const source = strings(castVector(asVector(value), T.STRING));
   const result =

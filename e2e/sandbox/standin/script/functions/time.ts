@@ -3,7 +3,7 @@ import { builtin } from '../registry.ts';
 import { at, date, INT_NULL, T, timestamp, type Value, VOID, vector } from '../values.ts';
 import { asVector } from '../vectors.ts';
 
-/** Milliseconds of the wall clock, which is what the server's times mean. */
+/** Returns local wall-clock milliseconds, which the server uses for its times. */
 function wallClock(): number {
   return Date.now() - new Date().getTimezoneOffset() * 60_000;
 }

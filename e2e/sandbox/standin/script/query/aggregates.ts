@@ -132,7 +132,7 @@ function variance(v: Vector, { ids, count }: Groups, sample: boolean): Float64Ar
 const root = (values: Float64Array): Float64Array =>
   values.map((x) => (x === DOUBLE_NULL ? x : Math.sqrt(x)));
 
-/** The values of each group, NULLs left out, one group after the other. */
+/** Applies `fn` to the non-NULL values of each group in turn. */
 function perGroup(v: Vector, groups: Groups, fn: (values: Float64Array) => number): Float64Array {
   const { data, empty } = numeric(v);
   const n = counts(vector(T.DOUBLE, data), groups);
@@ -162,7 +162,7 @@ const distinctCount: Kernel = (v, { ids, count }) => {
   );
 };
 
-/** Totals of partial counts: nothing to add is zero, not NULL. */
+/** Sums partial counts. An empty sum is zero, not NULL. */
 const sumOfCounts: Kernel = (v, groups) => intVectorOf(totals(v, groups).sums);
 
 const KERNELS: Record<string, Kernel> = {

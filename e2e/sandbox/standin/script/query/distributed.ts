@@ -1,4 +1,4 @@
-/** Queries on a partitioned table: the work goes to one live replica of each chunk, the answers are merged here. */
+/** Queries on a partitioned table. Each chunk is queried on one live replica, and the results are merged here. */
 import type { Expr, Field, Select } from '../ast.ts';
 import type { Engine } from '../engine.ts';
 import { ScriptError } from '../errors.ts';
@@ -13,7 +13,7 @@ import { aggregateCalls, columnsUsed } from './expressions.ts';
 import { rowRange, runOnTable } from './select.ts';
 import { canMerge, hasAggregates, type Job, NotShippable, name, plain, ship, split } from './ship.ts';
 
-/** What a data node is asked about one chunk. */
+/** A request to a data node about one chunk. */
 export interface ChunkQuery {
   url: string;
   partition: string;
@@ -59,7 +59,7 @@ function bodyFor(job: Job, chunk: ChunkMeta, select: Select): Buffer {
   return pack(query, job.bounds);
 }
 
-/** The select's answer from every chunk, in partition order, `enough` rows at most when it is given. */
+/** Returns the select's result from every chunk, in partition order, with at most `enough` rows if given. */
 async function fromChunks(job: Job, select: Select, enough = Number.POSITIVE_INFINITY): Promise<Table> {
   const live = (await job.engine.host.liveDataNodes()).map((site) => site.alias);
   const empty = await runOnTable(
@@ -85,7 +85,7 @@ async function fromChunks(job: Job, select: Select, enough = Number.POSITIVE_INF
   );
 }
 
-/** Tables of equal columns one under the other; the answer over no rows is left out, as it has rows only for bare aggregates. */
+/** Concatenates tables with the same columns. The result over no rows is left out, because it has rows only for bare aggregates. */
 function united([empty, ...answers]: Table[], isTotal: boolean): Table {
   const parts = answers.length > 0 && isTotal ? answers : [empty!, ...answers];
   return {
@@ -107,7 +107,7 @@ async function aggregated(job: Job, select: Select): Promise<Value> {
   return runOnTable(job.engine, final, await fromChunks(job, partial), job.scope);
 }
 
-/** Brings the rows that pass `where` here, only the columns used, and does the rest on this node. */
+/** Fetches the needed columns of the rows that match `where`, and does the rest on this node. */
 async function fetched(job: Job, select: Select): Promise<Value> {
   const columns = columnsUsed(
     select,

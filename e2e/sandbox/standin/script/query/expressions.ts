@@ -1,8 +1,8 @@
-/** Looking into and rebuilding a query's expressions. */
+/** Inspecting and rewriting a query's expressions. */
 import type { Call, Expr, Field, Select } from '../ast.ts';
 import { isAggregate } from './aggregates.ts';
 
-/** An expression rebuilt from the bottom; `visit` may answer for a whole branch, which is then not entered. */
+/** Rebuilds an expression recursively. If `visit` returns a replacement for a branch, that branch is not entered. */
 export async function rewrite(expr: Expr, visit: (e: Expr) => Promise<Expr | undefined>): Promise<Expr> {
   const answer = await visit(expr);
   if (answer) return answer;
@@ -82,7 +82,7 @@ export function columnsUsed(select: Select, columns: string[]): string[] {
   return columns.filter((name) => used.has(name));
 }
 
-/** Two expressions that read the same, wherever they stand. */
+/** Whether two expressions are the same, regardless of their position. */
 export function sameExpr(a: Expr, b: Expr): boolean {
   const text = (e: Expr) =>
     JSON.stringify(e, (key, v) => (key === 'line' ? undefined : typeof v === 'bigint' ? `${v}n` : v));
@@ -110,7 +110,7 @@ function derivedName(expr: Expr): string | undefined {
   return inner ? `${expr.fn}_${inner}` : expr.fn;
 }
 
-/** The column name a field gets: its alias, else one made of the expression. */
+/** Returns a field's column name: its alias, or else a name derived from the expression. */
 export function fieldName(field: Field, i: number): string {
   return field.alias ?? derivedName(field.expr) ?? `col${i}`;
 }

@@ -15,7 +15,7 @@ export function oneGroup(rows: number): Groups {
   return { ids: new Int32Array(rows), count: 1, first: new Int32Array(1).fill(rows > 0 ? 0 : -1) };
 }
 
-/** Small whole numbers that tell a column's values apart. */
+/** Returns a small integer code for each distinct value of a column. */
 function codesOf(v: Vector): { codes: Int32Array; size: number } {
   if (v.dict) return { codes: v.data as Int32Array, size: v.dict.length };
   const compact = v.data instanceof Int32Array ? offsets(v.data) : undefined;

@@ -21,7 +21,7 @@ import { runDistributed } from './distributed.ts';
 import { aggregateCalls, columnsUsed, fieldName, isAggregateCall, rewrite, sameExpr } from './expressions.ts';
 import { distinctRows, type Groups, groupRows, oneGroup, sortRows } from './groups.ts';
 
-/** A select in the making: the source's rows that passed `where`, and the columns of the answer so far. */
+/** A select in progress: the source rows that matched `where`, and the result columns so far. */
 interface Work {
   engine: Engine;
   select: Select;
@@ -87,7 +87,7 @@ export async function runOnTable(
   return answer.single ? at(columns[0]!.vector, 0) : columns[0]!.vector;
 }
 
-/** A SYMBOL column whose dictionary is far larger than the column, with one of its own. */
+/** Gives a SYMBOL column a new dictionary if its current one is far larger than the column. */
 function trimmed(v: Vector): Vector {
   return v.dict && v.dict.length > 64 && v.dict.length > v.data.length * 2 ? symbolVector(strings(v)) : v;
 }
@@ -210,7 +210,7 @@ async function ordered(work: Work, table: Table, scope: Scope): Promise<Table> {
   return order ? mapColumns(result, (v) => gather(v, order)) : result;
 }
 
-/** An order key is a column of the answer, an expression that stands in the select list, or one over the rows. */
+/** An order key is a result column, an expression in the select list, or an expression over the rows. */
 async function orderKey(work: Work, expr: Expr, table: Table, scope: Scope): Promise<Value> {
   const i = work.select.fields.findIndex((f) => sameExpr(f.expr, expr));
   const named = i >= 0 ? column(table, fieldName(work.select.fields[i]!, i)) : undefined;

@@ -1,4 +1,4 @@
-/** A query cut in two: what is shipped to the data nodes, and what is made of their answers. */
+/** Splits a query in two: the part sent to the data nodes, and the part that merges their results. */
 import type { Expr, Field, Select } from '../ast.ts';
 import type { Engine } from '../engine.ts';
 import type { ChunkMeta } from '../host.ts';
@@ -20,7 +20,7 @@ export interface Job {
 /** Thrown when an expression cannot be evaluated on another node, e.g. because it calls a function of this session. */
 export class NotShippable extends Error {}
 
-/** An expression without anything of this session: variables and literals become values that travel along. */
+/** Removes an expression's dependence on this session: variables and literals become values that are sent with it. */
 export async function ship(job: Job, expr: Expr): Promise<Expr> {
   const names = new Set(job.table.columns.map((c) => c.name));
   return rewrite(expr, async (e) => {
@@ -41,7 +41,7 @@ function readsRows(expr: Expr, names: Set<string>): boolean {
   return found;
 }
 
-/** How an aggregate is put together from the same or another aggregate over parts. */
+/** How to compute each aggregate from partial aggregates. */
 const MERGES: Record<string, { parts: string[]; merge: string[] }> = {
   count: { parts: ['count'], merge: ['__sumOfCounts'] },
   sum: { parts: ['sum'], merge: ['sum'] },
@@ -56,7 +56,10 @@ const MERGES: Record<string, { parts: string[]; merge: string[] }> = {
 export const name = (text: string): Expr => ({ k: 'name', name: text, line: 0 });
 const call = (fn: string, arg: Expr): Expr => ({ k: 'call', fn, args: [{ value: arg }], line: 0 });
 
-/** The two halves of an aggregation: what each data node answers, and what is made of the answers. */
+/**
+ * Splits an aggregation into the partial select that each data node runs and the final select that merges the
+ * results.
+ */
 export async function split(job: Job, select: Select): Promise<{ partial: Select; final: Select }> {
   const fields: Field[] = [];
   const where: Expr[] = [];
@@ -92,7 +95,7 @@ export async function split(job: Job, select: Select): Promise<{ partial: Select
   return { partial: { ...plain(select), fields, where, groupBy: keys }, final };
 }
 
-/** The select without what belongs to the merged answer. */
+/** Returns the select without the clauses that apply to the merged result. */
 export function plain(select: Select): Select {
   const { top: _top, limit: _limit, having: _having, ...rest } = select;
   return { ...rest, from: { k: 'star' }, exec: false, distinct: false, orderBy: [] };

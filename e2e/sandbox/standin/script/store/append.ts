@@ -69,7 +69,7 @@ function conform(rows: Table, definition: TableDefinition): Table {
   };
 }
 
-/** As many live nodes as there must be replicas, those with the fewest chunks. */
+/** Picks one live node per required replica, preferring those with the fewest chunks. */
 function choose(writer: Writer): string[] {
   const load = new Map(writer.live.map((alias) => [alias, 0]));
   for (const chunk of writer.database.chunks) {
@@ -113,7 +113,7 @@ export const ALL: Select = {
   line: 0,
 };
 
-/** Brings one replica that missed writes up to date from another; the caller keeps other writers away and stores the database. */
+/** Updates a replica that missed writes from another replica. The caller must lock out other writers and save the database. */
 export async function catchUp(
   host: NodeHost,
   database: Database,
@@ -146,7 +146,7 @@ export function current(chunk: ChunkMeta): string[] {
   return chunk.replicas.filter((alias) => !chunk.behind?.[alias]);
 }
 
-/** What is to be written to one chunk; its replicas are chosen before anything is sent, so that the load is spread. */
+/** A pending write to one chunk. Its replicas are chosen before anything is sent, to spread the load. */
 interface Task {
   chunk: ChunkMeta;
   alive: string[];
@@ -168,7 +168,7 @@ function plan(writer: Writer, table: string, partition: string, rows: Table): Ta
   return task;
 }
 
-/** Writes to the replicas that live; those that miss it, or are lost in between, have to catch up later. */
+/** Writes to the live replicas. Those that miss the write or are lost during it must catch up later. */
 async function execute(writer: Writer, { chunk, alive, rows }: Task): Promise<void> {
   const before = { version: chunk.version, rows: chunk.rows };
   const failed = new Map<string, unknown>();
@@ -186,7 +186,7 @@ async function execute(writer: Writer, { chunk, alive, rows }: Task): Promise<vo
   chunk.updatedAt = Math.max(Date.now(), (chunk.updatedAt ?? 0) + 1);
 }
 
-/** A node that failed to answer counts as lost once the controllers have noticed, which takes a moment. */
+/** A node that failed to respond counts as lost once the controllers have noticed, which takes a moment. */
 async function isLost(host: NodeHost, alias: string): Promise<boolean> {
   for (let look = 0; look < NOTICE_LOOKS; look++) {
     if ((await host.liveDataNodes()).every((site) => site.alias !== alias)) return true;
@@ -229,7 +229,7 @@ async function writerOf(host: NodeHost, database: Database): Promise<Writer> {
   return { host, database, live, factor };
 }
 
-/** Writes whole partitions that the table does not have. The caller keeps other writers away and stores the database. */
+/** Writes whole partitions that the table does not have. The caller must lock out other writers and save the database. */
 export async function writePartitions(
   host: NodeHost,
   database: Database,
@@ -264,7 +264,7 @@ async function write(host: NodeHost, target: PartitionedTable, rows: Table): Pro
   return written;
 }
 
-/** Appends rows to a stored table and gives how many were written (rows outside its partitions are not). */
+/** Appends rows to a stored table and returns how many were written. Rows outside its partitions are skipped. */
 export async function appendTo(host: NodeHost, target: PartitionedTable, rows: Table): Promise<number> {
   needDataHost(host, 'append!');
   return exclusively(host, target.url, () => write(host, target, rows));

@@ -1,4 +1,4 @@
-/** A running backup locks what it copies against writers. The node that keeps the writers' queue keeps these locks too. */
+/** A running backup locks the data it copies against writers. The node that manages the writers' queue also manages these locks. */
 import { randomUUID } from 'node:crypto';
 import { ScriptError } from '../errors.ts';
 import type { NodeHost } from '../host.ts';
@@ -24,7 +24,7 @@ const conflict = (url: string): ScriptError =>
     `<ChunkInTransaction>The chunks of [${url}] are currently locked and in use by another transaction. RefId:S00002`,
   );
 
-/** Answers the calls below. Returns what to call when a node has died: its locks end. */
+/** Registers the handlers for the calls below. Returns a function that releases a dead node's locks. */
 export function registerBackupLocks(host: NodeHost, openChunks: () => Set<string>): (alias: string) => void {
   let locks: Lock[] = [];
   const on = <Q>(method: string, handler: (request: Q) => unknown): void =>
@@ -41,7 +41,7 @@ export function registerBackupLocks(host: NodeHost, openChunks: () => Set<string
 }
 
 async function ask(host: NodeHost, method: string, request: unknown): Promise<unknown> {
-  // A keeper that is gone has forgotten its locks.
+  // If the lock keeper is down, its locks are gone too.
   const answer = await host
     .lockKeeper()
     .then((keeper) => host.rpc(keeper, method, json(request)))
@@ -59,7 +59,7 @@ export async function requireUnwritten(host: NodeHost, url: string, ids: string[
   if (await ask(host, 'backup.written', ids)) throw conflict(url);
 }
 
-/** Takes the lock; the caller has the writers' turn. Returns how to release it. */
+/** Takes the backup lock and returns a function that releases it. The caller must hold the write lock. */
 export async function lockForBackup(host: NodeHost, extent: Extent): Promise<() => Promise<unknown>> {
   await requireUnlocked(host, extent);
   const owner = randomUUID();

@@ -44,7 +44,7 @@ async function readDict(path: string): Promise<string[]> {
   }
 }
 
-/** The codes of a text column under the dictionary on disk, which grows by the texts it does not know. */
+/** Encodes a text column with the dictionary on disk, adding any new strings to it. */
 async function encode(v: Vector, path: string): Promise<Vector> {
   const symbols = castVector(v, T.SYMBOL);
   const dict = await readDict(path);

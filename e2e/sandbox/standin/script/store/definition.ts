@@ -17,7 +17,7 @@ export interface TableDefinition {
   partitionColumns: string[];
   sortColumns: string[];
   comment: string;
-  /** The physical index, where it does not follow from the name. */
+  /** The physical index, if it is not derived from the name. */
   index?: string;
 }
 export interface Definition {
@@ -73,7 +73,7 @@ export function emptyTable(definition: TableDefinition, name = ''): Table {
   return { form: 'table', name, columns };
 }
 
-/** A number that stands for a table in the paths of its chunks. */
+/** Returns the number that identifies a table in its chunks' paths. */
 function tableMark(name: string): string {
   let hash = 0;
   for (const c of name) hash = (hash * 31 + c.codePointAt(0)!) >>> 0;
@@ -125,5 +125,5 @@ export function needDataHost(host: NodeHost, what: string): void {
     throw new ScriptError(`${what} => The function must be executed on a data node or a compute node`);
 }
 
-/** Column types are told apart by text storage: SYMBOL and STRING columns keep codes and a dictionary. */
+/** SYMBOL and STRING columns are stored as codes and a dictionary. */
 export const isCoded = (type: number): boolean => type === T.SYMBOL || type === T.STRING;

@@ -1,4 +1,4 @@
-/** What data nodes keep of the databases themselves, so that controllers without metadata can be given it again. */
+/** Data nodes keep a copy of the database metadata, so that it can be restored to controllers that have none. */
 import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { DatabaseMeta, NodeHost } from '../host.ts';
@@ -11,7 +11,7 @@ async function read(path: string): Promise<DatabaseMeta | undefined> {
   return text === undefined ? undefined : (JSON.parse(text) as DatabaseMeta);
 }
 
-/** Keeps a database's scheme, tables and chunks beside its chunks; an older state never takes the place of a newer one. */
+/** Saves a database's scheme, tables and chunk list next to its chunks. An older revision never replaces a newer one. */
 export async function keepDomain(host: NodeHost, meta: DatabaseMeta): Promise<void> {
   const folder = join(host.storageDir, chunkFolder(meta.url));
   const path = join(folder, FILE);

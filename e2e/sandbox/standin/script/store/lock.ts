@@ -1,10 +1,13 @@
-/** Writers of one database take turns, as the catalogue is written as a whole; the leading controller keeps the queue. */
+/**
+ * Writers of one database take turns, because the catalogue is written as a whole. The leader is the lock keeper:
+ * it manages the queue.
+ */
 import { randomUUID } from 'node:crypto';
 import { chunkConditions } from '../../chunk-conditions.ts';
 import type { NodeHost } from '../host.ts';
 import { registerBackupLocks } from './backup-lock.ts';
 
-/** A writer that died without a word holds up the others no longer than this. */
+/** The longest that a writer that died silently can block the others. */
 const LEASE_MS = 60_000;
 
 interface Request {
@@ -29,28 +32,31 @@ function text(value: unknown): Buffer {
   return Buffer.from(JSON.stringify(value));
 }
 
-/** Time for the writers that the last keeper let in to end, before a new keeper lets others in. */
+/** How long a new lock keeper waits for the previous keeper's writers to finish before it admits others. */
 const GRACE_MS = 1500;
-/** How long a writer looks for a keeper, elections included. */
+/** How long a writer waits to find a lock keeper, including elections. */
 const FIND_MS = 10_000;
 const AGAIN_MS = 200;
 
 const keepers = new WeakMap<NodeHost, Map<string, Queue>>();
 
-/** Returns the ids of the chunks that are in a transaction, on the node that keeps the queue. */
+/** Returns the ids of the chunks that are in a transaction. Call it on the lock keeper. */
 export const openChunks = (host: NodeHost): Set<string> =>
   new Set([...(keepers.get(host)?.values() ?? [])].flatMap(({ open = [] }) => open));
 
-/** Reports the chunks that the writer who has the turn is about to write. */
+/** Reports the chunks that the lock holder is about to write. */
 export async function reportOpen(host: NodeHost, key: string, open: string[]): Promise<void> {
-  // A keeper that is gone has forgotten the turn too; the write goes on.
+  // If the lock keeper is down, the lock is gone too, so the write continues.
   await host
     .lockKeeper()
     .then((keeper) => host.rpc(keeper, 'script.open', text({ key, open })))
     .catch(() => undefined);
 }
 
-/** Answers the lock calls on the node that keeps the queue; `since` says since when it does, in ms since 1970. Returns what to call when a node has died: its turns end. */
+/**
+ * Registers the lock handlers on the lock keeper. `since` returns when it became the keeper, in ms since 1970.
+ * Returns a function that releases a dead node's locks.
+ */
 export function registerLocks(host: NodeHost, since: () => number = () => 0): (alias: string) => void {
   const queues = new Map<string, Queue>();
   keepers.set(host, queues);
@@ -105,7 +111,7 @@ export function registerLocks(host: NodeHost, since: () => number = () => 0): (a
   };
 }
 
-/** Waits for the writer's turn; a keeper that dies meanwhile is replaced by the next one. Returns how to end the turn. */
+/** Waits for the write lock, trying the next lock keeper if this one dies. Returns a function that releases the lock. */
 async function takeTurn(host: NodeHost, key: string): Promise<() => Promise<unknown>> {
   const request = text({ key, owner: randomUUID(), alias: host.alias } satisfies Request);
   const until = Date.now() + FIND_MS;
@@ -121,7 +127,7 @@ async function takeTurn(host: NodeHost, key: string): Promise<() => Promise<unkn
   }
 }
 
-/** Runs `work` while no other writer of this database does. */
+/** Runs `work` while holding this database's write lock. */
 export async function exclusively<R>(host: NodeHost, key: string, work: () => Promise<R>): Promise<R> {
   const endTurn = await takeTurn(host, key);
   try {

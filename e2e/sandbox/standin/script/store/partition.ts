@@ -15,7 +15,7 @@ interface LevelSplit {
 export interface Split {
   /** Row numbers of each partition, by its path. */
   partitions: Map<string, Int32Array>;
-  /** Texts of values that a VALUE level did not have, one list a level. */
+  /** New values for each VALUE level, as text, one list per level. */
   added: string[][];
 }
 

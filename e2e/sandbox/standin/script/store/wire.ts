@@ -1,4 +1,4 @@
-/** Values as bytes between nodes: typed arrays travel as they are, everything else as JSON around them. */
+/** Serializes values between nodes. Typed arrays are sent as raw bytes, and everything else as JSON. */
 import { allocate, type Column, type Items, isWide, storageOf, type Value, type Vector } from '../values.ts';
 
 interface Head {
