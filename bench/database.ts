@@ -24,9 +24,9 @@ async function writeAndKill(dir: string, database: Database.Database): Promise<S
     { env: { ...process.env, DECK_DATA: dir }, stdio: ['ignore', 'pipe', 'inherit'] },
   );
   const exit = once(writer, 'exit');
-  const said = createInterface({ input: writer.stdout });
-  const ended = once(said, 'close');
-  said.on('line', (line) => {
+  const output = createInterface({ input: writer.stdout });
+  const ended = once(output, 'close');
+  output.on('line', (line) => {
     const [what, ...values] = line.split(' ');
     if (what === 'kept') seen.kept.push(String(values[0]));
     const [after = 0, open = 0, bytes = 0] = values.map(Number);

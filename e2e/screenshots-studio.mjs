@@ -27,7 +27,7 @@ export const spare = SANDBOX_HOSTS.split(' ')[3];
 const viewport = { width: 1280, height: 800 };
 
 /** English with the light theme comes last, so that later steps find English labels. */
-const checks = [
+const variants = [
   { locale: 'zh', theme: 'dark' },
   { locale: 'en', theme: 'light' },
 ];
@@ -88,8 +88,8 @@ export async function openStudio() {
   });
   const context = await browser.newContext({ viewport, locale: 'en-GB' });
   const page = await context.newPage();
-  const prefer = (look) => context.addCookies(cookies(look));
-  await prefer(checks[1]);
+  const prefer = (variant) => context.addCookies(cookies(variant));
+  await prefer(variants[1]);
   return {
     page,
     button: (text) => page.getByRole('button', { name: text }),
@@ -98,17 +98,17 @@ export async function openStudio() {
      * complete.
      */
     async both(picture, address, ready = async () => {}) {
-      for (const look of checks) {
-        await prefer(look);
+      for (const variant of variants) {
+        await prefer(variant);
         await page.goto(address ?? page.url());
         await page.locator('main :is(h1, h2, p)').first().waitFor();
         await page.locator('main span.animate-spin').first().waitFor({ state: 'hidden' });
         try {
-          await ready(look);
-          await take(page, picture, look);
+          await ready(variant);
+          await take(page, picture, variant);
         } catch (error) {
           // Continue: it took minutes to get here, and the other screenshots are still useful.
-          console.error(`${picture}.${look.locale} was not taken:`, error);
+          console.error(`${picture}.${variant.locale} was not taken:`, error);
           process.exitCode = 1;
         }
       }
@@ -116,17 +116,17 @@ export async function openStudio() {
     /** Opens the address in two more pages, one per language and theme, signed in like the main page. */
     async eyes(address) {
       const storageState = await context.storageState();
-      const each = async (look) => {
+      const each = async (variant) => {
         const own = await browser.newContext({ viewport, locale: 'en-GB', storageState });
-        await own.addCookies(cookies(look));
+        await own.addCookies(cookies(variant));
         const eye = await own.newPage();
         await eye.goto(address);
-        return { page: eye, look, take: (picture) => take(eye, picture, look) };
+        return { page: eye, variant, take: (picture) => take(eye, picture, variant) };
       };
-      return Promise.all(checks.map(each));
+      return Promise.all(variants.map(each));
     },
     signOut: () => context.clearCookies(),
-    async lastLook() {
+    async captureFailure() {
       const file = path.join(os.tmpdir(), 'deck-screenshots-failed.png');
       await page.screenshot({ path: file });
       return file;

@@ -23,7 +23,7 @@ try {
   await takeOver(studio, clusterId);
   await containers(studio);
 } catch (error) {
-  console.error(error, `\nthe page as it was: ${await studio.lastLook()}`);
+  console.error(error, `\nthe page as it was: ${await studio.captureFailure()}`);
   process.exitCode = 1;
 } finally {
   await studio.close();

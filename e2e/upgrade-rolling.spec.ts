@@ -26,10 +26,10 @@ test.beforeAll(() => {
 /** Returns the distinct versions of each host's four nodes. */
 async function versions(): Promise<string[][]> {
   const onHost = async (host: string) => {
-    const said = await Promise.all(
+    const reported = await Promise.all(
       [8800, 8801, 8802, 8803].map((port) => once<string>(`${host}:${port}`, 'version', [], false)),
     );
-    return [...new Set(said.map((text) => text.split(' ')[0] as string))];
+    return [...new Set(reported.map((text) => text.split(' ')[0] as string))];
   };
   return Promise.all(hosts.map(onHost));
 }

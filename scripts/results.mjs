@@ -46,7 +46,7 @@ export function readReport(path) {
 }
 
 /** Evaluates a phase's report. Returns the settled counts, and as `doubtful` each file that failed or did not finish. */
-export function judge(files, report, problem) {
+export function evaluateRun(files, report, problem) {
   const doubtful = files.flatMap((file) => {
     const seen = report.find((each) => each.file === file);
     if (!seen)

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { judge, readReport, sum, summary } from './results.mjs';
+import { evaluateRun, readReport, sum, summary } from './results.mjs';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'deck-results-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -25,7 +25,11 @@ test('an error that nobody waited for makes a file fail that had passed', () => 
 });
 
 test('what passed counts; a file that failed and one that was not run to its end are doubtful', () => {
-  const { counts, doubtful } = judge([good.file, bad.file, 'c.test.ts'], [good, bad], 'ended by SIGKILL');
+  const { counts, doubtful } = evaluateRun(
+    [good.file, bad.file, 'c.test.ts'],
+    [good, bad],
+    'ended by SIGKILL',
+  );
   expect(counts).toEqual({ passed: 3, failed: 0, skipped: 1 });
   expect(doubtful).toMatchObject([
     { file: bad.file, failure: 'it\nbroke', passed: 2, failed: 1 },
@@ -34,9 +38,9 @@ test('what passed counts; a file that failed and one that was not run to its end
 });
 
 test('a part that does not end with 0 counts a failure though no test has failed', () => {
-  expect(judge([good.file], [good], 'exit 1').counts.failed).toBe(1);
-  expect(judge([], [], 'exit 1').counts.failed).toBe(1);
-  expect(judge([], [], undefined).counts.failed).toBe(0);
+  expect(evaluateRun([good.file], [good], 'exit 1').counts.failed).toBe(1);
+  expect(evaluateRun([], [], 'exit 1').counts.failed).toBe(1);
+  expect(evaluateRun([], [], undefined).counts.failed).toBe(0);
 });
 
 test('the last line names what was skipped only when something was', () => {

@@ -7,7 +7,7 @@ import { runChild, stopAll } from './child.mjs';
 import { ownFiles } from './own-files.mjs';
 import { phases } from './phases.mjs';
 import { checkNode, fail, root } from './prepare.mjs';
-import { judge, readReport, sum, summary } from './results.mjs';
+import { evaluateRun, readReport, sum, summary } from './results.mjs';
 
 const PARTS = ['verify', 'unit', 'integration', 'e2e'];
 /** Tests wait for hosts and browsers half of the time. */
@@ -45,7 +45,7 @@ async function run(phase, files, name) {
     label: name,
   });
   const results = readReport(report);
-  const evaluated = judge(files, results, problem);
+  const evaluated = evaluateRun(files, results, problem);
   timed.push(...results);
   const seconds = ((Date.now() - start) / 1000).toFixed(0).padStart(5);
   told.push(

@@ -8,14 +8,14 @@ import type { Review } from '@/lib/operations/operation';
 import type { Text } from '@/lib/text';
 
 /** What the user has ticked and typed so far. */
-export interface Said {
+export interface Consent {
   read: boolean;
   /** Keys of the questions that were answered. */
   answered: string[];
   word: string;
 }
 
-export const nothingSaid: Said = { read: false, answered: [], word: '' };
+export const noConsent: Consent = { read: false, answered: [], word: '' };
 
 type Asked = Pick<Review<unknown>, 'findings' | 'word'>;
 
@@ -23,7 +23,7 @@ const questionsOf = ({ findings }: Asked) => findings.filter(({ accept }) => acc
 const asksToRead = ({ findings }: Asked) => findings.some(({ accept }) => accept === 'read');
 
 /** Returns why the operation cannot start yet, or undefined if it can. */
-export function whyNotYet(review: Asked, { read, answered, word }: Said): Text | undefined {
+export function whyNotYet(review: Asked, { read, answered, word }: Consent): Text | undefined {
   if (review.findings.some(forbids)) return { en: 'Fix the errors above first.', zh: '请先修正上述错误。' };
   if ((!read && asksToRead(review)) || questionsOf(review).some((each) => !answered.includes(keyOf(each))))
     return { en: 'Tick the boxes above first.', zh: '请先勾选上述确认项。' };
@@ -33,12 +33,12 @@ export function whyNotYet(review: Asked, { read, answered, word }: Said): Text |
 
 interface Props {
   review: Asked;
-  said: Said;
-  onChange: (said: Said) => void;
+  consent: Consent;
+  onChange: (consent: Consent) => void;
 }
 
 /** The confirmations that a review requires: questions, an acknowledgement and a typed word. */
-export function ConsentFields({ review, said, onChange }: Props) {
+export function ConsentFields({ review, consent, onChange }: Props) {
   const t = useT();
   const questions = questionsOf(review);
   return (
@@ -50,12 +50,12 @@ export function ConsentFields({ review, said, onChange }: Props) {
           </legend>
           {questions.map((question) => {
             const key = keyOf(question);
-            const others = said.answered.filter((each) => each !== key);
+            const others = consent.answered.filter((each) => each !== key);
             return (
               <CheckboxField
                 key={key}
-                checked={said.answered.includes(key)}
-                onChange={(on) => onChange({ ...said, answered: on ? [...others, key] : others })}
+                checked={consent.answered.includes(key)}
+                onChange={(on) => onChange({ ...consent, answered: on ? [...others, key] : others })}
               >
                 {t(question.message)}
               </CheckboxField>
@@ -64,15 +64,15 @@ export function ConsentFields({ review, said, onChange }: Props) {
         </fieldset>
       ) : null}
       {asksToRead(review) ? (
-        <CheckboxField small checked={said.read} onChange={(read) => onChange({ ...said, read })}>
+        <CheckboxField small checked={consent.read} onChange={(read) => onChange({ ...consent, read })}>
           {t({ en: 'I understand what this means.', zh: '我已了解上述影响。' })}
         </CheckboxField>
       ) : null}
       {review.word ? (
         <TypedWordField
           word={review.word}
-          value={said.word}
-          onChange={(word) => onChange({ ...said, word })}
+          value={consent.word}
+          onChange={(word) => onChange({ ...consent, word })}
         />
       ) : null}
     </>

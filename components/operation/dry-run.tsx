@@ -11,14 +11,14 @@ import { StagePanel } from './stage-panel';
 
 interface Props<I> {
   request: I;
-  look: (request: I) => Promise<ActionResult<PlanPreview>>;
+  preview: (request: I) => Promise<ActionResult<PlanPreview>>;
 }
 
 /** Runs a dry run on demand and shows what each step would do. */
-export function DryRun<I>({ request, look }: Props<I>) {
+export function DryRun<I>({ request, preview }: Props<I>) {
   const t = useT();
   const [seen, setSeen] = useState<PlanPreview>();
-  const { run, busy, error } = useAction(look, { done: setSeen });
+  const { run, busy, error } = useAction(preview, { done: setSeen });
   return (
     <div className="flex flex-col gap-3">
       <div>

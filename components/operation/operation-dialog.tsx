@@ -14,7 +14,7 @@ import { forbids, keyOf } from '@/lib/finding';
 import { useT, useZone } from '@/lib/i18n/client';
 import type { InputOf, Kind, ShownOf } from '@/lib/operations/kinds';
 import type { Text } from '@/lib/text';
-import { ConsentFields, nothingSaid, whyNotYet } from './consent-fields';
+import { ConsentFields, noConsent, whyNotYet } from './consent-fields';
 import { DryRun } from './dry-run';
 import { type Asked, useBegin, useOperations } from './operations-provider';
 import { PlanOutline } from './plan-outline';
@@ -58,7 +58,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
   const t = useT();
   const actions = useOperations();
   const [found, setFound] = useState<ControlledReview>();
-  const [said, setSaid] = useState(nothingSaid);
+  const [consent, setConsent] = useState(noConsent);
   const [terms, setTerms] = useState(noTerms);
   const zone = useZone();
   const checking = useAction(actions.review, { done: setFound });
@@ -66,7 +66,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
   const request = { kind, input } as Asked;
   const requested = JSON.stringify(request);
   const refresh = () => {
-    setSaid(nothingSaid);
+    setConsent(noConsent);
     checking.run(request);
   };
   // A blocker may have appeared since the review.
@@ -87,7 +87,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
   const notes =
     seen?.findings.filter(({ accept, rule }) => accept !== 'answer' && !rule.startsWith('CHANGE-')) ?? [];
   const verdict = seen && checkTerms(seen.control, terms, zone);
-  const why = seen ? (whyNotYet(seen, said) ?? verdict?.why) : whyUnseen(input, checking.error);
+  const why = seen ? (whyNotYet(seen, consent) ?? verdict?.why) : whyUnseen(input, checking.error);
   const label =
     (known && waitingVerb(known.control, terms)) ?? (typeof verb === 'function' ? verb(shown) : verb);
   return (
@@ -95,7 +95,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
       <Form
         onSubmit={() => {
           if (input && !why)
-            beginning.begin(kind, { ...input, ...aside }, { accepted, word: said.word }, verdict?.options);
+            beginning.begin(kind, { ...input, ...aside }, { accepted, word: consent.word }, verdict?.options);
         }}
       >
         {form}
@@ -108,9 +108,9 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
         {!forbidden && verdict ? (
           <>
             <PlanOutline stages={seen.stages} />
-            <DryRun key={requested} request={request} look={actions.dryRun} />
+            <DryRun key={requested} request={request} preview={actions.dryRun} />
             <StartFields control={seen.control} terms={terms} verdict={verdict} onChange={setTerms} />
-            <ConsentFields review={seen} said={said} onChange={setSaid} />
+            <ConsentFields review={seen} consent={consent} onChange={setConsent} />
           </>
         ) : null}
         <DialogFooter onClose={onClose} error={beginning.error}>

@@ -41,7 +41,7 @@ const fromZero: uPlot.Scale = {
 function optionsFor(
   chart: Chart,
   colour: (name: string) => string,
-  said: { row: string; right: string },
+  captions: { row: string; right: string },
   locale: string,
 ) {
   const { kind, scale, at, labels, lines, x } = chart;
@@ -90,11 +90,11 @@ function optionsFor(
       ...(two ? [{ ...beside, scale: 'right', side: 1 as const, grid: { show: false } }] : []),
     ],
     series: [
-      { label: x || said.row, value: (plot) => labels[slotAt(plot)] ?? '—' },
+      { label: x || captions.row, value: (plot) => labels[slotAt(plot)] ?? '—' },
       ...lines.map(({ name, values, right }, i): uPlot.Series => {
         const stroke = colour(colours[i % colours.length] as string);
         return {
-          label: right ? `${name} (${said.right})` : name,
+          label: right ? `${name} (${captions.right})` : name,
           scale: right ? 'right' : 'y',
           value: (plot) => {
             const value = values[slotAt(plot)];

@@ -23,7 +23,7 @@ export default function RemoveDialog({ view, nodeChange, selected, onClose, onCh
   const { reasons } = changeWay(view.spec, alone);
   const findings = changeFindings(view.spec, requested);
   const blocking = forbidsPart(findings);
-  const said = [...reasons, ...consequencesOf(view.spec, alone)];
+  const messages = [...reasons, ...consequencesOf(view.spec, alone)];
   return (
     <Dialog open wide onClose={onClose} title={t({ en: 'Remove nodes', zh: '移除节点' })}>
       <div className="flex flex-col gap-4">
@@ -39,7 +39,7 @@ export default function RemoveDialog({ view, nodeChange, selected, onClose, onCh
           </p>
         ) : null}
         <ul className="list-disc pl-5">
-          {said.map((text) => (
+          {messages.map((text) => (
             <li key={text.en}>{t(text)}</li>
           ))}
         </ul>

@@ -5,7 +5,7 @@ import type { DiscoveryView } from '@/lib/operations/take-over/view';
 
 /** The page's server actions, which it passes in. */
 export interface TakeOverActions {
-  look: Action<{ hostIds: string[] }, DiscoveryView>;
+  discover: Action<{ hostIds: string[] }, DiscoveryView>;
   repair: Action<Repair, void>;
   review: Action<TakeOverInput, TakeOverReview>;
   /** Returns the run's id. */

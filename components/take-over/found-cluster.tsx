@@ -5,7 +5,7 @@ import { useId, useState } from 'react';
 import { OwnAccountsField } from '@/components/access/own-accounts-field';
 import { fieldsOf } from '@/components/form/fields-of';
 import { useAction } from '@/components/form/use-action';
-import { ConsentFields, nothingSaid, whyNotYet } from '@/components/operation/consent-fields';
+import { ConsentFields, noConsent, whyNotYet } from '@/components/operation/consent-fields';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -74,8 +74,8 @@ function TakeOverForm({ cluster, hostIds, actions }: Props) {
   const [input, setInput] = useState({ name: cluster.name ?? '', user: 'admin', password: '' });
   const [ownAccounts, setOwnAccounts] = useState(false);
   const [review, setReview] = useState<TakeOverReview>();
-  const [said, setSaid] = useState(nothingSaid);
-  const left = review && whyNotYet(review, said);
+  const [consent, setConsent] = useState(noConsent);
+  const left = review && whyNotYet(review, consent);
   const reviewing = useAction(actions.review, { done: setReview });
   const taking = useAction(actions.take, {
     done: (runId) => router.push(`/runs/${runId}`),
@@ -85,7 +85,7 @@ function TakeOverForm({ cluster, hostIds, actions }: Props) {
   const change = (part: Partial<typeof input>) => {
     setInput({ ...input, ...part });
     setReview(undefined);
-    setSaid(nothingSaid);
+    setConsent(noConsent);
   };
   const shown = review?.findings ?? cluster.findings;
   const notes = shown.filter(({ accept }) => accept !== 'answer');
@@ -138,7 +138,7 @@ function TakeOverForm({ cluster, hostIds, actions }: Props) {
               })}{' '}
               {t(isRemade(review) ? remaking : leaving)}
             </p>
-            <ConsentFields review={review} said={said} onChange={setSaid} />
+            <ConsentFields review={review} consent={consent} onChange={setConsent} />
           </>
         ) : null}
         <ErrorNotice error={error} />

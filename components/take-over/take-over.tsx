@@ -27,7 +27,7 @@ export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOve
   );
   const [found, setFound] = useState<{ hostIds: string[]; view: DiscoveryView }>();
   const scan = async ({ hostIds }: { hostIds: string[] }) => {
-    const result = await actions.look({ hostIds });
+    const result = await actions.discover({ hostIds });
     setFound(result.ok ? { hostIds, view: result.data } : undefined);
     return result;
   };

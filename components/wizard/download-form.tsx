@@ -35,7 +35,7 @@ const dirPattern = /^(\/[A-Za-z0-9._-]+)+$/;
 /** The draft's first step as stored and as edited in this tab. */
 function useChoice({ cluster, packages }: Pick<Props, 'cluster' | 'packages'>) {
   /** Whether nodes are to run in containers, while no package or image is selected. */
-  const [request, setNodeChange] = useState(false);
+  const [wantsContainers, setWantsContainers] = useState(false);
   const newest = (image: boolean) => packages.find((each) => each.image === image)?.id;
   const stored = useMemo(
     (): Stored<'download'> => ({
@@ -49,7 +49,7 @@ function useChoice({ cluster, packages }: Pick<Props, 'cluster' | 'packages'>) {
     [cluster],
   );
   const draft = useDraftPart('download', stored);
-  const proposed = newest(request);
+  const proposed = newest(wantsContainers);
   const value = withProposed(draft.value, proposed);
   const change = (part: Partial<DownloadChoice>) =>
     draft.alter((before) => ({ ...withProposed(before, proposed), ...part }));
@@ -57,9 +57,9 @@ function useChoice({ cluster, packages }: Pick<Props, 'cluster' | 'packages'>) {
     ...draft,
     value,
     change,
-    inContainers: packages.find(({ id }) => id === value.packageId)?.image ?? request,
+    inContainers: packages.find(({ id }) => id === value.packageId)?.image ?? wantsContainers,
     runIn(containers: boolean) {
-      setNodeChange(containers);
+      setWantsContainers(containers);
       change({ packageId: newest(containers) ?? '' });
     },
     isEdited: draft.isUnsaved,

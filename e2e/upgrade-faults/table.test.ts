@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Cell, keyOf, missing } from './cells.ts';
 import type { Kept } from './results.ts';
-import { backTable, placed, said, tables } from './table.ts';
+import { backTable, describeOutcome, placed, tables } from './table.ts';
 
 const cell: Cell = { goal: 'finish', stage: 'backup', fault: 'disk', moment: 'in' };
 const kept: Kept = {
@@ -14,8 +14,10 @@ const kept: Kept = {
 };
 
 test('a cell without an outcome says that it was not run, and one without a way on stands out', () => {
-  expect(said(undefined)).toBe('not run');
-  expect(said({ way: 'no-way-on', code: 'X', at: 'verify', seconds: 1 })).toBe('**NO WAY ON** X in verify');
+  expect(describeOutcome(undefined)).toBe('not run');
+  expect(describeOutcome({ way: 'no-way-on', code: 'X', at: 'verify', seconds: 1 })).toBe(
+    '**NO WAY ON** X in verify',
+  );
 });
 
 test('what is missing follows the stages and leaves out what has an outcome', () => {

@@ -10,7 +10,7 @@ const words: Record<Fault, string> = {
 };
 
 /** Returns a short summary of a cell's outcome. */
-export function said(outcome: Outcome | undefined): string {
+export function describeOutcome(outcome: Outcome | undefined): string {
   if (!outcome) return 'not run';
   const { way, code, at, waited, metadata } = outcome;
   const stopped = `${waited ? 'waited, ' : ''}${code || 'stopped'}${at ? ` in ${at}` : ''}`;
@@ -45,7 +45,7 @@ function tableOf(
   const lines = stages.map((stage) =>
     row([
       `\`${stage}\``,
-      ...heads.map((_, at) => said(results[keyOf(cell(stage, at))]).replaceAll('|', '\\|')),
+      ...heads.map((_, at) => describeOutcome(results[keyOf(cell(stage, at))]).replaceAll('|', '\\|')),
     ]),
   );
   return [row(['stage', ...heads]), row(['---', ...heads.map(() => '---')]), ...lines].join('\n');

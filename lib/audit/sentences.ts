@@ -225,9 +225,9 @@ export function auditSentence({ action, objectName, details = {} }: Happened, lo
 
 /** Returns the remaining details as label and value pairs, omitting those already in the sentence. */
 export function auditPairs({ action, details = {} }: Happened, locale: Locale): [string, string][] {
-  const said = new Set([...sentenceOf(action).en.matchAll(placeholder)].map(([, key]) => key));
+  const mentioned = new Set([...sentenceOf(action).en.matchAll(placeholder)].map(([, key]) => key));
   return Object.entries(details).flatMap(([key, value]) => {
-    if (said.has(key) || unshown.has(key) || (key === 'kind' && said.has('title'))) return [];
+    if (mentioned.has(key) || unshown.has(key) || (key === 'kind' && mentioned.has('title'))) return [];
     const isChanged = key === 'changed' && Array.isArray(value);
     const words = isChanged ? changedWords(value, locale) : valueWords(ownWord(action, key, value), locale);
     return words === '' ? [] : [[pick(detailWords(key), locale), words] as [string, string]];

@@ -23,9 +23,9 @@ function deck(line: string, DECK_DATABASE_URL = url, input = '') {
     env,
     input,
   });
-  return { status, said: stdout + stderr };
+  return { status, output: stdout + stderr };
 }
-const ends = (status: number, words: string) => ({ status, said: expect.stringContaining(words) });
+const ends = (status: number, words: string) => ({ status, output: expect.stringContaining(words) });
 const sql = (text: string, at = url) => withConnection(at, async (client) => (await client.query(text)).rows);
 const files = () => execSync('find data -type f | sort | xargs sha256sum', { cwd: work, encoding: 'utf8' });
 const USERS = 'SELECT username FROM "User" ORDER BY username';
@@ -89,7 +89,7 @@ test('a restore replaces data only with --force and while no Deck is active', as
 });
 
 test('the systemd unit does not contain the database password', () => {
-  const { said } = deck('service');
-  expect(said).toContain('EnvironmentFile=/etc/deck.env');
-  expect(said).not.toContain('s3cret');
+  const { output } = deck('service');
+  expect(output).toContain('EnvironmentFile=/etc/deck.env');
+  expect(output).not.toContain('s3cret');
 });

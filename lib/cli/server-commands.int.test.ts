@@ -30,9 +30,9 @@ function deck(line: string, { env = {}, input = '' } = {}) {
     ...{ cwd: work, input, encoding: 'utf8' },
     env: { PATH: process.env.PATH, HOME: work, NODE_ENV: 'production', ...env },
   });
-  return { status, said: stdout + stderr };
+  return { status, output: stdout + stderr };
 }
-const ends = (status: number, words: string) => ({ status, said: expect.stringContaining(words) });
+const ends = (status: number, words: string) => ({ status, output: expect.stringContaining(words) });
 const keyOf = (dir: string) => readFileSync(path.join(dir, 'key'), 'utf8');
 const sealed = (dir: string) => query(dir, 'SELECT passwordSealed FROM Credential');
 
@@ -106,7 +106,7 @@ describe('backup and restore', () => {
     writeFileSync(`${work}/file`, '');
     const env = { DECK_BACKUP_DIR: `${work}/file/backups` };
     expect(deck('rotate-key --data old', { env })).toEqual(ends(1, 'could not be backed up'));
-    const [, file] = /backed up to (\S+\.zip)/.exec(deck('rotate-key --data old').said) ?? [];
+    const [, file] = /backed up to (\S+\.zip)/.exec(deck('rotate-key --data old').output) ?? [];
     expect(deck(`restore ${file} --data back`).status).toBe(0);
     expect(migrations(`${work}/back`)).toHaveLength(5);
     expect(migrations(old).length).toBeGreaterThan(5);
@@ -120,7 +120,7 @@ describe('rotate-key', () => {
     const old = readFileSync(`${data}/deck.db`, 'latin1').match(/v1\.[\w+/]{16}\./g) ?? [];
     expect(old.length).toBeGreaterThan(4);
     expect(deck('rotate-key --data data')).toEqual(ends(1, 'DECK_KEY_FILE'));
-    const [, kept = ''] = /old key is in (\S+)\./.exec(deck('rotate-key --data data', { env }).said) ?? [];
+    const [, kept = ''] = /old key is in (\S+)\./.exec(deck('rotate-key --data data', { env }).output) ?? [];
     expect(readFileSync(kept, 'utf8')).toBe(keyOf(template));
     const after = readFileSync(`${data}/deck.db`, 'latin1');
     expect(old.filter((value) => after.includes(value))).toEqual([]);
@@ -163,10 +163,10 @@ test('reset-password sets the password from standard input', async () => {
 });
 
 test('service prints a unit with the settings of the call, quoted for systemd', () => {
-  const { said } = deck('service --port 443', {
+  const { output } = deck('service --port 443', {
     env: { DECK_BACKUP_DIR: 'my 100% "safe"', DECK_NEW_KEY: '1' },
   });
-  expect(said.split('\n')).toEqual(
+  expect(output.split('\n')).toEqual(
     expect.arrayContaining([
       'Environment=DECK_DATA=/var/lib/deck',
       `Environment="DECK_BACKUP_DIR=${work}/my 100%% \\"safe\\""`,
@@ -174,11 +174,11 @@ test('service prints a unit with the settings of the call, quoted for systemd', 
       'AmbientCapabilities=CAP_NET_BIND_SERVICE',
     ]),
   );
-  expect(said).not.toContain('DECK_NEW_KEY');
+  expect(output).not.toContain('DECK_NEW_KEY');
 });
 
 test('mistakes in a call are named, and create nothing', () => {
-  expect(deck('--version')).toEqual({ status: 0, said: `${version}\n` });
+  expect(deck('--version')).toEqual({ status: 0, output: `${version}\n` });
   expect(deck('backup --dir data')).toEqual(ends(2, 'does not take --dir'));
   expect(deck('backup --data elsewhere')).toEqual(ends(2, 'no Deck database'));
   expect(deck('restore missing.zip')).toEqual(ends(2, 'no such file'));

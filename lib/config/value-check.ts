@@ -52,13 +52,13 @@ function commentProblem(name: string, suggested: string): ValueProblem {
 
 function fractionProblem(parameter: Parameter, value: string, used: string): ValueProblem {
   const outOfRange = numberProblem(parameter, used);
-  const said = {
+  const explanation = {
     en: `${parameter.name} takes a whole number${inUnit(parameter)}, so the server reads ${value} as ${used}`,
     zh: `${parameter.name} 只接受整数：服务器会把 ${value} 当作 ${used}`,
   };
-  if (!outOfRange) return { text: said, certain: false, suggested: used };
+  if (!outOfRange) return { text: explanation, certain: false, suggested: used };
   const { en, zh } = outOfRange.text;
-  return { text: { en: `${said.en}. ${en}`, zh: `${said.zh}。${zh}` }, certain: true };
+  return { text: { en: `${explanation.en}. ${en}`, zh: `${explanation.zh}。${zh}` }, certain: true };
 }
 
 function boolProblem(name: string, value: string): ValueProblem | undefined {

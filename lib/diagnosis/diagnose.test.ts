@@ -177,8 +177,8 @@ describe('the table of start failures', () => {
   });
 
   test('the words of a host’s own programs are understood in its language', () => {
-    const said = "nohup: 无法运行命令 './../dolphindb': 权限不够";
-    expect(diagnose(said)).toMatchObject({ code: 'START-NOT-EXECUTABLE', line: said });
+    const output = "nohup: 无法运行命令 './../dolphindb': 权限不够";
+    expect(diagnose(output)).toMatchObject({ code: 'START-NOT-EXECUTABLE', line: output });
     expect(diagnose('nohup: 无法运行命令 “./../dolphindb”: 没有那个文件或目录')?.code).toBe(
       'START-NO-PROGRAMME',
     );

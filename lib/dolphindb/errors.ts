@@ -34,9 +34,9 @@ export class DdbError extends AppError {
 
   constructor(
     override readonly code: DdbErrorCode,
-    { leader, refId, ...said }: Text & { remedy?: Text; seen?: string; leader?: Site; refId?: string },
+    { leader, refId, ...description }: Text & { remedy?: Text; seen?: string; leader?: Site; refId?: string },
   ) {
-    super(code, said);
+    super(code, description);
     this.leader = leader;
     this.refId = refId;
   }

@@ -28,9 +28,9 @@ export async function restoreMetadata(session: DdbSession): Promise<'done' | 'ea
     await session.call('restoreControllerMetaFromChunkNode', [], { timeoutMs: LONG_MS });
     return 'done';
   } catch (error) {
-    const said = isDdbError(error) ? (error.detail.seen ?? '') : '';
-    if (/Invalid UUID/i.test(said)) return 'early';
-    if (/is not zero-length/i.test(said)) return 'there';
+    const serverMessage = isDdbError(error) ? (error.detail.seen ?? '') : '';
+    if (/Invalid UUID/i.test(serverMessage)) return 'early';
+    if (/is not zero-length/i.test(serverMessage)) return 'there';
     throw error;
   }
 }

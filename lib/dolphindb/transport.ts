@@ -32,10 +32,10 @@ function isProbeDue(site: string): boolean {
  */
 async function reportsHttps(connection: Connection, timeoutMs: number): Promise<boolean | undefined> {
   try {
-    const said = String(
+    const answer = String(
       scalar(await connection.call('getConfig', ['enableHTTPS'], { urgent: true, timeoutMs })),
     );
-    return [true, false].find((value) => sameValue(said, String(value)));
+    return [true, false].find((value) => sameValue(answer, String(value)));
   } catch (error) {
     if (!isDdbError(error) || !connection.open) throw error;
     return undefined;

@@ -34,14 +34,14 @@ export function candidateTerms(licence: Licence, loaded: readonly LicenceTerms[]
 
 const agree = <T>(a: T | null, b: T | null) => a === null || b === null || a === b;
 
-type Said = Omit<LicenceTerms, 'authorization'>;
+type ComparableTerms = Omit<LicenceTerms, 'authorization'>;
 
 /**
  * Returns whether two licences have the same terms. Ignores values that either one omits, and the authorization
  * type. Also ignores modules: it is undocumented whether file and server use the same code (docs/assumptions.md),
  * so a difference is inconclusive.
  */
-export function sameTerms(a: Said, b: Said): boolean {
+export function sameTerms(a: ComparableTerms, b: ComparableTerms): boolean {
   return (
     a.client === b.client &&
     a.expiration === b.expiration &&
@@ -54,7 +54,7 @@ export function sameTerms(a: Said, b: Said): boolean {
 }
 
 /** Like `sameTerms`, but the modules must match too. Only then does a node need no update. */
-export function sameLicence(a: Said, b: Said): boolean {
+export function sameLicence(a: ComparableTerms, b: ComparableTerms): boolean {
   return sameTerms(a, b) && agree(a.modules, b.modules);
 }
 

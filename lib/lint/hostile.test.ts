@@ -137,8 +137,8 @@ describe('lintCluster on hostile input', () => {
     fc.assert(
       fc.property(tree, fc.boolean(), (texts, withRest) => {
         for (const { message, seen = '', remedy } of lint(withRest ? { ...files, ...texts } : texts)) {
-          const said = message.en + message.zh + seen + (remedy ? remedy.en + remedy.zh : '');
-          expect(said).not.toMatch(/[\p{Cc}\u202E\uFEFF]/u);
+          const allText = message.en + message.zh + seen + (remedy ? remedy.en + remedy.zh : '');
+          expect(allText).not.toMatch(/[\p{Cc}\u202E\uFEFF]/u);
         }
       }),
       { numRuns: 300 },

@@ -30,8 +30,8 @@ function why({ kernel = [], readable = true, boot = 1000, wrote = 5000, section 
     ...log.map((line) => `| ${line}`),
   ].join('\n');
   const { host, nodes } = parseHostFacts(output, [node], now);
-  const { why: said, ...found } = diagnoseOutage(away, host, nodes[0] as never);
-  return { ...found, why: said.en };
+  const { why: explanation, ...found } = diagnoseOutage(away, host, nodes[0] as never);
+  return { ...found, why: explanation.en };
 }
 
 const ran = '2026-12-20 01:00:00.000 <INFO> :Job scheduler initialization completed.';

@@ -91,7 +91,7 @@ function fits({ origin, rivals, bytes, at }: Piece, to: Bin): boolean {
 }
 
 /** Space that a source frees is not counted, because its move may come last. */
-function place(piece: Piece, to: Bin): void {
+function assign(piece: Piece, to: Bin): void {
   piece.at.load -= piece.bytes;
   if (piece.at !== piece.origin) piece.at.space.left += piece.bytes;
   piece.at = to;
@@ -107,7 +107,7 @@ function pass(pieces: Piece[], bins: Bin[], wants: (piece: Piece, to: Bin) => bo
     for (const bin of bins)
       if (bin.load < (best ?? piece.at).load && wants(piece, bin) && fits(piece, bin)) best = bin;
     if (!best) continue;
-    place(piece, best);
+    assign(piece, best);
     moved = true;
   }
   return moved;
@@ -126,8 +126,8 @@ function exchange(pieces: Piece[], full: Bin, empty: Bin): boolean {
       if (after < left && hasRoom && !out.rivals.includes(back)) [best, left] = [{ out, back }, after];
     }
   if (!best) return false;
-  place(best.out, empty);
-  place(best.back, full);
+  assign(best.out, empty);
+  assign(best.back, full);
   return true;
 }
 

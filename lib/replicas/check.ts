@@ -26,7 +26,7 @@ const MINUTE = 60_000;
 const EVERY_MS = 5 * MINUTE;
 const COMPARE_EVERY_MS = 24 * 60 * MINUTE;
 /** Longer than a commit takes to reach the leader and every replica. */
-const SECOND_LOOK_MS = 3000;
+const RECHECK_MS = 3000;
 /** With more suspects than this, one script cannot name them all, and every chunk is read. */
 const MOST_SUSPECTS = 2000;
 
@@ -82,7 +82,7 @@ async function inspect(storage: Storage, before: ReplicaReport, full: boolean): 
   };
   // Problems that the last report could not list may be visible only to a full comparison.
   const first = await read([...suspects], compare || problemCount(before) > before.problems.length);
-  if (first.length > 0) await sleep(SECOND_LOOK_MS);
+  if (first.length > 0) await sleep(RECHECK_MS);
   const second = await read(
     first.map(({ id }) => id),
     false,

@@ -35,7 +35,7 @@ interface Observation {
 
 const POLL_EVERY_MS = 1000;
 /** The gate must be open for this many polls in a row, because the leader notices a lagging replica only after its node has reported. */
-const STEADY_LOOKS = 3;
+const STEADY_POLLS = 3;
 const TOLD_AGAIN_MS = 30_000;
 /** Longer than an election or a brief network outage. After this, a lost majority fails any wait, and a missing leader fails a wait for data: controllers cannot be started during a run. */
 const UNLED_MS = 45_000;
@@ -182,7 +182,7 @@ class Patience {
 
   constructor(private readonly args: GateArgs) {}
 
-  look({ led, lost, forGood, seen }: Observation): void {
+  record({ led, lost, forGood, seen }: Observation): void {
     const now = performance.now();
     if (led) this.ledAt = now;
     if (!lost) this.majorityAt = now;
@@ -198,7 +198,7 @@ export async function awaitGate(
   ctx: ActionContext,
   args: GateArgs,
   until: number,
-  checks = STEADY_LOOKS,
+  checks = STEADY_POLLS,
 ): Promise<void> {
   let steady = 0;
   let told = { seen: { en: '', zh: '' }, at: 0 };
@@ -220,7 +220,7 @@ export async function awaitGate(
         told = { seen: observed.seen, at: performance.now() };
         ctx.log(observed.seen);
       }
-      patience.look(observed);
+      patience.record(observed);
       return steady >= checks && stalled.length === 0 ? true : undefined;
     },
     POLL_EVERY_MS,

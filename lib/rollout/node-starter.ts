@@ -84,7 +84,7 @@ export class NodeStarter {
         if (each.node.dir === at.dir)
           this.note(each, findNode(processes, each.node.role, each.node.alias) !== undefined);
     }
-    for (const each of group) await this.judge(each);
+    for (const each of group) await this.evaluate(each);
   }
 
   private note(each: Watched, running: boolean): void {
@@ -92,7 +92,7 @@ export class NodeStarter {
     each.misses = running ? 0 : each.misses + 1;
   }
 
-  private async judge(each: Watched): Promise<void> {
+  private async evaluate(each: Watched): Promise<void> {
     if (each.seen && each.misses >= MISSES) await this.fail(each, 'gone');
     const waited = each.ordered ? performance.now() - each.ordered.at : 0;
     if (each.seen || waited < QUICK_END_MS) return;

@@ -26,12 +26,12 @@ export async function uploadFile(
     mode,
     sizeBytes,
   });
-  let said = '';
+  let lastLine = '';
   let stdin: ClientChannel | undefined;
   let localError: unknown;
   const onLine = (stream: 'out' | 'err', line: string) => {
     if (stream !== 'out') return;
-    said = line;
+    lastLine = line;
     if (line === 'deck-ready' && stdin) {
       sendFile(localPath, stdin, options).catch((error) => {
         localError = error;
@@ -45,7 +45,7 @@ export async function uploadFile(
   const result = await runReceiver(link, command, { timeoutMs, signal, root, label, onLine, feed });
   if (localError) throw localError;
   if (result.exitCode === 0) return;
-  const [word, value = ''] = said.split(' ');
+  const [word, value = ''] = lastLine.split(' ');
   if (word === 'deck-hash') throw hashMismatch(link.address, remotePath, sha256, value);
   if (word === 'deck-space' && result.exitCode === 75)
     throw noSpace(link.address, remotePath, Number(value) * 1024, sizeBytes);

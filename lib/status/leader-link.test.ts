@@ -17,44 +17,44 @@ afterEach(() => {
 describe('the link to the leader', () => {
   it('keeps asking the leader alone, in one session', async () => {
     await begin(true);
-    expect(await link.look()).toMatchObject({ source: 'leader', leader: { alias: 'c1' } });
+    expect(await link.poll()).toMatchObject({ source: 'leader', leader: { alias: 'c1' } });
     controllers.asked = [];
-    expect(await link.look()).toMatchObject({ source: 'leader' });
+    expect(await link.poll()).toMatchObject({ source: 'leader' });
     expect(controllers.asked).toEqual(['c1 getClusterPerf']);
   });
 
   it('follows within one look when another controller leads', async () => {
     await begin(true);
-    await link.look();
+    await link.poll();
     controllers.leader = 3;
-    expect(await link.look()).toMatchObject({ source: 'leader', leader: { alias: 'c3' } });
+    expect(await link.poll()).toMatchObject({ source: 'leader', leader: { alias: 'c3' } });
   });
 
   it('finds and follows the leader of servers that have no column isLeader', async () => {
     await begin(false);
     controllers.leader = 2;
-    const inspect = await link.look();
-    expect(inspect).toMatchObject({ source: 'leader', leader: { alias: 'c2' } });
-    expect(inspect.nodes.find(({ alias }) => alias === 'c2')?.state).toBe(2);
+    const inspection = await link.poll();
+    expect(inspection).toMatchObject({ source: 'leader', leader: { alias: 'c2' } });
+    expect(inspection.nodes.find(({ alias }) => alias === 'c2')?.state).toBe(2);
     controllers.leader = 3;
-    expect(await link.look()).toMatchObject({ source: 'leader', leader: { alias: 'c3' } });
+    expect(await link.poll()).toMatchObject({ source: 'leader', leader: { alias: 'c3' } });
   });
 
   it('leaves a leader that takes the question and never answers, and says who was silent', async () => {
     await begin(true);
-    await link.look();
+    await link.poll();
     controllers.silent.add(1);
-    const inspect = await link.look();
+    const inspection = await link.poll();
     const { host, port } = controllers.sites[0]!;
-    expect(inspect.source).toBe('controller');
-    expect(inspect.asked.get(`${host}:${port}`)).toEqual({ result: 'silent' });
+    expect(inspection.source).toBe('controller');
+    expect(inspection.asked.get(`${host}:${port}`)).toEqual({ result: 'silent' });
     controllers.leader = 2;
-    expect(await link.look()).toMatchObject({ source: 'leader', leader: { alias: 'c2' } });
+    expect(await link.poll()).toMatchObject({ source: 'leader', leader: { alias: 'c2' } });
   });
 
   it('notices a lost session without asking', async () => {
     await begin(true);
-    await link.look();
+    await link.poll();
     controllers.peers[0]?.close();
     await expect.poll(() => link.alive).toBe(false);
   });

@@ -60,7 +60,7 @@ export class LeaderLink {
   }
 
   /** Queries the leader's table. Never throws, and returns within five seconds. */
-  async look(): Promise<Inspection> {
+  async poll(): Promise<Inspection> {
     return (await this.askLeader()) ?? (await this.discover());
   }
 

@@ -42,7 +42,7 @@ export class ClusterPoller {
   private facts: LeaderFacts = {};
   private factsOf = { site: '', at: 0 };
   private watchers = 0;
-  private hasLooked = false;
+  private hasPolled = false;
   private isStopped = false;
   /** Callbacks that cut short the waits in `paced`. */
   private readonly waits = new Set<() => void>();
@@ -57,9 +57,9 @@ export class ClusterPoller {
     this.link = new LeaderLink(controllersOf(cluster));
     const interval = () => hooks.intervalMs(this.watchers > 0);
     this.loops = [
-      new Loop(() => this.paced(() => this.look()), interval),
+      new Loop(() => this.paced(() => this.poll()), interval),
       // Wait for the first poll. Before it, every node would be a suspect and get a throwaway connection.
-      new Loop(() => (this.hasLooked ? this.paced(() => this.probe()) : Promise.resolve()), interval),
+      new Loop(() => (this.hasPolled ? this.paced(() => this.probe()) : Promise.resolve()), interval),
     ];
     this.guard = setInterval(() => {
       if (!this.link.alive) this.wake();
@@ -126,28 +126,28 @@ export class ClusterPoller {
     if (!this.isStopped) await work();
   }
 
-  private async look(): Promise<void> {
+  private async poll(): Promise<void> {
     const { link } = this;
-    const inspect = await link.look();
+    const inspection = await link.poll();
     if (link !== this.link) return;
-    const isFirst = !this.hasLooked;
-    this.hasLooked = true;
-    this.take(inspect);
+    const isFirst = !this.hasPolled;
+    this.hasPolled = true;
+    this.take(inspection);
     if (isFirst) this.loops[1]?.wake();
-    this.processes.expire(inspect.source !== 'none');
-    if (inspect.source === 'none')
+    this.processes.expire(inspection.source !== 'none');
+    if (inspection.source === 'none')
       void this.processes.round(this.cluster.nodes, this.cluster.places, () => this.soon());
     if (this.status) this.hooks.confirmed(this.status);
-    if (inspect.source === 'leader' && inspect.leader) void this.askFacts(siteKey(inspect.leader));
+    if (inspection.source === 'leader' && inspection.leader) void this.askFacts(siteKey(inspection.leader));
   }
 
-  private take(inspect: Inspection): void {
+  private take(inspection: Inspection): void {
     const at = Date.now();
-    const { source, leader, nodes } = inspect;
+    const { source, leader, nodes } = inspection;
     this.table = source === 'none' ? undefined : { at, from: source, rows: nodes, leader };
     this.online = new Set(this.table?.rows.filter((row) => row.online).map(({ alias }) => alias));
     for (const { alias, address, port } of controllersOf(this.cluster)) {
-      const answer = inspect.asked.get(siteKey({ host: address, port }));
+      const answer = inspection.asked.get(siteKey({ host: address, port }));
       if (answer) this.calls.note(alias, answer, at);
     }
     this.merge();

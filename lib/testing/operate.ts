@@ -8,14 +8,14 @@ import type { Plan } from '@/lib/runs/plan';
 import { caseOf } from './case';
 import { consoleAccount, deployInput } from './sandbox';
 
-export interface Wish {
+export interface OperateRequest {
   operation: Operation;
   aliases?: string[];
   startAgents?: boolean;
 }
 
 /** Validates and plans an operation on the sandbox's cluster, based on its nodes' current state. */
-export async function decided({ operation, ...input }: Wish) {
+export async function decided({ operation, ...input }: OperateRequest) {
   const it = caseOf(deployInput(), input, undefined);
   const known = { controllers: controllersOf(it.cluster), account: consoleAccount };
   const facts = await operateFacts({ ...known, ...input, operation, spec: it.cluster.spec });
@@ -23,7 +23,7 @@ export async function decided({ operation, ...input }: Wish) {
 }
 
 /** Returns an operation's plan, or throws with the rules that block it. */
-export async function allowedOperation(request: Wish): Promise<Plan> {
+export async function allowedOperation(request: OperateRequest): Promise<Plan> {
   const { findings, plan } = await decided(request);
   const against = findings.filter(forbids);
   if (against.length > 0) throw new Error(against.map(({ rule }) => rule).join());

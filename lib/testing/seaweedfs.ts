@@ -66,9 +66,9 @@ export async function seaweedFs() {
   };
   for (let tries = 0; !(await isReady().catch(() => false)); tries++) {
     if (tries > 450 || child.exitCode !== null) {
-      const said = readFileSync(`${dir}/log`, 'utf8').slice(-3000);
+      const output = readFileSync(`${dir}/log`, 'utf8').slice(-3000);
       await close();
-      throw new Error(`SeaweedFS did not start:\n${said}`);
+      throw new Error(`SeaweedFS did not start:\n${output}`);
     }
     await sleep(200);
   }

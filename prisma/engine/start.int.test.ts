@@ -31,7 +31,7 @@ function start(...before: string[]) {
     encoding: 'utf8',
     env: { ...process.env, DECK_KEY_FILE: undefined },
   });
-  return { status, said: stdout + stderr };
+  return { status, output: stdout + stderr };
 }
 
 beforeAll(() => {
@@ -60,16 +60,16 @@ describe('the lock on the data directory', () => {
     const first = await other();
     expect(start()).toEqual({
       status: 1,
-      said: expect.stringContaining(`another Deck (process ${first.pid}) uses ${dir}.`),
+      output: expect.stringContaining(`another Deck (process ${first.pid}) uses ${dir}.`),
     });
     first.kill('SIGKILL');
     await once(first, 'exit');
-    expect(start()).toEqual({ status: 0, said: '' });
+    expect(start()).toEqual({ status: 0, output: '' });
   });
 
   test('does not believe process numbers that an earlier version has left', () => {
     writeFileSync(path.join(dir, 'deck.lock'), `${process.pid}\n1\n`);
-    expect(start()).toEqual({ status: 0, said: '' });
+    expect(start()).toEqual({ status: 0, output: '' });
     // Other users have no access to anything in the directory.
     expect(statSync(path.join(dir, 'deck.lock')).mode & 0o077).toBe(0);
   });
@@ -80,11 +80,11 @@ describe('the lock on the data directory', () => {
     const first = await other(...container);
     expect(start(...container)).toEqual({
       status: 1,
-      said: expect.stringContaining('another Deck (in another container)'),
+      output: expect.stringContaining('another Deck (in another container)'),
     });
     first.stdin.end();
     await once(first, 'exit');
-    expect(start(...container)).toEqual({ status: 0, said: '' });
+    expect(start(...container)).toEqual({ status: 0, output: '' });
   });
 });
 
@@ -99,9 +99,9 @@ describe('a start that cannot go well says why in a sentence, and changes nothin
 
   function refused(sentence: string, ...words: string[]) {
     const before = contents();
-    const { status, said } = start(...words);
-    expect(said).toContain(sentence);
-    expect(said.trim().split('\n')).toEqual([
+    const { status, output } = start(...words);
+    expect(output).toContain(sentence);
+    expect(output.trim().split('\n')).toEqual([
       expect.stringMatching(/^deck: /),
       expect.stringMatching(/^deck: .*\p{Script=Han}/u),
     ]);
@@ -165,7 +165,7 @@ test('a migration that fails or is cut off leaves the database as it was', () =>
   writeFileSync(`${file}.next`, 'half');
   expect(start()).toEqual({
     status: 1,
-    said: expect.stringContaining('could not be migrated and is unchanged'),
+    output: expect.stringContaining('could not be migrated and is unchanged'),
   });
   expect(readFileSync(file)).toEqual(before);
   expect(existsSync(`${file}.next`)).toBe(false);
@@ -183,12 +183,12 @@ test('a database is migrated with all that its last Deck has written, however th
   expect(statSync(`${file}-wal`).size).toBeGreaterThan(0);
   expect(start()).toEqual({
     status: 0,
-    said: expect.stringMatching(/^backed up to \S+before-migration\S+\napplied 0007_node_address\n$/),
+    output: expect.stringMatching(/^backed up to \S+before-migration\S+\napplied 0007_node_address\n$/),
   });
   const database = new Database(file);
   expect(database.prepare('SELECT key, value FROM Setting').all()).toEqual([{ key: 'last', value: 1 }]);
   database.close();
-  expect(start()).toEqual({ status: 0, said: '' });
+  expect(start()).toEqual({ status: 0, output: '' });
 });
 
 test('a new data directory is for its user alone', () => {
@@ -206,7 +206,7 @@ test.each([
   const [{ rootpage }] = database.prepare('SELECT rootpage FROM sqlite_master WHERE name = ?').all([table]);
   database.close();
   writeFileSync(file, readFileSync(file).fill(0xa5, (rootpage - 1) * 4096, rootpage * 4096));
-  expect(start().said).toContain('is damaged');
+  expect(start().output).toContain('is damaged');
   truncateSync(file, 2 ** 30);
   expect(start().status).toBe(status);
 });

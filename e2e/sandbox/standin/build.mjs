@@ -80,9 +80,9 @@ const running = (size) =>
 function compile(target, size) {
   const named = Object.entries({ NODE: values.node, CODE: running(String(size).padStart(6)) });
   // Linked at a separate address, because Node needs the default one.
-  const place = ['-Wl,-Ttext-segment=0x10000000000', '-mcmodel=large', '-static', '-nostdlib'];
+  const linkFlags = ['-Wl,-Ttext-segment=0x10000000000', '-mcmodel=large', '-static', '-nostdlib'];
   const plain = ['-ffreestanding', '-fno-stack-protector', '-fcf-protection=none', '-Wl,--build-id=none'];
-  const words = [...named.map(([name, text]) => `-D${name}=${JSON.stringify(text)}`), ...place, ...plain];
+  const words = [...named.map(([name, text]) => `-D${name}=${JSON.stringify(text)}`), ...linkFlags, ...plain];
   execFileSync('cc', ['-Os', '-s', ...words, '-o', target, join(here, 'launcher.c')]);
   return statSync(target).size;
 }

@@ -135,7 +135,7 @@ export class Controller implements Cluster {
     if (!this.group.isLeader()) this.leadsSince = 0;
     else this.leadsSince ||= Date.now();
     if (this.group.isLeader() && this.restartInterval > 0) void this.restartDead();
-    if (this.group.isLeader()) this.recovery.look();
+    if (this.group.isLeader()) this.recovery.scan();
   }
 
   private async restartDead(): Promise<void> {

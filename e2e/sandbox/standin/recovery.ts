@@ -87,7 +87,7 @@ export class Recovery {
   }
 
   /** Starts any recovery that is due. */
-  look(): void {
+  scan(): void {
     for (const database of Object.values(this.controller.group.state.databases)) {
       const behind = new Set(database.chunks.flatMap(lagging));
       for (const alias of behind)

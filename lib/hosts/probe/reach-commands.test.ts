@@ -38,12 +38,12 @@ const connectors: [string, string[]][] = [
 async function listening(ports: number[], seconds: number, tools: string[]) {
   const child = spawn('/bin/sh', ['-c', listen(ports, seconds)], { env: only(...tools) });
   const ended = once(child, 'close');
-  let said = '';
+  let printed = '';
   for await (const data of child.stdout) {
-    said += data;
-    if (said.endsWith('ready\n')) break;
+    printed += data;
+    if (printed.endsWith('ready\n')) break;
   }
-  return { said, child, ended };
+  return { printed, child, ended };
 }
 
 test.each(listeners)(
@@ -53,8 +53,8 @@ test.each(listeners)(
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port: taken } = server.address() as { port: number };
-    const { said, child, ended } = await listening([free, taken], 600, programs);
-    expect(said).toBe(`listening ${free}\ntaken ${taken}\nready\n`);
+    const { printed, child, ended } = await listening([free, taken], 600, programs);
+    expect(printed).toBe(`listening ${free}\ntaken ${taken}\nready\n`);
     for (const [, tools] of connectors) {
       const targets = [`127.0.0.1:${free}`, `127.0.0.1:${closed}`];
       const output = execFileSync('/bin/sh', ['-c', connectTo(targets, 60)], { env: only(...tools) });

@@ -116,6 +116,6 @@ export async function control(ctx: HostContext, program: Supervised, verb: 'stop
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, root, check: false, label: command };
   const { stdout, stderr } = await ctx.conn.exec(`${command} </dev/null`, options);
   ctx.log(command);
-  const said = (stdout + stderr).trim();
-  if (said) ctx.log(said, 'out');
+  const printed = (stdout + stderr).trim();
+  if (printed) ctx.log(printed, 'out');
 }

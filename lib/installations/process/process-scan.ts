@@ -40,13 +40,13 @@ export function scanCommand(at: InstalledAt): string {
 
 /** Reads the output of `scanCommand`; other lines are left out. */
 export function parseScan(output: string): ProcessScan {
-  const said = (name: string) => new RegExp(`^${name}\\s(.*)$`, 'm').exec(output)?.[1] ?? '';
-  const uptimeMs = Number(said('UPTIME')) * 1000;
+  const valueFor = (name: string) => new RegExp(`^${name}\\s(.*)$`, 'm').exec(output)?.[1] ?? '';
+  const uptimeMs = Number(valueFor('UPTIME')) * 1000;
   const processes = parseProcesses(output).map((process) => ({
     ...process,
     ageMs: Math.max(0, uptimeMs - (Number(process.startedAt) / TICKS) * 1000),
   }));
-  return { binary: said('BINARY'), data: said('DATA'), processes };
+  return { binary: valueFor('BINARY'), data: valueFor('DATA'), processes };
 }
 
 const resolved = (cwd: string, path: string) => posix.resolve('/', cwd, path);

@@ -2,7 +2,7 @@ import type { InstalledAt } from '@/lib/clusters/node';
 import { pathsOf } from '../paths';
 
 /** The identity that a node reports over the connection that will be used. */
-export interface Said {
+export interface ReportedIdentity {
   alias: string;
   /** Absent if the server does not report it to guests. */
   home?: string;
@@ -15,7 +15,10 @@ export type Verdict = 'own' | 'other' | 'unsure';
 export const isWithin = (path: string, dir: string): boolean => path === dir || path.startsWith(`${dir}/`);
 
 /** Checks a node's reported alias, and that its home directory is inside the expected installation. */
-export function judge(node: InstalledAt & { alias: string }, { alias, home }: Said): Verdict {
+export function checkIdentity(
+  node: InstalledAt & { alias: string },
+  { alias, home }: ReportedIdentity,
+): Verdict {
   if (alias !== node.alias) return 'other';
   const own = [node.dir, pathsOf(node).data];
   return home?.startsWith('/') && own.some((dir) => isWithin(home, dir)) ? 'own' : 'unsure';

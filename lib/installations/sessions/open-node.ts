@@ -4,13 +4,13 @@ import { DdbError, isDdbError, type Site } from '@/lib/dolphindb/errors';
 import { type DdbSession, openSession } from '@/lib/dolphindb/session';
 import { scalar } from '@/lib/dolphindb/values';
 import { singleton } from '@/lib/singleton';
-import { judge, type Said } from './identity';
+import { checkIdentity, type ReportedIdentity } from './identity';
 import { witness } from './port-verifier';
 
 /** Home directories that SSH confirmed as links to an installation, by host and directory. Links do not change under a running node. */
 const links = () => singleton('installation-links', () => new Map<string, string>());
 
-async function said(session: DdbSession, timeoutMs: number): Promise<Said> {
+async function queryIdentity(session: DdbSession, timeoutMs: number): Promise<ReportedIdentity> {
   const options = { urgent: true, timeoutMs };
   const alias = String(scalar(await session.call('getNodeAlias', [], options)));
   const path = async (name: string, args: string[]) => {
@@ -33,14 +33,14 @@ async function said(session: DdbSession, timeoutMs: number): Promise<Said> {
 export async function homeOf({ alias, host, port }: Site, timeoutMs: number): Promise<string | undefined> {
   try {
     const session = await openSession({ host, port, timeoutMs });
-    const found = await said(session, timeoutMs).finally(() => session.close());
+    const found = await queryIdentity(session, timeoutMs).finally(() => session.close());
     return found.alias === alias ? found.home : undefined;
   } catch {
     return undefined;
   }
 }
 
-function stranger(node: NodeArgs, found: Said, cluster: string | undefined): DdbError {
+function stranger(node: NodeArgs, found: ReportedIdentity, cluster: string | undefined): DdbError {
   const at = `${node.address}:${node.port}`;
   const text = cluster
     ? {
@@ -85,8 +85,8 @@ async function isOwnProcess(node: NodeArgs, home: string | undefined): Promise<b
 }
 
 async function prove(session: DdbSession, node: NodeArgs, timeoutMs: number): Promise<void> {
-  const found = await said(session, timeoutMs);
-  const verdict = judge(node, found);
+  const found = await queryIdentity(session, timeoutMs);
+  const verdict = checkIdentity(node, found);
   if (verdict === 'own') return;
   const cluster = await witness()?.clusterOf(node, found);
   if (verdict === 'unsure' && cluster === undefined && (await isOwnProcess(node, found.home))) return;

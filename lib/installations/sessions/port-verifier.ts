@@ -1,13 +1,13 @@
 import type { NodeArgs } from '@/lib/clusters/node';
 import { singleton } from '@/lib/singleton';
-import type { Said } from './identity';
+import type { ReportedIdentity } from './identity';
 
 /** Verifies a node's identity independently of what the node reports. */
 export interface Witness {
   /** True if the process on the node's port belongs to its installation; undefined without SSH. With `remember`, a true result is cached while that process lives. */
   ownsPort(node: NodeArgs, options: { remember: boolean }): Promise<boolean | undefined>;
   /** Returns the name of the inventory cluster that the responding node belongs to. */
-  clusterOf(node: NodeArgs, said: Said): Promise<string | undefined>;
+  clusterOf(node: NodeArgs, identity: ReportedIdentity): Promise<string | undefined>;
 }
 
 const held = () => singleton<{ witness?: Witness }>('installation-witness', () => ({}));

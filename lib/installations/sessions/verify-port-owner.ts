@@ -10,7 +10,7 @@ import { SshPool } from '@/lib/ssh/pool';
 import { ClusterSpec } from '@/lib/topology/spec';
 import { listenersCommand, ownersCommand, parseListeners, parseOwners } from '../process/port-scan';
 import { belongingTo, parseScan, scanCommand } from '../process/process-scan';
-import { isWithin, type Said } from './identity';
+import { isWithin, type ReportedIdentity } from './identity';
 import { setPortVerifier, type Witness } from './port-verifier';
 import { forgetVerified, verifyOnce } from './verified-process';
 
@@ -40,7 +40,7 @@ async function ownsPort(node: NodeArgs): Promise<boolean | undefined> {
 
 async function clusterOf(
   { address, port, hostId, dir: ownDir }: NodeArgs,
-  { home }: Said,
+  { home }: ReportedIdentity,
 ): Promise<string | undefined> {
   if (!home) return undefined;
   const all = await db().installation.findMany({

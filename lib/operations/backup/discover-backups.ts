@@ -33,11 +33,11 @@ async function backupsOn(ctx: ActionContext, clusterId: string, own: [Installati
       /^((.*)\/\.deck\/backups\/([\w-]+))\/manifest\.json$/.exec(file) ?? [];
     const read = id ? await readManifest(remote, path) : undefined;
     if (!read || read.manifest.id !== id || read.manifest.clusterId !== clusterId) continue;
-    const { items: _, ...said } = read.manifest;
+    const { items: _, ...summary } = read.manifest;
     // A link may lead to the same installation under another name.
-    const key = `${id} ${said.dir}`;
+    const key = `${id} ${summary.dir}`;
     if (!found.has(key))
-      found.set(key, { ...said, place: locationOf({ ...host, dir, path }, read.manifest, read.text) });
+      found.set(key, { ...summary, place: locationOf({ ...host, dir, path }, read.manifest, read.text) });
   }
   return [...found.values()];
 }

@@ -45,9 +45,9 @@ function session(alias: string) {
 
 const ctx = {
   signal: new AbortController().signal,
-  log: (line: Text) => said.push(line.en),
+  log: (line: Text) => messages.push(line.en),
 } as unknown as ActionContext;
-let said: string[];
+let messages: string[];
 const args = {
   clusterId: 'c1',
   controllers: [nodeOf('controller1', 'controller')],
@@ -56,7 +56,7 @@ const args = {
 const saves = () => calls.filter((call) => call.endsWith('saveClusterNodesConfigs'));
 
 beforeEach(() => {
-  [group, calls, faults, said, leaders] = [BEFORE, [], [], [], 0];
+  [group, calls, faults, messages, leaders] = [BEFORE, [], [], [], 0];
   vi.mocked(onLeader).mockImplementation(async (_ctx, _id, _controllers, work) => {
     leaders += 1;
     const alias = `controller${leaders}`;
@@ -79,7 +79,7 @@ describe('saving through the leader', () => {
     faults = [{ call: 'saveClusterNodesConfigs', when: 'after', error: lost }];
     await saveGroupConfig.apply(ctx, args);
     expect(saves()).toEqual(['controller1 saveClusterNodesConfigs']);
-    expect(said.join()).toContain('confirmed by controller2');
+    expect(messages.join()).toContain('confirmed by controller2');
   });
 
   test('whose answer is lost is checked by the next leader, and put back when that refuses it', async () => {
@@ -95,7 +95,7 @@ describe('saving through the leader', () => {
     faults = [{ call: 'saveClusterNodesConfigs', when: 'before', error: lost }];
     await saveGroupConfig.apply(ctx, args);
     expect(group).toEqual(WANTED);
-    expect(said.join()).toContain('controller2 h:1 reports that cluster.cfg was not saved');
+    expect(messages.join()).toContain('controller2 h:1 reports that cluster.cfg was not saved');
   });
 
   test('that nobody can confirm ends as unknown, and a resume finds it done', async () => {

@@ -37,37 +37,37 @@ function tolerance(after: number): Text[] {
 function left(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
   const removed = leavingNodes(spec, nodeChange);
   const of = (role: string) => removed.filter((node) => node.role === role);
-  const said: Text[] = [];
+  const messages: Text[] = [];
   const compute = of('computenode');
   if (compute.length > 0)
-    said.push({
+    messages.push({
       en: `Queries running on ${namesOf(compute)} will be interrupted.`,
       zh: `停止 ${namesOf(compute)} 时，其上正在执行的查询会中断。`,
     });
   if (of('datanode').length > 0)
-    said.push({
+    messages.push({
       en: 'Before Deck removes a running data node, it moves the node’s replicas to other data nodes. If a partition has too few replicas after the removal, Deck creates more from a remaining replica.',
       zh: '运行中的数据节点先迁出副本再停止；最后仍缺少的副本从其他数据节点补齐。',
     });
   if (removed.length > 0)
-    said.push({
+    messages.push({
       en: 'The binaries, logs and remaining data of removed nodes stay on their hosts.',
       zh: '被移除节点的程序、日志和剩余数据保留在原主机上。',
     });
   const controllers = of('controller');
   if (controllers.length > 0 && !nodeChange.ha)
-    said.push({
+    messages.push({
       en: `A removed controller must stay stopped. Do not start ${namesOf(controllers)} again, even though the files remain on the hosts.`,
       zh: `请勿再用主机上保留的文件启动 ${namesOf(controllers)}。`,
     });
   const after = changedSpec(spec, nodeChange).hosts;
   const gone = spec.hosts.filter(({ address }) => !after.some((host) => host.address === address));
   if (gone.length > 0)
-    said.push({
+    messages.push({
       en: `No nodes will remain on ${gone.map(({ address }) => address).join(', ')}. A host without nodes is removed from the cluster but is still listed on the Hosts page.`,
       zh: `${gone.map(({ address }) => address).join('、')} 上已无本集群的节点，将退出集群，但仍保留在主机列表中。`,
     });
-  return said;
+  return messages;
 }
 
 /** Assumes a gigabit link, and that every byte is read twice more for hashing. */

@@ -208,13 +208,13 @@ export async function weigh(moves: Move[]): Promise<{ moves: Move[]; findings: F
 /** Describes each copy for the review. */
 export function moveConsequences(moves: Move[]): Text[] {
   if (moves.length === 0) return [];
-  const said = moves.map(({ alias, from, to, bytes }) => ({
+  const messages = moves.map(({ alias, from, to, bytes }) => ({
     en: `${alias}: Deck copies ${formatBytes(bytes ?? 0)} from ${from.address} to ${to.address} and verifies every file.`,
     zh: `${alias}：${formatBytes(bytes ?? 0)} 数据从 ${from.address} 复制到 ${to.address}，并逐个文件校验。`,
   }));
   const mounts = [...new Set(moves.flatMap((move) => move.mounts ?? []))];
   return [
-    ...said,
+    ...messages,
     ...(mounts.length > 0
       ? [
           {

@@ -8,16 +8,17 @@ import { operateFacts } from '@/lib/rollout/gather-facts';
 import { clusterContext, planDeploy } from '@/lib/testing/case';
 import { createTable, dropTable, untilAnswering } from '@/lib/testing/data';
 import { takePort } from '@/lib/testing/faults';
-import { allowedOperation, decided, type Wish } from '@/lib/testing/operate';
+import { allowedOperation, decided, type OperateRequest } from '@/lib/testing/operate';
 import { buildPackage, packageOf } from '@/lib/testing/packages';
 import { mustRun, type Outcome, runPlan } from '@/lib/testing/run-plan';
 import { addresses, consoleAccount, deployInput, everywhere, sandboxHosts } from '@/lib/testing/sandbox';
 import { onHost, until } from '@/lib/testing/ssh/sandbox';
 
 const connect = sandboxHosts(3);
-const refusals = async (request: Wish) =>
+const refusals = async (request: OperateRequest) =>
   (await decided(request)).findings.filter(({ severity }) => severity === 'error');
-const run = async (request: Wish): Promise<Outcome> => runPlan(await allowedOperation(request), { connect });
+const run = async (request: OperateRequest): Promise<Outcome> =>
+  runPlan(await allowedOperation(request), { connect });
 
 /** Returns the PID and start time of a node's process, which change on restart. */
 async function identity(host: number, pattern: string): Promise<string> {
@@ -29,7 +30,7 @@ const rolePattern = (role: string) => `mode [${role[0]}]${role.slice(1)}`;
 
 const recoverAfter = (ms: string) => everywhere(`echo ${ms} > /opt/dolphindb/server/standin-recovery-ms`);
 /** More polls than a gate needs to open. A gate that ignored the chunks would never poll this often. */
-const LOOKS_WAITED = 4;
+const POLLS_WAITED = 4;
 
 beforeAll(async () => {
   // The sandbox's own version has no setDatanodeRestartInterval.
@@ -60,7 +61,7 @@ describe('a restart', () => {
         await recoverAfter('Infinity');
       },
       onProgress: (done, total, unit) => {
-        if (unit !== 'chunks' || done === total || ++checks !== LOOKS_WAITED) return;
+        if (unit !== 'chunks' || done === total || ++checks !== POLLS_WAITED) return;
         recoveries.awaited = recoveries.held;
         void recoverAfter('0');
       },
@@ -129,7 +130,7 @@ describe('refused with its reason', () => {
   });
 
   test('the last replica, until that is accepted', async () => {
-    const request: Wish = { operation: 'stop', aliases: ['datanode1', 'datanode2'] };
+    const request: OperateRequest = { operation: 'stop', aliases: ['datanode1', 'datanode2'] };
     const { findings, plan } = await decided(request);
     const [refusal] = findings;
     expect(refusal).toMatchObject({ rule: 'OPERATE-LAST-REPLICA', accept: 'word' });

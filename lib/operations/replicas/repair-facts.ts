@@ -30,7 +30,7 @@ export interface RepairFacts {
   files: { alias: string; id: string; path: string; bytes: number }[];
 }
 
-const SECOND_LOOK_MS = 1000;
+const RECHECK_MS = 1000;
 const nothing = { problems: [], full: [], files: [] };
 
 async function gather(
@@ -39,7 +39,7 @@ async function gather(
 ): Promise<RepairFacts> {
   const storage = storageOf(cluster);
   const first = new Set((await problemsIn(storage, await takeSnapshot(storage, ids))).map(fingerprint));
-  if (first.size > 0) await sleep(SECOND_LOOK_MS);
+  if (first.size > 0) await sleep(RECHECK_MS);
   const snapshot = await takeSnapshot(storage, ids);
   if (snapshot.offline.length > 0) return { ...nothing, blockers: snapshot.offline.map(mustRun) };
   const problems = (await problemsIn(storage, snapshot)).filter((problem) => first.has(fingerprint(problem)));

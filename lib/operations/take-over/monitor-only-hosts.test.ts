@@ -7,8 +7,8 @@ import { askWatched } from './monitor-only-hosts';
 import { storedFrom } from './to-installations';
 
 test('nodes of a host without a login tell where they lie; one that does not is named', async () => {
-  const said = { getNodeAlias: 'agent9', getHomeDir: '/srv/ddb/server/clusterDemo/data' };
-  const peer = await fakePeer(({ text }) => ok(encode(string(said[text as keyof typeof said] ?? ''))));
+  const replies = { getNodeAlias: 'agent9', getHomeDir: '/srv/ddb/server/clusterDemo/data' };
+  const peer = await fakePeer(({ text }) => ok(encode(string(replies[text as keyof typeof replies] ?? ''))));
   const at = { host: peer.host, port: peer.port };
   const agent = { alias: 'agent9', role: 'agent', ...at };
   const host = { id: 'h9', name: 'P9', address: peer.host };

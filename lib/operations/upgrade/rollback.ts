@@ -36,7 +36,7 @@ const Input = OfUpgrade.extend({
 });
 type Input = z.infer<typeof Input>;
 
-const said = {
+const messages = {
   none: {
     en: 'The leader controller reports no writes since the upgrade started. Deck checks again just before it stops the nodes. Before you roll back, stop all clients that write data.',
     zh: 'leader 确认自升级开始以来没有新数据写入。停机前会再次检查，请先停止写入。',
@@ -73,7 +73,7 @@ interface Facts {
   image?: PlannedPackage;
   backup: RollbackInput['backup'];
   /** What is known about new data, and whether it is lost. */
-  evidence: keyof typeof said;
+  evidence: keyof typeof messages;
   written: NewData[];
   /** The upgrade's whole-cluster downtime in ms; absent if it never got that far. */
   awayMs?: number;
@@ -189,12 +189,12 @@ function validate({ cluster: { name }, facts: { backup, evidence, written, awayM
   const data =
     evidence === 'written'
       ? finding.error('ROLLBACK-NEW-DATA', {
-          ...said.written,
+          ...messages.written,
           accept: 'word',
           seen: linesOf(written),
           remedy: exportFirst(name),
         })
-      : finding.info('ROLLBACK-NEW-DATA', said[evidence]);
+      : finding.info('ROLLBACK-NEW-DATA', messages[evidence]);
   const away = backup ? [timeAway(awayMs)] : [];
   return [data, ...(backup?.byHost && !backup.keepMetadata ? [mixes(name)] : []), ...away];
 }

@@ -25,7 +25,7 @@ export default async function TakeOverPage() {
         <TakeOver
           {...forHosts}
           actions={{
-            look: discoverClustersAction,
+            discover: discoverClustersAction,
             repair: repairAction,
             review: reviewTakeOverAction,
             take: takeOverAction,

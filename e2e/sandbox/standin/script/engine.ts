@@ -152,7 +152,7 @@ export class Engine {
     const found = findBuiltin(fn.name);
     if (found) {
       const site: CallSite = { engine: this, name: fn.name, labels: args.labels };
-      return found.run(place(fn.name, found.params, args), site);
+      return found.run(bindArguments(fn.name, found.params, args), site);
     }
     const answer = this.env.call(fn.name, [...args.values, ...args.named.values()]);
     if (!answer) throw unknownFunction(fn.name);
@@ -162,7 +162,7 @@ export class Engine {
   private async callDefined(def: FunctionNode, args: Evaluated): Promise<Value> {
     const scope = new Scope(this.globals);
     const names = def.params.map((p) => p.name);
-    const values = place(def.name, names, args);
+    const values = bindArguments(def.name, names, args);
     if (values.length > names.length)
       throw badArgument(def.name, `The function takes ${names.length} arguments`);
     for (const [i, param] of def.params.entries()) {
@@ -181,7 +181,7 @@ export class Engine {
 }
 
 /** Merges named arguments into the positional ones. */
-function place(name: string, params: string[], args: Evaluated): Value[] {
+function bindArguments(name: string, params: string[], args: Evaluated): Value[] {
   const values: Value[] = args.values.slice();
   for (const [key, value] of args.named) {
     const i = params.indexOf(key);

@@ -111,7 +111,7 @@ function restarts({ restartInterval }: UpgradeFacts): Finding[] {
 
 function backups({ lastBackup, now }: UpgradeFacts): Finding[] {
   const hours = lastBackup ? Math.floor((Date.parse(now) - Date.parse(lastBackup)) / HOUR) : null;
-  const said =
+  const explanation =
     hours === null
       ? { en: 'Deck has not backed up this cluster yet', zh: 'Deck 尚未备份过该集群' }
       : {
@@ -120,8 +120,8 @@ function backups({ lastBackup, now }: UpgradeFacts): Finding[] {
         };
   return [
     finding.info('V-UPG-05', {
-      en: `${said.en}. The upgrade makes its own backup of the metadata, configuration and binaries before it replaces anything`,
-      zh: `${said.zh}；升级在替换程序前会备份元数据、配置和程序`,
+      en: `${explanation.en}. The upgrade makes its own backup of the metadata, configuration and binaries before it replaces anything`,
+      zh: `${explanation.zh}；升级在替换程序前会备份元数据、配置和程序`,
     }),
   ];
 }

@@ -13,8 +13,8 @@ const REPLACE = /replace .*\? \[y\]es/;
 
 /** Returns a line as displayed: without colours, and only the final text if it was overwritten. */
 function plain(line: string): string {
-  const said = line.replaceAll(ESCAPES, '').replace(/\r+$/, '');
-  return said.slice(said.lastIndexOf('\r') + 1).trimEnd();
+  const output = line.replaceAll(ESCAPES, '').replace(/\r+$/, '');
+  return output.slice(output.lastIndexOf('\r') + 1).trimEnd();
 }
 
 /** Answers each known prompt once and in order, and detects unexpected ones. */

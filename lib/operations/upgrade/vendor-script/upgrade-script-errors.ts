@@ -26,9 +26,9 @@ const perhapsTouched: Text = {
 /** Returns why the script failed. It exits 0 after most failures, so success also requires `UpgradeSuccess`. */
 export function scriptFailure(address: string, end: ScriptEnd): AppError | undefined {
   const { exitCode, text, unexpected } = end;
-  const said = (word: string) => text.includes(word);
+  const printed = (word: string) => text.includes(word);
   const seen = [...end.lines.slice(-12), `exit ${exitCode}`].join('\n');
-  const remedy = said('UnzipSuccess') ? perhapsTouched : untouched;
+  const remedy = printed('UnzipSuccess') ? perhapsTouched : untouched;
   if (unexpected !== undefined)
     return new AppError('UPGRADE-SCRIPT-PROMPT', {
       en: `Deck stopped upgrade.sh on ${address} because it showed an unexpected prompt.`,
@@ -43,16 +43,20 @@ export function scriptFailure(address: string, end: ScriptEnd): AppError | undef
       seen,
       remedy: { en: 'Wait for upgrade.sh to finish, then resume.', zh: '请等待其结束后继续执行。' },
     });
-  if (exitCode === 0 && said('UpgradeSuccess')) return undefined;
+  if (exitCode === 0 && printed('UpgradeSuccess')) return undefined;
   if (/No space left|disk full|write error/i.test(text)) return upgradeNoSpace(address, seen);
-  if (said('Start to wget') && !said('DownLoadSuccess'))
+  if (printed('Start to wget') && !printed('DownLoadSuccess'))
     return new AppError('UPGRADE-SCRIPT-DOWNLOAD', {
       en: `upgrade.sh on ${address} could not download the package.`,
       zh: `${address} 上的 upgrade.sh 无法下载安装包。`,
       seen,
       remedy: untouched,
     });
-  if (said('UpLoadFailure') || exitCode === WRONG_PACKAGE || (said('UpLoadSuccess') && !said('UnzipSuccess')))
+  if (
+    printed('UpLoadFailure') ||
+    exitCode === WRONG_PACKAGE ||
+    (printed('UpLoadSuccess') && !printed('UnzipSuccess'))
+  )
     return new AppError('UPGRADE-SCRIPT-PACKAGE', {
       en: `On ${address}, upgrade.sh cannot use the DolphinDB package. The file is missing, is damaged, or is the wrong package.`,
       zh: `${address} 上的 upgrade.sh 未找到安装包，或安装包损坏、与预期不符。`,

@@ -107,8 +107,8 @@ describe('upgrade.sh, offline', () => {
 });
 
 describe('how a script ended', () => {
-  const failure = (said: string, exitCode: number | null = 0) =>
-    scriptFailure('h1', { exitCode, text: said, lines: said.split('\n') })?.code;
+  const failure = (output: string, exitCode: number | null = 0) =>
+    scriptFailure('h1', { exitCode, text: output, lines: output.split('\n') })?.code;
 
   test.each([
     ['said nothing', '', 0, 'UPGRADE-SCRIPT-FAILED'],
@@ -130,8 +130,8 @@ describe('how a script ended', () => {
     ['could not copy', 'UnzipSuccess\nUpgradeFailure', 0, 'UPGRADE-SCRIPT-FAILED'],
     ['was killed after it had said so', 'UpgradeSuccess', null, 'UPGRADE-SCRIPT-FAILED'],
     ['found another one at work', '', 75, 'UPGRADE-SCRIPT-BUSY'],
-  ])('one that %s is no success', (_what, said, exitCode, code) => {
-    expect(failure(said, exitCode)).toBe(code);
+  ])('one that %s is no success', (_what, output, exitCode, code) => {
+    expect(failure(output, exitCode)).toBe(code);
   });
 
   test('only UpgradeSuccess with exit code 0 is success', () => {

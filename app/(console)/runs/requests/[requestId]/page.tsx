@@ -87,7 +87,7 @@ export default async function RequestPage({ params }: { params: Promise<{ reques
         <Panel title={t({ en: 'Plan', zh: '执行计划' })}>
           <div className="flex flex-col gap-3 px-4 py-3">
             <PlanOutline stages={review.stages} />
-            {mayAct ? <DryRun request={which} look={dryRunRequestAction} /> : null}
+            {mayAct ? <DryRun request={which} preview={dryRunRequestAction} /> : null}
           </div>
         </Panel>
         {mayAct && !isOwn ? (

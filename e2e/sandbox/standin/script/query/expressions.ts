@@ -60,11 +60,11 @@ export function isAggregateCall(expr: Expr): expr is Call & { fn: string } {
 /** Aggregate calls that are not inside another one. */
 export function aggregateCalls(exprs: Expr[]): (Call & { fn: string })[] {
   const found: (Call & { fn: string })[] = [];
-  const look = (expr: Expr): void => {
+  const collect = (expr: Expr): void => {
     if (isAggregateCall(expr)) found.push(expr);
-    else childrenOf(expr).forEach(look);
+    else childrenOf(expr).forEach(collect);
   };
-  exprs.forEach(look);
+  exprs.forEach(collect);
   return found;
 }
 

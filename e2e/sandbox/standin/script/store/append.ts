@@ -33,7 +33,7 @@ export interface ChunkAppend {
 const BATCH = 250_000;
 /** Partitions written at a time. */
 const PARALLEL = 4;
-const NOTICE_LOOKS = 10;
+const NOTICE_POLLS = 10;
 
 interface Writer {
   host: NodeHost;
@@ -188,7 +188,7 @@ async function execute(writer: Writer, { chunk, alive, rows }: Task): Promise<vo
 
 /** A node that failed to respond counts as lost once the controllers have noticed, which takes a moment. */
 async function isLost(host: NodeHost, alias: string): Promise<boolean> {
-  for (let look = 0; look < NOTICE_LOOKS; look++) {
+  for (let attempt = 0; attempt < NOTICE_POLLS; attempt++) {
     if ((await host.liveDataNodes()).every((site) => site.alias !== alias)) return true;
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
