@@ -34,7 +34,7 @@ const stateOf = ({ source, leader, nodes }: ClusterStatus): string =>
   `${source} ${leader?.alias} ${nodes.map(({ health }) => health)}`;
 
 const quietly = (work: Promise<unknown>) =>
-  work.catch((err: unknown) => logger().error({ err }, 'work on alerts failed'));
+  work.catch((err: unknown) => logger().error({ err }, 'a background alert task failed'));
 
 /** Runs `work` for each queued key, one at a time. A call during a run queues one more. */
 function gathered(work: (key: string) => Promise<void>): (key: string) => void {

@@ -50,7 +50,7 @@ export class Evaluator {
     try {
       await this.turn(clusterId, watched);
     } catch (err) {
-      logger().error({ err, clusterId }, 'judging a cluster failed');
+      logger().error({ err, clusterId }, 'evaluating alert rules failed');
     } finally {
       watched.busy = false;
     }

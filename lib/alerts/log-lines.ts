@@ -87,7 +87,7 @@ function found(pattern: LogPattern, lines: string[]): string | undefined {
     return lines[firstMatch(pattern, lines)];
   } catch (err) {
     slow.add(pattern.text);
-    logger().warn({ err, pattern: pattern.text }, 'too slow for the logs of nodes');
+    logger().warn({ err, pattern: pattern.text }, 'a log pattern is too slow to match');
     return undefined;
   }
 }

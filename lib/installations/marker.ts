@@ -49,7 +49,7 @@ function readMarker(text: string): Marker | undefined {
 
 /** Inspects an installation directory without changing it. */
 export async function inspectDirectory(ctx: HostContext, dir: string): Promise<DirectoryState> {
-  const [kind, ...rest] = linesOf(await runCheck(ctx, inspectCommand(dir), `look into ${dir}`));
+  const [kind, ...rest] = linesOf(await runCheck(ctx, inspectCommand(dir), `inspect ${dir}`));
   if (kind === 'absent') return { kind: 'absent' };
   if (kind === 'marked') {
     const marker = readMarker(rest.join('\n'));

@@ -49,7 +49,7 @@ export function unzipLines(dir: string, zip: string): string[] {
 /** Returns the SHA-256 of the staged package, if there is one. */
 export async function readyPackage(ctx: HostContext, dir: string): Promise<string | undefined> {
   const { ready } = newPathsOf(dir);
-  const text = (await runCheck(ctx, `cat ${quote(ready)} 2>/dev/null || true`, `look at ${ready}`)).trim();
+  const text = (await runCheck(ctx, `cat ${quote(ready)} 2>/dev/null || true`, `read ${ready}`)).trim();
   return /^[0-9a-f]{64}$/.test(text) ? text : undefined;
 }
 

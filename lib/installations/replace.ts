@@ -11,7 +11,7 @@ import { runCheck } from './remote';
 /** True if an unpacked package was never started, so that it can be replaced without loss. */
 export async function replaceable(ctx: HostContext, at: InstalledAt): Promise<boolean> {
   const { data } = pathsOf(at);
-  const entries = await runCheck(ctx, `[ ! -d ${quote(data)} ] || ls -A ${quote(data)}`, `look into ${data}`);
+  const entries = await runCheck(ctx, `[ ! -d ${quote(data)} ] || ls -A ${quote(data)}`, `list ${data}`);
   if (entries.trim() !== '') return false;
   return (await processesOf(ctx, at)).length === 0;
 }

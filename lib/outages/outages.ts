@@ -31,7 +31,7 @@ interface Away {
 
 async function ask({ hostId }: ResolvedNode, command: string): Promise<string> {
   const connection = await pool().get(await targetFor(hostId), { timeoutMs: CONNECT_MS });
-  const options = { timeoutMs: CHECK_MS, label: 'find out why nodes ended' };
+  const options = { timeoutMs: CHECK_MS, label: 'find out why nodes stopped' };
   try {
     // Only root may see all users' processes and, on many systems, the kernel log.
     return (await connection.exec(command, { ...options, root: true })).stdout;

@@ -4,7 +4,10 @@ import type { ColumnId } from './columns';
 const descriptions: Record<ColumnId, Text> = {
   name: { en: 'alias of the node', zh: '节点别名' },
   mode: { en: 'node type', zh: '节点类型' },
-  zone: { en: 'zone of a data or compute node', zh: '数据节点或计算节点所在区域' },
+  zone: {
+    en: 'the node’s availability zone, as set in cluster.nodes',
+    zh: 'cluster.nodes 中为该节点配置的区域（zone）',
+  },
   computeGroup: { en: 'compute group of a compute node', zh: '计算节点所属计算组' },
   isLeader: { en: 'whether this controller is the Raft leader', zh: '该控制节点是否为 Raft 组的 leader' },
   state: { en: 'the node’s state and when it last changed', zh: 'Deck 所知的节点状态及起始时间' },

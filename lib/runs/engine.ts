@@ -103,7 +103,7 @@ function launch(state: Engine, runId: string): void {
   const abort = new AbortController();
   setMaxListeners(0, abort.signal);
   const ended = executeRun(runId, abort.signal, state.deps)
-    .catch((error) => logger().error({ err: error, runId }, 'run ended without a stored end'))
+    .catch((error) => logger().error({ err: error, runId }, 'the result of a run could not be saved'))
     .finally(() => {
       state.handles.delete(runId);
     });

@@ -67,7 +67,12 @@ async function prepare(
   command: string,
   { timeoutMs, signal }: ConnectOptions,
 ): Promise<Way | undefined> {
-  const options = { timeoutMs: CHECK_MS, check: false, ...(signal && { signal }), label: 'copy straight' };
+  const options = {
+    timeoutMs: CHECK_MS,
+    check: false,
+    ...(signal && { signal }),
+    label: 'prepare a host-to-host copy',
+  };
   const pair = ssh2.utils.generateKeyPairSync('ed25519');
   const key = pair.public.split(' ').slice(0, 2).join(' ');
   const admitted = await target.exec(admit(command, key, Math.ceil(timeoutMs / 1000)), options);
@@ -88,7 +93,7 @@ async function prepare(
 
 /** Removes the copy's files and key from the hosts. If that fails, the key expires by itself. */
 async function forget(source: HostConnection, target: HostConnection, way: Way): Promise<void> {
-  const options = { timeoutMs: CHECK_MS, check: false, label: 'end of a copy' };
+  const options = { timeoutMs: CHECK_MS, check: false, label: 'clean up after a host-to-host copy' };
   const remove = (dir: string) => (dir ? `rm -rf ${quote(dir)}` : 'true');
   await Promise.allSettled([
     source.exec(remove(way.source), options),

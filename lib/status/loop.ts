@@ -35,7 +35,7 @@ export class Loop {
     this.again = false;
     const began = performance.now();
     this.work()
-      .catch((err: unknown) => logger().error({ err }, 'a look at a cluster failed'))
+      .catch((err: unknown) => logger().error({ err }, 'polling a cluster failed'))
       .finally(() => {
         this.running = false;
         if (this.stopped) return;

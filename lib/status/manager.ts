@@ -107,7 +107,7 @@ export function showAlerts(counts: AlertCounts): void {
 
 /** Logs errors from a database read instead of throwing, because the next read follows soon. */
 function quietly(work: () => Promise<void>): Promise<void> {
-  return work().catch((err: unknown) => logger().error({ err }, 'reading for the live status failed'));
+  return work().catch((err: unknown) => logger().error({ err }, 'reading data for the live status failed'));
 }
 
 async function tellRun(runId: string): Promise<void> {

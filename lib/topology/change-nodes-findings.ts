@@ -224,12 +224,17 @@ function* licenceFindings(
   if (!maxNodes || nodeChange.add.length === 0 || after.nodes.length <= maxNodes) return;
   const workers = after.nodes.filter(isWorker).length;
   const seen = `${after.nodes.length} > ${maxNodes}`;
-  const severity = workers > maxNodes ? 'error' : 'warning';
-  yield finding[severity]('V-RES-06', {
-    en: `The licence allows ${maxNodes} nodes. After this change, the cluster would have ${after.nodes.length} nodes, including ${workers} data and compute nodes. Controllers and agents may also count towards the limit`,
-    zh: `授权许可允许 ${maxNodes} 个节点；变更后集群共有 ${after.nodes.length} 个节点，其中数据节点和计算节点 ${workers} 个。控制节点和代理节点也可能计入该上限`,
-    seen,
-  });
+  yield workers > maxNodes
+    ? finding.error('V-RES-06', {
+        en: `The licence allows only ${counted(maxNodes, 'node')}. After this change, the cluster would have ${workers} data and compute nodes`,
+        zh: `授权许可只允许 ${maxNodes} 个节点；变更后集群将有 ${workers} 个数据节点和计算节点`,
+        seen,
+      })
+    : finding.warning('V-RES-06', {
+        en: `This change may exceed the licence’s limit of ${counted(maxNodes, 'node')}. The cluster would have ${after.nodes.length} nodes, including controllers and agents. Deck does not know whether the licence counts controllers and agents`,
+        zh: `此变更可能超出授权许可的 ${maxNodes} 个节点上限。若计入控制节点和代理节点，集群将有 ${after.nodes.length} 个节点；Deck 无法确定授权许可是否计入这两类节点`,
+        seen,
+      });
 }
 
 /** Rules that apply only to the complete change, because nodes added later may satisfy them. */

@@ -166,7 +166,7 @@ export async function compareWithBackup(
 export async function isReplacing(ctx: HostContext, dir: string): Promise<boolean> {
   const { oldMarker } = newPathsOf(dir);
   const line = `[ -e ${quote(oldMarker)} ] && echo begun || echo not`;
-  return (await runCheck(ctx, line, `look at ${oldMarker}`)).trim() !== 'not';
+  return (await runCheck(ctx, line, `check ${oldMarker}`)).trim() !== 'not';
 }
 
 /** True if a rolling upgrade never reached this installation: no backup, and still version `untouched`. */

@@ -49,7 +49,7 @@ async function requireThere(
   sizeBytes: number | undefined,
 ): Promise<number | undefined> {
   const command = `LC_ALL=C wget -nv -S --spider --tries=1 --timeout=${ASK_SECONDS} ${quote(url)} 2>&1`;
-  const options = { timeoutMs: 2 * ASK_SECONDS * 1000, signal: ctx.signal, label: `ask for ${url}` };
+  const options = { timeoutMs: 2 * ASK_SECONDS * 1000, signal: ctx.signal, label: `check access to ${url}` };
   const { exitCode, stdout } = await ctx.conn.exec(command, { ...options, check: false });
   const seen = stdout.trim().slice(-600);
   if (exitCode !== 0) throw notThere(ctx.conn.address, url, `${seen}\nexit ${exitCode}`);
