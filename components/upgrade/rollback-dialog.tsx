@@ -49,7 +49,7 @@ export function RollbackDialog({ which, upgrade, onClose }: Props) {
               />
               <span>
                 {t({
-                  en: 'Keep the cluster’s current metadata, so that data written during the upgrade is not lost. The old DolphinDB version may be unable to read this metadata. There is no such risk if DolphinDB’s release notes rate the upgrade as “compatibility level 5”. If the nodes fail to start, clear this box and roll back again.',
+                  en: 'Keep the current metadata, so that data written since the upgrade is not lost. The old DolphinDB version may be unable to read this metadata. There is no such risk if DolphinDB’s release notes rate the upgrade as “compatibility level 5”. If the nodes fail to start, clear this box and roll back again.',
                   zh: '保留当前元数据，使升级期间写入的数据不会丢失。只有 DolphinDB 发布说明中的兼容性等级为 5 时，才能保证旧版本可以读取这些元数据。若节点无法启动，请取消勾选此项后再次回退。',
                 })}
               </span>
