@@ -75,8 +75,9 @@ test('a user of one cluster sees no other, and queries it with their own Dolphin
     await dialog.getByLabel('Password', { exact: true }).fill('Garnet-4711');
     await dialog.getByRole('button', { name: 'Add account' }).click();
     await expect(dialog).toBeHidden();
-    await page.getByLabel('Run queries with').selectOption('own');
-    await page.getByRole('button', { name: 'Save' }).click();
+    const account = page.getByLabel('Run queries with');
+    await account.selectOption('own');
+    await page.locator('form').filter({ has: account }).getByRole('button', { name: 'Save' }).click();
     await expect(page.getByText('Saved.')).toBeVisible();
     await page.goto('/settings');
     await expect(page.getByText('market-data: Operator')).toBeVisible();

@@ -76,7 +76,7 @@ test('scripts run whole or in part, can be cancelled, keep their variables, and 
   await run('table(2024.01.01 + 0..2 as day, 4..6 as price, 7..9 as qty)');
   await page.getByRole('button', { name: 'Chart', exact: true }).click();
   await page.getByRole('checkbox', { name: 'qty' }).check();
-  await expect(page.getByRole('img', { name: 'Chart of price, qty over day' })).toBeVisible();
+  await expect(page.getByRole('img', { name: 'Chart of price, qty plotted against day' })).toBeVisible();
   await page.getByRole('combobox', { name: 'Type' }).selectOption('Bars');
 
   await editor.fill('n + 1\nnot a script');

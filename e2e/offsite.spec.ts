@@ -131,7 +131,7 @@ database("dfs://market", VALUE, 1..20).createPartitionedTable(t, "ticks", "day")
       await submit(page, 'Fetch');
       await page.goto(`${base}/points`);
       await page.getByRole('button', { name: 'Restore…' }).click();
-      await dialog.getByLabel('Add missing users').check();
+      await dialog.getByLabel('Also restore users').check();
       await expect(dialog).toContainText('Add missing users and permissions');
       await submit(page, 'Restore');
       expect(await rows(password)).toEqual(before);
