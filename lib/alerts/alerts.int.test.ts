@@ -183,6 +183,7 @@ describe('delivery', () => {
     await storeEvents(clusterId, [raise('d1')], at);
     const done = deliverDue(later(2000));
     await expect.poll(told).toEqual([['raised d1']]);
+    await expect.poll(() => slow.posted).toHaveLength(1);
     await deliverDue(later(3000));
     expect(slow.posted).toHaveLength(1);
     await slow.close();
