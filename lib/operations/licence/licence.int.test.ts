@@ -132,7 +132,7 @@ test('a node that does not answer stops the run, which says who has which licenc
   });
   expect(errors).toMatchObject([{ key: 'update-licences', code: 'LICENCE-ONLINE' }]);
   const lines = errors[0]?.seen.split('\n') ?? [];
-  expect(lines.filter((line) => line.includes(': new licence'))).toHaveLength(nodes.length - 1);
+  expect(lines.filter((line) => line.includes(': uses the new licence'))).toHaveLength(nodes.length - 1);
   expect(lines.find((line) => line.startsWith('datanode2:'))).not.toContain('new licence');
   await signal('CONT');
   expect(await loaded(frozen)).toMatchObject({ expiration: '2044-06-30' });
@@ -152,7 +152,9 @@ test('a host that dies between the files and the online update leaves a way on: 
   });
   expect(errors).toMatchObject([{ key: 'update-licences', code: 'LICENCE-ONLINE' }]);
   const there = nodes.filter(({ address }) => address === lostAddress()).map(({ alias }) => alias);
-  const without = (errors[0]?.seen.split('\n') ?? []).filter((line) => !line.includes(': new licence'));
+  const without = (errors[0]?.seen.split('\n') ?? []).filter(
+    (line) => !line.includes(': uses the new licence'),
+  );
   expect(without.map((line) => line.split(':')[0]).sort()).toEqual([...there].sort());
 
   await fault(lost, 'start');
