@@ -236,7 +236,7 @@ test('a stopped cluster reaches nothing of the running one that has its hosts, p
     const consent = name === 'beginOperationAction' && { consent: await consentTo(input) };
     return act(page.request, deck.url, action, { clusterId: solo.id, ...input, ...consent });
   };
-  /** Gives every confirmation that the operation's review requires. */
+  /** Returns the confirmations that the operation's review requires. */
   const consentTo = async (asked: object) => {
     const answer = await ask(['reviewOperationAction', asked]);
     const result = JSON.parse(/^\d+:(\{"ok".*)$/m.exec(answer)?.[1] ?? '{}');

@@ -19,7 +19,7 @@ const DISK_SIZE = '300m';
 const FILL = `dd if=/dev/zero of=${DISK}/.fill bs=1M 2>/dev/null; dd if=/dev/zero of=${DISK}/.rest bs=4k 2>/dev/null; df --output=avail ${DISK} | tail -1`;
 const demo = '/opt/dolphindb/server/clusterDemo';
 
-/** Gives one host a separate disk that can be filled. Call it before anything is deployed. */
+/** Mounts a small disk on one host, so that a test can fill it. Call it before anything is deployed. */
 export async function prepareDisk(): Promise<void> {
   await fault(locationOf.disk ?? '', 'smalldisk', DISK_SIZE, DISK);
 }

@@ -85,7 +85,7 @@ export async function deployCluster(
   return id;
 }
 
-/** Gives a deployed cluster the package and licence that it was deployed with, so that hosts can join it. */
+/** Records the package and licence that a cluster was deployed with, so that hosts can join it. */
 export async function giveProgram(clusterId: string, pkg = deployInput().package): Promise<void> {
   const { licence } = deployInput();
   const { id: packageId, fileName, version, sha256 = null } = pkg;

@@ -24,7 +24,7 @@ export const sessionsOf = (username: string): Promise<number> =>
   db().session.count({ where: { user: { username } } });
 
 /**
- * Gives a signed-in user an API token and an open stream. Returns a function that lists which of session, stream
+ * Creates an API token and opens a stream for a signed-in user. Returns a function that lists which of session, stream
  * and token they still have.
  */
 export async function equip(username: string): Promise<() => Promise<string[]>> {

@@ -87,7 +87,7 @@ export async function runOnTable(
   return answer.single ? at(columns[0]!.vector, 0) : columns[0]!.vector;
 }
 
-/** Gives a SYMBOL column a new dictionary if its current one is far larger than the column. */
+/** Returns the column, with its SYMBOL dictionary rebuilt if that is far larger than the column. */
 function trimmed(v: Vector): Vector {
   return v.dict && v.dict.length > 64 && v.dict.length > v.data.length * 2 ? symbolVector(strings(v)) : v;
 }
