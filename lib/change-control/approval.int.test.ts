@@ -2,8 +2,10 @@ import { expect, test, vi } from 'vitest';
 import { db } from '@/lib/db/client';
 import { finding } from '@/lib/make-finding';
 import { operations } from '@/lib/operations/kinds';
-import { begin } from '@/lib/operations/operation';
+import { begin, decide, examineWhole } from '@/lib/operations/operation';
 import { resumeRun } from '@/lib/runs/resume';
+import { seal } from '@/lib/secrets/seal';
+import { sha256 } from '@/lib/sha256';
 import { monday, tradingHours, withStubbedRestart } from '@/lib/testing/change-control';
 import { outcome } from '@/lib/testing/outcome';
 import { ended, gate } from '@/lib/testing/runs/plans';
@@ -12,6 +14,7 @@ import { createToken, revokeToken } from '@/lib/tokens/tokens';
 import { approveRequest, rejectRequest, withdrawRequest } from './decide';
 import { processRequests, startDue } from './scheduler';
 import { resumeOperation } from './start';
+import { payloadOf } from './store';
 
 const { scene, restart, request, setRules, stateOf, runs, audit } = withStubbedRestart();
 const lastRun = async () => ended((await runs()).at(-1)?.id ?? '');
@@ -104,6 +107,41 @@ test('a changed plan voids the request before and after approval, but a changed 
   const grown = await request(scene.olga);
   scene.stub.args = { node: 'datanode2', needBytes: 2 };
   expect(await approveRequest(grown, scene.otto)).toMatchObject({ state: 'started' });
+});
+
+test('a request stays valid when a new version of Deck rewords its steps', async () => {
+  const which = await approvedForLater();
+  const plan = vi.mocked(operations.restart.plan);
+  const original = plan.getMockImplementation();
+  const title = { en: 'Reworded', zh: '新的标题' };
+  plan.mockImplementation((it) =>
+    original(it).map((stage) => ({
+      ...stage,
+      title,
+      steps: stage.steps.map((step) => ({ ...step, title })),
+    })),
+  );
+  await tickAt('16:00');
+  expect(await stateOf(which)).toBe('started');
+  expect((await lastRun()).status).toBe('succeeded');
+});
+
+test.each([
+  ['an unchanged', {}, 'started'],
+  ['a changed', { node: 'datanode2' }, 'void CHANGE-PLAN-CHANGED'],
+])('a stored fingerprint that includes the titles is checked against %s plan', async (_, args, state) => {
+  const which = await approvedForLater();
+  const fixed = { id: '00000000-0000-4000-8000-000000000000', at: '2000-01-01T00:00:00.000Z' };
+  const { it } = await examineWhole(operations.restart, { clusterId: scene.clusterId });
+  const { plan } = decide(operations.restart, { ...it, ...fixed });
+  const fingerprint = sha256(JSON.stringify(plan, (key, value) => (key === 'timeoutMs' ? 0 : value)));
+  const where = { id: which.id };
+  const payload = { ...payloadOf(await db().changeRequest.findUniqueOrThrow({ where })), fingerprint };
+  const payloadSealed = seal(JSON.stringify(payload), `change-request:${which.id}:payload`);
+  await db().changeRequest.update({ where, data: { payloadSealed } });
+  scene.stub.args = args;
+  await tickAt('16:00');
+  expect(await stateOf(which)).toBe(state);
 });
 
 test.each([

@@ -8,6 +8,7 @@ import type { PlanPreview } from '@/lib/runs/outline-view';
 import { json } from '@/lib/runs/store';
 import { badStartTime, frozen, notOpen, planChanged, selfApproval } from './errors';
 import { recordEvent } from './events';
+import { hasFingerprint } from './fingerprint';
 import { identityOf } from './rights';
 import { rulesOf } from './rules';
 import { startDue } from './scheduler';
@@ -29,7 +30,7 @@ const isRequester = (row: ChangeRequest, actor: Actor) => partiesOf(row).request
 async function samePlan(row: ChangeRequest, actor: Actor): Promise<Subject> {
   const { intent, fingerprint } = payloadOf(row);
   const subject = await examineIntent(intent, actor);
-  if (subject.fingerprint() === fingerprint) return subject;
+  if (hasFingerprint(subject, fingerprint)) return subject;
   const error = planChanged();
   await closeRequest(row, { state: 'void', error });
   throw error;

@@ -9,6 +9,7 @@ import { outcome } from '@/lib/testing/outcome';
 import { ended } from '@/lib/testing/runs/plans';
 import { giveProgram } from '@/lib/testing/world';
 import { approveRequest } from './decide';
+import { fingerprintOf } from './fingerprint';
 import { impactOf } from './impact';
 import { getRequest } from './queries';
 import { saveRules } from './save-rules';
@@ -66,7 +67,7 @@ test('real operations have the expected impact, and the same fingerprint when pl
     const examine = () => examineIntent({ kind, input: { clusterId: id, ...input } }, olga);
     const [first, second] = [await examine(), await examine()];
     expect.soft([kind, impactOf(first.plan)]).toEqual([kind, impact]);
-    expect.soft(first.fingerprint(), kind).toBe(second.fingerprint());
+    expect.soft(fingerprintOf(first), kind).toBe(fingerprintOf(second));
   }
 });
 

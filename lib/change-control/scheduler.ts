@@ -9,6 +9,7 @@ import { activeStatuses } from '@/lib/runs/transitions';
 import { singleton } from '@/lib/singleton';
 import { missed, notOpen, planChanged, rightsLost } from './errors';
 import { recordEvent } from './events';
+import { hasFingerprint } from './fingerprint';
 import { withRole } from './rights';
 import { closeRequest, openStates, partiesOf, payloadOf } from './store';
 import { examineIntent } from './subject';
@@ -43,7 +44,7 @@ async function startRequest(row: ChangeRequest): Promise<void> {
   if (override) await requireRights(override.by, row.clusterId, 'administrator');
   const { intent, consent, fingerprint } = payloadOf(row);
   const subject = await examineIntent(intent, actor);
-  if (subject.fingerprint() !== fingerprint) throw planChanged();
+  if (!hasFingerprint(subject, fingerprint)) throw planChanged();
   await subject.requireConsent(consent, actor);
   await subject.start(actor, { approved: approver !== null, override }, (tx, runId) => claim(tx, row, runId));
 }

@@ -10,6 +10,7 @@ import { json } from '@/lib/runs/store';
 import { seal, unseal } from '@/lib/secrets/seal';
 import { notOpen } from './errors';
 import { recordEvent } from './events';
+import { fingerprintOf } from './fingerprint';
 import { identityOf } from './rights';
 import type { RequestState } from './schemas';
 import { type Intent, type Subject, storedReview } from './subject';
@@ -71,7 +72,7 @@ export async function insertRequest(tx: Tx, request: NewRequest, actor: Actor): 
       },
     });
   const id = randomUUID();
-  const payload: Payload = { intent, consent, fingerprint: subject.fingerprint() };
+  const payload: Payload = { intent, consent, fingerprint: fingerprintOf(subject) };
   await tx.changeRequest.create({
     data: {
       id,

@@ -22,7 +22,6 @@ import type { Clearance } from '@/lib/runs/guards';
 import { outlineOf } from '@/lib/runs/outline';
 import type { Plan } from '@/lib/runs/plan';
 import { remainingWork, resumeRun } from '@/lib/runs/resume';
-import { sha256 } from '@/lib/sha256';
 import { stillApproved } from './guard';
 import { impactOf } from './impact';
 import type { StoredReview } from './schemas';
@@ -38,8 +37,8 @@ export interface Subject {
   review: Review<unknown>;
   /** An earlier approval covers it. */
   approved: boolean;
-  /** Equal for two examinations exactly if they would do the same. Throws the first finding that blocks the plan. */
-  fingerprint(): string;
+  /** Returns what an approval covers, to be fingerprinted. Throws the first finding that blocks the plan. */
+  work(): unknown;
   requireConsent(consent: Consent, actor: Actor): Promise<void>;
   start(actor: Actor, clearance: Clearance, also: (tx: Tx, runId: string) => Promise<void>): Promise<string>;
 }
@@ -48,11 +47,6 @@ const all: Record<Kind, Operation<{ clusterId: string }, unknown, unknown>> = op
 
 /** Every examination has its own id and time, so fingerprints are taken from a plan made with these. */
 const FIXED = { id: '00000000-0000-4000-8000-000000000000', at: '2000-01-01T00:00:00.000Z' };
-/** Sizes, and the timeouts derived from them, grow with the data. They do not change what a step does. */
-const MEASURED = /^(timeoutMs|bytes|rows)$|Bytes$|Rows$/;
-
-const hashOf = (value: unknown) =>
-  sha256(JSON.stringify(value, (key, item) => (typeof item === 'number' && MEASURED.test(key) ? 0 : item)));
 
 async function operationSubject(kind: Kind, given: unknown, actor: Actor): Promise<Subject> {
   const operation = all[kind];
@@ -64,10 +58,10 @@ async function operationSubject(kind: Kind, given: unknown, actor: Actor): Promi
     plan: examined.plan,
     review: reviewOf(operation, examined),
     approved: false,
-    fingerprint() {
+    work() {
       const blockers = examined.findings.filter(forbids);
       if (blockers.length > 0) throw refusal(blockers);
-      return hashOf(decide(operation, { ...examined.it, ...FIXED }).plan);
+      return decide(operation, { ...examined.it, ...FIXED }).plan;
     },
     requireConsent: (consent, actor) => requireConsent(operation, examined, consent, actor),
     start: (actor, clearance, also) => startExamined(operation, examined, actor, { clearance, also }),
@@ -82,7 +76,7 @@ async function resumeSubject(runId: string): Promise<Subject> {
     plan: { ...plan, title },
     review: { findings: [], stages: outlineOf(plan) },
     approved: await stillApproved(db(), runId, status),
-    fingerprint: () => hashOf({ attempt, plan }),
+    work: () => ({ attempt, plan }),
     requireConsent: async () => undefined,
     async start(actor, clearance, also) {
       await allowRunRetry(runId);

@@ -1,0 +1,24 @@
+import { sha256 } from '@/lib/sha256';
+import type { Subject } from './subject';
+
+/** Sizes, and the timeouts derived from them, grow with the data. They do not change what a step does. */
+const MEASURED = /^(timeoutMs|bytes|rows)$|Bytes$|Rows$/;
+
+type Replacer = (key: string, item: unknown) => unknown;
+
+const withoutSizes: Replacer = (key, item) => (typeof item === 'number' && MEASURED.test(key) ? 0 : item);
+
+/** A new version of Deck may reword a title while a request is waiting. */
+const withoutTitles: Replacer = (key, item) =>
+  key === 'title' && item instanceof Object && 'en' in item ? undefined : withoutSizes(key, item);
+
+/** Returns a hash that is equal for two examinations exactly if they would do the same. */
+export function fingerprintOf(subject: Subject): string {
+  return sha256(JSON.stringify(subject.work(), withoutTitles));
+}
+
+/** Returns whether the subject would do what was requested. Older stored fingerprints include the titles. */
+export function hasFingerprint(subject: Subject, stored: string): boolean {
+  const work = subject.work();
+  return [withoutTitles, withoutSizes].some((replacer) => sha256(JSON.stringify(work, replacer)) === stored);
+}
