@@ -57,6 +57,21 @@ test('installing touches controllers and agents whose owner is known, on the hos
   expect(keys('install', ['host-10.0.0.82'])).toBeUndefined();
 });
 
+test('when nothing can be installed, the finding tells an unreachable host from a host without nodes', () => {
+  const findings = (hosts: object[]) =>
+    decide(services('install'), caseOf(input, {}, hosts as ServicesHost[])).findings;
+  const error = { code: 'SSH-TIMEOUT', text: { en: 'The host timed out.', zh: '主机超时。' } };
+  expect(findings([{ services: [], error }])).toMatchObject([
+    {
+      rule: 'SERVICES-NOTHING',
+      message: { en: expect.stringContaining(error.text.en), zh: expect.stringContaining(error.text.zh) },
+    },
+  ]);
+  expect(findings([{ services: [] }])).toMatchObject([
+    { rule: 'SERVICES-NOTHING', message: { en: expect.stringContaining('no controller or agent') } },
+  ]);
+});
+
 test('units are told by what they run, those written by hand as well', () => {
   const output = [
     'UNIT\tddbcontroller.service\tExecStart=/bin/sh controller.sh start',
