@@ -98,6 +98,9 @@ test('chosen nodes are restarted; what must not be done is refused with its reas
     const controller = await Client.connect(site);
     await controller.call('stopDataNode', ['datanode1']);
     await until('the node is gone', async () => !(await processOf(first, 'datanode1')));
+    await select(page, clusterId, ['datanode1']);
+    await page.getByRole('button', { name: 'Start…', exact: true }).click();
+    await expect(dialog(page).getByRole('list', { name: 'Order' })).toContainText('Start datanode1');
     const agent = await managed(first, 'agent');
     await onHost(first, `kill ${agent?.pid}`);
     await until('the leader has noticed', async () => {
@@ -105,8 +108,9 @@ test('chosen nodes are restarted; what must not be done is refused with its reas
       return rows.some(({ name, state }) => name === 'agent1' && state === 0);
     });
     controller.close();
-    await select(page, clusterId, ['datanode1']);
-    await page.getByRole('button', { name: 'Start…', exact: true }).click();
+    await dialog(page).getByRole('button', { name: 'Start', exact: true }).click();
+    await expect(dialog(page).getByRole('alert')).toContainText('The operation did not start.');
+    await expect(dialog(page).getByText('datanode1 cannot be started')).toHaveCount(1);
     await expect(dialog(page)).toContainText('OPERATE-AGENT-DOWN');
     await dialog(page).getByRole('button', { name: 'Start the agents first' }).click();
     await expect(dialog(page).getByRole('list', { name: 'Order' })).toContainText('Start agent1');

@@ -44,6 +44,11 @@ interface Props<K extends Kind> {
   onClose: () => void;
 }
 
+const notStarted: Text = {
+  en: 'The operation did not start. The reason is shown above.',
+  zh: '操作未开始，原因见上方。',
+};
+
 function whyUnseen(input: unknown, error: unknown): Text {
   if (!input) return { en: 'Complete the form first.', zh: '请先填写表单。' };
   return error
@@ -88,6 +93,12 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
     seen?.findings.filter(({ accept, rule }) => accept !== 'answer' && !rule.startsWith('CHANGE-')) ?? [];
   const verdict = seen && checkTerms(seen.control, terms, zone);
   const why = seen ? (whyNotYet(seen, consent) ?? verdict?.why) : whyUnseen(input, checking.error);
+  const refusal = beginning.error;
+  const listed = [checking.error?.text, ...notes.map(({ message }) => message)];
+  const error =
+    refusal && listed.some((text) => text?.en === refusal.text.en)
+      ? { code: refusal.code, text: notStarted }
+      : refusal;
   const label =
     (known && waitingVerb(known.control, terms)) ?? (typeof verb === 'function' ? verb(shown) : verb);
   return (
@@ -113,7 +124,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
             <ConsentFields review={seen} consent={consent} onChange={setConsent} />
           </>
         ) : null}
-        <DialogFooter onClose={onClose} error={beginning.error}>
+        <DialogFooter onClose={onClose} error={error}>
           <Button
             type="submit"
             kind={danger ? 'danger' : 'primary'}
