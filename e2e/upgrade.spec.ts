@@ -106,6 +106,10 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   await page.getByRole('link', { name: 'Upgrade', exact: true }).click();
   await check(page, id, newer, 'uploaded', 'upgrade.sh, online');
   await expect(page.getByText('V-UPG-02')).toBeVisible();
+  await expect(page.getByRole('link', { name: 'docs.dolphindb.cn/en/' })).toHaveAttribute(
+    'href',
+    /compatibility_levels/,
+  );
   await expect(
     page.getByText(`does not know how compatible DolphinDB ${old} is with ${newer}`),
   ).toBeVisible();

@@ -16,6 +16,19 @@ const severities: Record<Severity, { tone: Tone; text: Text }> = {
 
 const fixIt: Text = { en: 'Fix it', zh: '一键处理' };
 
+/** Links only DolphinDB's documentation, because other text can come from a host. */
+function withLinks(text: string): ReactNode[] {
+  return text.split(/(https:\/\/docs\.dolphindb\.(?:cn|com)\/[\w./-]+)/).map((part, at) =>
+    at % 2 ? (
+      <a key={part} href={part} target="_blank" className="underline" rel="noreferrer">
+        {part}
+      </a>
+    ) : (
+      part
+    ),
+  );
+}
+
 interface Props {
   findings: Finding[];
   onFix?: ((finding: Finding) => void) | undefined;
@@ -49,7 +62,7 @@ export function FindingList({ findings, onFix, fixText = fixIt, busy, buttons }:
               <p className="break-words">{t(finding.message)}</p>
               {finding.seen ? (
                 <p className="whitespace-pre-line break-all font-mono text-[12px] text-muted">
-                  {finding.seen}
+                  {withLinks(finding.seen)}
                 </p>
               ) : null}
               {finding.why ? <p className="text-[13px] text-muted">{t(finding.why)}</p> : null}

@@ -22,5 +22,5 @@ export function compatibilityOf(from: string, to: string): Compatibility {
   const line = catalogue.rules.find(({ kind }) => kind === 'line');
   if (line && versionLine(from) !== versionLine(to) && compareVersions(from, to) < 0)
     return { level: line.level as CompatibilityLevel, sources: [line.source] };
-  return { level: null, sources: [catalogue.levels] };
+  return { level: null, sources: catalogue.levels };
 }
