@@ -15,7 +15,9 @@ test('a user of one cluster sees no other, and queries it with their own Dolphin
   const cluster = `/clusters/${arranged.clusterId}`;
   const context = await browser.newContext({ baseURL: deck.url });
   const limited = await context.newPage();
-  const warning = page.getByText('operators run scripts with the DolphinDB administrator account');
+  const warning = page.getByText(
+    'an operator runs on the Query tab uses the DolphinDB administrator account',
+  );
   let hidden = '';
 
   await test.step('an administrator adds a second cluster, and a user who operates only the first', async () => {

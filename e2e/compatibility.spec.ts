@@ -30,7 +30,9 @@ test('a server that differs shows up in the check and its report, and the tab sa
   expect(readFileSync(await (await download).path(), 'utf8')).toContain('The server has no function grant.');
 
   await page.goto(`${base}/work`);
-  await expect(page.getByText('The result of getRecentJobs has no column endTime.')).toBeVisible();
+  await expect(
+    page.getByText('The function getRecentJobs did not return the expected column endTime.'),
+  ).toBeVisible();
   await expect(page.getByRole('heading', { name: 'Running now' })).toHaveCount(0);
   await page.goto(`${base}/accounts`);
   await expect(page.getByText('The server has no function grant.')).toBeVisible();

@@ -94,7 +94,7 @@ test('GBK comments survive take-over and changes, and command-line options are s
     await parameter(page, 'Value of subExecutors').fill('3');
     await page.keyboard.press('Control+s');
     await expect(
-      review(page).getByText(/removes the comments when it rewrites these config files/),
+      review(page).getByText(/removes comments when it rewrites these config files/),
     ).toBeVisible();
     await apply(page);
     expect(await filesIn(dirs.raft)).toEqual(

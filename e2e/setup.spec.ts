@@ -179,7 +179,9 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
     await page.getByRole('dialog').getByRole('button', { name: 'Add to pending changes' }).click();
     await page.getByRole('button', { name: 'Review…' }).click();
     await expect(
-      page.getByText(`${third} is not responding, so Deck cannot stop its nodes. Remove agent3, datanode3`),
+      page.getByText(
+        `${third} is not responding, so Deck cannot stop the nodes on that host. Remove agent3, datanode3`,
+      ),
     ).toBeVisible();
     await expect(page.getByText(`Deck will not change anything on ${third}`)).toBeVisible();
     await page.getByLabel('Type “market-data” to confirm').fill('market-data');

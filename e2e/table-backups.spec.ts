@@ -64,7 +64,7 @@ database("dfs://scratch", VALUE, 1..2).createPartitionedTable(t, "t", "k")`);
   await dialog.getByLabel('Back up', { exact: true }).selectOption('cron');
   await dialog.getByLabel('Cron expression for backups').fill('0 2 30 2 *');
   await dialog.getByRole('button', { name: 'Save' }).click();
-  await expect(dialog).toContainText('Enter a five-field cron expression');
+  await expect(dialog).toContainText('Enter a cron expression with five fields');
   await inspect(page);
   await dialog.getByLabel('Cron expression for backups').fill('0 2 29 2 *');
   await dialog.getByRole('button', { name: 'Save' }).click();
@@ -74,7 +74,7 @@ database("dfs://scratch", VALUE, 1..2).createPartitionedTable(t, "t", "k")`);
   await onHost(first, `echo '{"hold":{"backup":70}}' > ${HOOKS}.json`);
   await page.getByRole('button', { name: 'Back up now…' }).click();
   await expect(dialog.getByRole('row', { name: 'dfs://ticks' })).toContainText(
-    'Writes to the whole database are blocked for a single period of about',
+    'In the final stage of the backup, writes to the whole database are blocked for about',
   );
   await expect(dialog).toContainText(/Free space: \d/);
   await inspect(page);

@@ -117,7 +117,7 @@ test('a rolling upgrade under a steady writer and reader, paused after the first
   await expect(back).toBeEnabled();
   await keeps.uncheck();
   await expect(
-    dialog.getByText('After this rollback, the hosts will have metadata from different points in time'),
+    dialog.getByText('After this rollback, the metadata will be inconsistent across hosts'),
   ).toBeVisible();
   await expect(dialog.getByLabel('Type “market-data” to confirm')).toBeVisible();
   await expect(back).toBeDisabled();

@@ -47,7 +47,7 @@ const databaseBusy = (cause: unknown) =>
 export const diskFull = {
   code: 'DECK-DISK-FULL',
   text: {
-    en: 'Deck’s own disk is full. Until you free up space, you cannot make changes and running operations are paused.',
+    en: 'Deck’s own disk is full. Until you free up space, running operations are paused and you cannot make changes.',
     zh: 'Deck 自身的磁盘空间已满。释放空间之前无法进行任何更改，正在执行的任务也会暂停。',
   },
   remedy: {
@@ -61,7 +61,7 @@ export const databaseUnreachable = {
   code: 'DATABASE-UNREACHABLE',
   text: { en: 'Deck cannot reach its own database.', zh: 'Deck 无法连接自身的数据库。' },
   remedy: {
-    en: 'Check PostgreSQL and the network. Deck’s log gives the cause. Your clusters keep running, and Deck continues when the database is back.',
+    en: 'Check PostgreSQL and the network connection to it. See Deck’s log for the cause. Your DolphinDB clusters keep running, and Deck resumes work automatically when PostgreSQL is reachable again.',
     zh: '请检查 PostgreSQL 和网络，具体原因见 Deck 的日志。集群不受影响，数据库恢复后 Deck 会自动继续。',
   },
 };

@@ -43,7 +43,7 @@ function ofDatabase(error: unknown): AppError | undefined {
     });
   if (code !== 'P2003') return undefined;
   return new AppError('REFERENCE', {
-    en: 'Deck cannot save this change. Either it refers to something that has been deleted, or you are deleting something that is still in use.',
+    en: 'Deck cannot save this change. The change either refers to an item that no longer exists or deletes an item that is still in use.',
     zh: '所引用的对象已不存在，或要删除的对象仍被使用。',
     remedy,
     cause: error,

@@ -42,7 +42,7 @@ export interface LoginTurn {
 const LONGEST_TURN_MS = 30_000;
 
 export const pausedRemedy: Text = {
-  en: 'Deck has stopped using the rejected credential so that the account does not get locked. On the Connections page, enter the new password or retry the login.',
+  en: 'To avoid locking the account, Deck has stopped using the rejected credential. On the Connections page, enter the new password or retry the login.',
   zh: '为避免账户被锁定，Deck 已停止使用该凭据。请在“连接”页输入新密码或重试。',
 };
 

@@ -91,7 +91,7 @@ export function ResetPassword(props: {
     >
       <p>
         {t({
-          en: `Clients that sign in as ${name} need the new password immediately.`,
+          en: `The old password stops working immediately. Clients that sign in as ${name} must use the new one.`,
           zh: `使用 ${name} 登录的程序须立即改用新密码。`,
         })}
       </p>

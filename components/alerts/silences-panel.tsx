@@ -51,7 +51,7 @@ export function SilencesPanel({ rows, end, ...choices }: Props) {
       {rows.length === 0 ? (
         <EmptyState title={t({ en: 'No silences', zh: '没有静默' })}>
           {t({
-            en: 'During a silence, Deck sends no new alerts. Use a silence for maintenance, for example. When the silence ends, Deck sends the alerts that are still open.',
+            en: 'A silence stops Deck from sending new alerts, for example during maintenance. When the silence ends, Deck sends the alerts that are still open.',
             zh: '静默期间（如维护时）不发送新告警。静默结束时仍未恢复的告警会随即发送。',
           })}
         </EmptyState>

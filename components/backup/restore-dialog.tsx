@@ -13,7 +13,7 @@ const parts: { part: Part; text: Text; help: Text }[] = [
     part: 'metadata',
     text: { en: 'Metadata', zh: '元数据' },
     help: {
-      en: 'Metadata defines the databases, tables, accounts, permissions and jobs. In a high-availability cluster, it also includes the files cluster.cfg and cluster.nodes.',
+      en: 'Deck restores the definitions of databases, tables, accounts, permissions and jobs. In a high-availability cluster, Deck also restores cluster.cfg and cluster.nodes, which are part of the metadata.',
       zh: '数据库、表、账户、权限和作业恢复到备份时的状态；高可用集群还包括 cluster.cfg 和 cluster.nodes。',
     },
   },

@@ -82,7 +82,7 @@ export function SchedulePanel({ clusterId, value, next, hosts, mayEdit, save }: 
           type="time"
           disabled={!mayEdit}
           label={t({ en: 'Starting at', zh: '开始时间' })}
-          help={t({ en: 'Local time. Leave empty to start now.', zh: '本地时间。留空则立即开始。' })}
+          help={t({ en: 'In your time zone. Leave empty to start now.', zh: '本地时间。留空则立即开始。' })}
           value={clock ?? clockOf(value.startAt, zone)}
           onChange={(event) => setClock(event.target.value)}
         />

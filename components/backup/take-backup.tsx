@@ -15,7 +15,7 @@ const modes: { mode: Mode; text: Text; help: Text }[] = [
     mode: 'running',
     text: { en: 'While the cluster runs', zh: '集群运行时备份' },
     help: {
-      en: 'The cluster stays available, but Deck backs up the nodes at slightly different times. If a file changes while it is being copied, Deck copies it again, unless data was only appended. The backup fails if a file has to be copied again too many times.',
+      en: 'The cluster stays available, but Deck backs up the nodes at slightly different times. Data can safely be appended to a file while Deck is copying it. If the file changes in any other way, Deck copies it again. If the file keeps changing, the backup fails.',
       zh: '备份期间集群保持可用，但各节点文件的复制时刻略有不同。文件在复制期间发生变化时，Deck 会重新复制（仅在末尾追加数据的除外）；若文件持续变化，备份将失败。',
     },
   },

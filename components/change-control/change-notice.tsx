@@ -29,7 +29,7 @@ export async function ChangeNotice({ clusterId }: { clusterId: string }) {
       {freeze?.to === null ? (
         <p>
           {t({
-            en: 'Disruptive changes are frozen for at least five more weeks.',
+            en: 'A change freeze blocks disruptive changes for at least the next five weeks.',
             zh: '影响业务的变更已冻结，至少持续五周。',
           })}
         </p>

@@ -66,7 +66,7 @@ export function UnlockPanel({ unlock, ...props }: Props) {
                 zh: `直接变更已解锁，${until} 恢复锁定。`,
               })
             : t({
-                en: 'Deck does not let you change DolphinDB accounts, close sessions or apply fixes to hosts. You also cannot use the cluster’s administrator account to run scripts on the Query tab.',
+                en: 'While direct changes are locked, you cannot change DolphinDB accounts, close sessions or apply fixes to hosts. You also cannot run scripts on the Query tab as the cluster’s administrator.',
                 zh: 'Deck 会阻止修改账户、关闭会话、修复主机，以及以集群管理员账户执行的查询脚本。',
               })}
         </p>

@@ -38,7 +38,7 @@ function LeadershipNotice({ status }: { status: ClusterStatus }) {
         title={t({ en: 'The controllers are electing a leader', zh: '控制节点正在选举 leader' })}
       >
         {t({
-          en: `${alive} of ${total} controllers are responding, which is a majority. Operations on the cluster wait until the controllers have elected a new Raft leader.`,
+          en: `${alive} of ${total} controllers are responding, which is enough to elect a new Raft leader. Operations on the cluster will wait until the election has finished.`,
           zh: `${total} 个控制节点中有 ${alive} 个响应，已达多数。对集群的操作将等待新的 leader。`,
         })}
       </Notice>

@@ -66,7 +66,7 @@ export function AdoptDialog({ documentKey: key, review, onClose }: Props) {
               <>
                 <p>
                   {t({
-                    en: 'These nodes may not have loaded this configuration yet. Deck marks them as needing a restart:',
+                    en: 'Deck cannot tell whether these nodes have loaded this configuration, so it marks them as needing a restart:',
                     zh: '无法确定以下节点是否已读取该内容，重启前将带有“需重启”标记：',
                   })}
                 </p>
@@ -78,7 +78,7 @@ export function AdoptDialog({ documentKey: key, review, onClose }: Props) {
         <TextAreaField
           label={t({ en: 'Note', zh: '备注' })}
           help={t({
-            en: 'If you know, note who changed the configuration and why. The note is saved in the change history.',
+            en: 'Enter who changed the configuration and why, if you know. This note is saved in the change history.',
             zh: '修改人及原因（如已知），将随修订记录保存。',
           })}
           rows={2}

@@ -241,8 +241,8 @@ function Description({ row, fixed }: { row: FormRow; fixed: boolean }) {
               zh: `没有此名称的参数，是否应为 ${meant}？`,
             })
           : t({
-              en: 'A custom parameter. Deck keeps it unchanged.',
-              zh: '自定义参数，Deck 按原样保留。',
+              en: 'Deck does not know this parameter and saves it exactly as written.',
+              zh: 'Deck 无法识别此参数，将按原样保存。',
             })}
       </p>
     );

@@ -39,7 +39,10 @@ export function FirstRows(props: { clusterId: string; table: TableRef; mayRead: 
           {data
             ? t({ en: 'The table is empty.', zh: '该表没有数据。' })
             : mayRead
-              ? t({ en: 'Viewing rows is recorded in the audit log.', zh: '读取数据会记入审计日志。' })
+              ? t({
+                  en: 'When you view this table’s rows, Deck records the access in the audit log.',
+                  zh: '读取数据会记入审计日志。',
+                })
               : t({ en: 'You need the operator role to view rows.', zh: '操作员可查看数据。' })}
         </p>
       )}

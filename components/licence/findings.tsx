@@ -41,11 +41,11 @@ export function Findings({ data, onAgain }: Props) {
           </Link>{' '}
           {broken.canResume
             ? t({
-                en: 'You can resume the run, or apply the same licence again. Deck skips completed steps. To return to an earlier licence, restore one of the saved licence files below.',
+                en: 'You can resume the run, or apply the new licence again. Either way, Deck skips completed steps. To return to an earlier licence, restore one of the saved licence files below.',
                 zh: '可在任务页继续执行。用同一授权许可再次更换会跳过已完成的部分，也可恢复下方保留的文件。',
               })
             : t({
-                en: 'You cannot resume this run because another run has since changed the cluster. Start again with the licence that this run was installing, or restore one of the saved licence files below.',
+                en: 'You cannot resume this run, because a later run has changed the cluster. Apply the same licence again, or restore one of the saved licence files below.',
                 zh: '此后已有其他任务更改了集群，无法继续执行。请用同一授权许可再次更换，或恢复下方保留的文件。',
               })}
         </Notice>
@@ -62,14 +62,14 @@ export function Findings({ data, onAgain }: Props) {
         <Notice
           kind="warning"
           title={t({
-            en: 'Some nodes have not loaded the licence file on their host',
+            en: 'Some nodes are not using the licence file that is on their host',
             zh: '节点尚未加载所在主机的授权许可文件',
           })}
         >
           <p>{waiting.join(', ')}</p>
           <p>
             {t({
-              en: 'The licence file on the host differs from the licence that these nodes are using. Click “Replace”, then choose which of the two licences the cluster should use.',
+              en: 'These nodes are using a licence that differs from the licence file on their host. Click “Replace”, then choose which of the two licences the cluster should use.',
               zh: '主机上的授权许可文件与这些节点正在使用的授权许可不一致。请点击“更换”，选择集群应使用其中哪一个。',
             })}
           </p>

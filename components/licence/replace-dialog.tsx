@@ -23,7 +23,7 @@ interface Props {
 /** The restart options for nodes that need a restart. */
 const restarts = {
   rolling: {
-    en: 'Rolling restart: restart one node at a time, ending with the leader controller. A high-availability cluster stays available if it has more data nodes than replicas of each partition',
+    en: 'Rolling restart: restart one node at a time, ending with the leader controller. A high-availability cluster stays available if the number of data nodes is greater than the number of replicas per partition',
     zh: '滚动重启：逐个节点进行，leader 最后。高可用集群的数据节点数多于副本数时可保持可用',
   },
   full: {

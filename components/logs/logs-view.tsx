@@ -128,7 +128,7 @@ function Status({ logs, link, shown, query }: StatusProps) {
           : null}
       {paged.length > 0 && !query.follow
         ? t({
-            en: '· load older lines to search further back',
+            en: '· click “Older lines” to search further back',
             zh: '· 点击“更早的日志”可继续向前检索',
           })
         : null}

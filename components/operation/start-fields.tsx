@@ -40,7 +40,7 @@ function FrozenNotice({ freeze: { to }, onPostpone }: { freeze: Freeze; onPostpo
             zh: `${until} 之前处于冻结期，不能执行该任务。`,
           })
         : t({
-            en: 'A change freeze prevents this operation from starting for the next five weeks or longer.',
+            en: 'This operation cannot start because of a change freeze that will last at least five more weeks.',
             zh: '至少五周内处于冻结期，不能执行该任务。',
           })}
     </Notice>

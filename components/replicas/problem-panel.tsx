@@ -69,7 +69,7 @@ export function ProblemPanel({ kind, total, problems, checkedAt, onRepair }: Pro
                 <span className="text-muted">
                   {at > 0
                     ? t({
-                        en: 'Try the repair method listed above first. Use this one only if the problem remains. ',
+                        en: 'Use this repair method only if the previous one did not fix the problem. ',
                         zh: '仅在上一种方式无效时使用。',
                       })
                     : null}

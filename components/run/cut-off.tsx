@@ -52,7 +52,7 @@ export function CutOff({
             zh: '点击“继续”可接着执行。',
           })
         : t({
-            en: `This run cannot be resumed because the cluster has changed. See the ${page.text.en} page for what to do next.`,
+            en: `You cannot resume this run, because the cluster has changed since the run stopped. See the ${page.text.en} page for the next steps.`,
             zh: `集群此后已有变化，此任务不能继续。请前往“${page.text.zh}”处理。`,
           })}{' '}
       {blocker ? `${t(blocker.message)} ${blocker.remedy ? t(blocker.remedy) : ''}` : null}

@@ -32,8 +32,8 @@ const byBatch: typeof byHost = {
   cancelling: { en: 'Cancelling after this batch', zh: '将在本批结束后取消' },
   finishes: { en: 'Deck finishes the current batch first.', zh: '会先完成当前批次。' },
   safer: {
-    en: 'Replicas are being moved in batches. If you cancel now, DolphinDB still completes the replica moves that have started, but Deck does not verify the result. You can let this batch finish first:',
-    zh: '立即取消时，DolphinDB 仍会完成已开始的迁移，但 Deck 不再核验。也可以先让本批完成：',
+    en: 'If you cancel now, DolphinDB finishes the replica moves that have already started, but Deck does not verify them. To have them verified, let the current batch of moves finish first:',
+    zh: '立即取消时，DolphinDB 仍会完成已开始的迁移，但 Deck 不再核验。如需核验，请先让本批完成：',
   },
 };
 

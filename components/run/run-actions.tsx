@@ -69,7 +69,7 @@ function CancelDialog({ run, deeds, onClose }: Omit<Props, 'mayOperate'> & { onC
       <p>
         {run.status === 'paused'
           ? t({
-              en: 'No step is running. Completed steps are not undone, and you can resume the run later.',
+              en: 'No step is running at the moment. Cancelling does not undo completed steps, and you can resume the run later.',
               zh: '当前没有正在执行的步骤。已完成的步骤不会撤销，之后可以继续该任务。',
             })
           : t({

@@ -108,7 +108,7 @@ export function SharedAccountWarning({ clusters }: { clusters: GrantableCluster[
       <div>
         <p>
           {t({
-            en: 'In the clusters below, operators run scripts with the DolphinDB administrator account when they use the Query tab. To prevent this, open each cluster and require users to log in with their own DolphinDB accounts.',
+            en: 'In the clusters below, any script that an operator runs on the Query tab uses the DolphinDB administrator account. To change this, open each cluster’s Accounts tab and require users to log in with their own DolphinDB accounts.',
             zh: '在以下集群的“查询”页中，操作员以集群管理员的身份执行脚本。如需避免，请打开集群并要求使用各自的 DolphinDB 账户。',
           })}
         </p>

@@ -40,7 +40,7 @@ export function CredentialsPanel({ rows, mayEdit, create, update, saveAddresses,
       {rows.length === 0 ? (
         <EmptyState title={t({ en: 'No credentials yet', zh: '还没有凭据' })} action={add}>
           {t({
-            en: 'Deck uses credentials to log in to hosts. It encrypts the credentials with a key that is stored outside its own database.',
+            en: 'Deck uses credentials to log in to hosts. It encrypts them with a key that is stored outside Deck’s database.',
             zh: 'Deck 使用凭据登录主机。机密信息以数据库之外的密钥加密保存。',
           })}
         </EmptyState>

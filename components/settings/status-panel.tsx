@@ -23,7 +23,7 @@ const fields: { name: keyof StatusSettings; label: Text; help: Text; min: number
     name: 'idleS',
     label: { en: 'Background polling interval (s)', zh: '平时的轮询间隔（秒）' },
     help: {
-      en: 'How often Deck polls a cluster’s status while no user has its pages open. Deck also evaluates alerts at this interval.',
+      en: 'How often Deck polls a cluster’s status while none of that cluster’s pages are open. Deck also evaluates alerts at this interval.',
       zh: '无人打开集群页面时，Deck 轮询该集群状态的间隔。告警也按此间隔判断。',
     },
     min: 2,

@@ -167,7 +167,7 @@ function HostFields({ view, free, zones, choice, choose }: HostFieldsProps) {
       {view.spec.ha ? (
         <CheckboxField checked={choice.controller} onChange={(controller) => choose({ controller })}>
           {t({
-            en: 'Also add a controller on this host. Applying this change stops the whole cluster. The number of controllers must stay odd, so add a second controller on another host in the same change',
+            en: 'Also add a controller on this host. Adding a controller stops the whole cluster. The number of controllers must be odd, so add a second controller on another host in the same change',
             zh: '同时添加控制节点。此操作会停止整个集群；控制节点数须为奇数，因此一次变更须添加两个',
           })}
         </CheckboxField>

@@ -43,7 +43,7 @@ export function BroughtBack({ revision, nodeChange, left }: Props) {
       {left.length > 0 ? (
         <p className="px-4 pb-4">
           {t({
-            en: `This change reverts only the list of nodes, not the settings under “Not reverted”. To revert those settings too, wait for this change to finish. Then revert to revision ${revision} a second time.`,
+            en: `This change reverts only the list of nodes. The settings under “Not reverted” keep their current values. To revert those settings too, wait for this change to finish, then revert to revision ${revision} again.`,
             zh: `本次变更只恢复节点列表，“不恢复”下的配置项保持不变。如需一并恢复，请在本次变更完成后再次恢复修订 ${revision}。`,
           })}
         </p>

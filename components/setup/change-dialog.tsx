@@ -129,7 +129,7 @@ export default function ChangeDialog(props: Props) {
                 zh: `集群账户 ${shown.account} 的密码`,
               })}
               help={t({
-                en: 'Deck needs this account’s password to sign in to the new nodes. For safety, Deck does not send its saved copy of the password to a new address until an administrator approves that address. Type the password, or ask an administrator to apply this change.',
+                en: 'Deck needs this password to sign in to the new nodes. For security, only an administrator can let Deck send the saved password to a new address. Type the password, or ask an administrator to apply this change.',
                 zh: 'Deck 需要此密码登录新节点。为安全起见，新地址经管理员确认之前，Deck 不会向其发送已保存的密码。请输入密码，或请管理员执行此变更。',
               })}
               type="password"

@@ -92,7 +92,7 @@ export function migrationsOf(view: SetupView): Migration[] {
 export const moveOf = ({ spec }: SetupView, pending: NodeChange, aliases: string[]): Migration => ({
   title: { en: 'Move nodes to other hosts', zh: '将节点迁移到其他主机' },
   about: {
-    en: 'Deck distributes the nodes and their data over the chosen hosts. Each node keeps its alias. A node also keeps its port if that port is free on the new host.',
+    en: 'Deck moves the nodes and their data, spreading the nodes across the chosen hosts. Each node keeps its alias. It also keeps its port, unless that port is in use on the new host.',
     zh: 'Deck 将节点连同数据分散迁移到所选主机。节点别名不变；若原端口在新主机上未被占用，端口也不变。',
   },
   except: [],

@@ -24,7 +24,7 @@ export function UnfinishedNotice({ clusterId, half, mayEdit, onAgain }: Props) {
         zh: '节点迁移尚未完成，目前不能启动集群。可继续执行或撤回；即使新主机已永久失效也可撤回，原主机上的数据均已保留。',
       }
     : {
-        en: 'If the cluster is down, you can start it before you resume or revert the change.',
+        en: 'If the cluster is down, you can start it without first resuming or reverting the change.',
         zh: '若集群已停止，可先启动集群，再继续执行或撤回该变更。',
       };
   if (half.nodeChange.ha) return <HalfControllers clusterId={clusterId} half={half} mayEdit={mayEdit} />;
@@ -85,7 +85,7 @@ function HalfControllers({ clusterId, half, mayEdit }: Omit<Props, 'onAgain'>) {
       }
     >
       {t({
-        en: 'Deck was interrupted while enabling or disabling high availability, so the cluster may be down. Resume the run, or go back to a single controller. The original controller still has its metadata.',
+        en: 'Deck was interrupted while enabling or disabling high availability, so the cluster may be down. You can resume the run. You can also go back to a single controller, because the original controller’s metadata is intact.',
         zh: '单控制节点与高可用之间的切换中断，集群可能已停止。可继续执行，或回退到原控制节点，其元数据保持完整。',
       })}
     </Notice>
@@ -107,8 +107,8 @@ export function WayBackNotice({ clusterId, origin }: { clusterId: string; origin
   return (
     <Notice action={<BackLink clusterId={clusterId} origin={origin} />}>
       {t({
-        en: 'This cluster was switched from one controller to several for high availability. You can undo the switch until new data is written.',
-        zh: '已启用高可用。原控制节点的配置文件和元数据仍保留；如需回退，请在写入新数据之前进行。',
+        en: 'This cluster was switched from one controller to several for high availability. You can return to the single controller, but any data written since the switch will be lost or unreadable.',
+        zh: '已启用高可用。原控制节点的配置文件和元数据仍保留，可以回退到单控制节点，但启用后写入的数据将丢失或无法读取。',
       })}
     </Notice>
   );

@@ -40,7 +40,7 @@ export function OidcForm({ redirectUri, ...props }: ProviderProps<OidcConfig> & 
                 </p>
                 <p className="text-[13px] text-muted">
                   {t({
-                    en: 'Register this redirect address at the identity provider. If users open Deck at a different address, correct the DECK_URL environment variable first.',
+                    en: 'Register this redirect URI with the identity provider. If the URI does not start with the address at which users open Deck, correct the DECK_URL environment variable first.',
                     zh: '请在身份提供方登记此地址。如果浏览器通过其他地址访问 Deck，请先更正 DECK_URL。',
                   })}
                 </p>

@@ -72,7 +72,7 @@ export function SignInUsers({ rows, ownId, reset }: Props) {
       >
         <p>
           {t({
-            en: 'The user is signed out, and their authenticator app and recovery codes stop working. Anyone who knows their password can then set up a new app, so first verify that the request really comes from this user.',
+            en: 'The user will be signed out, and their authenticator app and recovery codes will stop working. Anyone who knows their password can then set up a new app, so first verify that the request really comes from this user.',
             zh: '该用户将退出登录，其身份验证器和恢复码随即失效。此后知道其密码的人都能重新设置，请先核实申请人的身份。',
           })}
         </p>

@@ -35,18 +35,18 @@ function Estimate({ databases, destination, neededBytes, freeBytes }: BackupRevi
                 <Td>{formatBytes(copyBytes)}</Td>
                 <Td>
                   {t({
-                    en: `Partitions are backed up in batches. Writes to a batch are blocked for about ${batch}`,
+                    en: `Partitions are backed up in batches. Each batch blocks writes to its partitions for about ${batch}`,
                     zh: `每批分区的写入阻塞约 ${batch}`,
                   })}
                   <br />
                   {measured
                     ? t({
-                        en: `The last backup blocked writes to the whole database for ${final}`,
+                        en: `During the previous backup, writes to the whole database were blocked for ${final}`,
                         zh: `上次备份使整个数据库的写入阻塞了 ${final}`,
                       })
                     : t({
-                        en: `Writes to the whole database are blocked for a single period of about ${final}`,
-                        zh: `整个数据库的写入阻塞一次，约 ${final}`,
+                        en: `In the final stage of the backup, writes to the whole database are blocked for about ${final}`,
+                        zh: `备份的收尾阶段会阻塞整个数据库的写入，约 ${final}`,
                       })}
                 </Td>
               </tr>
@@ -56,7 +56,7 @@ function Estimate({ databases, destination, neededBytes, freeBytes }: BackupRevi
       </Table>
       <p>
         {t({
-          en: `The backup needs at least ${needed} in ${destination}. Free space: ${free}.`,
+          en: `The backup needs at least ${needed} of disk space in ${destination}, which has ${free} free.`,
           zh: `本次备份至少需要 ${destination} 中 ${needed} 的空间，当前可用 ${free}。`,
         })}
       </p>

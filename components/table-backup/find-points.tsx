@@ -31,7 +31,7 @@ function Result({ added, known, unreadable, more }: FoundPoints) {
       {more ? (
         <p>
           {t({
-            en: 'Deck adds a limited number of restore points per search, and this directory has more. Search again to add the rest.',
+            en: 'This directory has more restore points than Deck can add in one search. Search again to add the rest.',
             zh: '还有更多恢复点，请再次查找。',
           })}
         </p>
@@ -73,7 +73,7 @@ export function FindPoints({ clusterId, destinations: { nodes, directory: usual 
         <Form onSubmit={() => run({ clusterId, nodeAlias, directory })}>
           <p className="text-muted">
             {t({
-              en: 'Search for restore points that are missing from the list, for example after you reinstall Deck. The restore points that you find are kept until you delete them.',
+              en: 'Search for restore points that are missing from the list, for example after you reinstall Deck. Deck keeps any restore points that it finds until you delete them.',
               zh: '查找列表中缺少的恢复点，例如在重新安装 Deck 或重新接管集群之后。找到的恢复点会一直保留，直到手动删除。',
             })}
           </p>

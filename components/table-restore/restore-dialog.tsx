@@ -108,7 +108,7 @@ function Fields({
       </div>
       <CheckboxField small checked={draft.keepReplaced} onChange={(keepReplaced) => set({ keepReplaced })}>
         {t({
-          en: 'Use a separate table to keep the data that the restore overwrites',
+          en: 'Save the existing data in a separate table before overwriting it',
           zh: '将被替换的数据另存为一张表',
         })}
       </CheckboxField>

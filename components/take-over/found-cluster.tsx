@@ -23,7 +23,7 @@ import { FoundNodes } from './found-nodes';
 import { RepairableFindings } from './repairable-findings';
 
 const leaving = {
-  en: 'Nothing is restarted. Deck only writes a small ownership file, .deck.json, to the installation directory on each host.',
+  en: 'Taking over the cluster does not restart anything. Deck only writes a small file, .deck.json, to the installation directory on each host. The file marks the directory as managed by Deck.',
   zh: '不会重启任何节点，Deck 仅在各主机的安装目录中写入自身的记录文件 .deck.json。',
 };
 const remaking = {

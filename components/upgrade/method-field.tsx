@@ -45,7 +45,7 @@ const inContainers: Way[] = [
   {
     id: 'own',
     about: {
-      en: 'Every host gets the new image while the cluster runs. Deck then recreates all containers from that image. Downtime is short.',
+      en: 'While the cluster is still running, Deck puts the new container image on every host. Deck then recreates all containers from that image, which causes a short downtime.',
       zh: '集群运行时即在所有主机上准备好新镜像，随后用其重建全部容器。停机时间短。',
     },
   },

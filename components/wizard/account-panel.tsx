@@ -54,7 +54,7 @@ export function AccountPanel({ cluster, save, confirm }: Props) {
                 zh: 'Deck 使用该 DolphinDB 管理员账户登录各节点。保存前 Deck 会先测试登录；保存不会修改集群上的任何密码。',
               })
             : t({
-                en: 'Deck signs in to the nodes with this account and sets its password during deployment. If you change the password outside Deck, enter the new one here.',
+                en: 'Deck signs in to the nodes with this account. Deck sets the account’s password when it deploys the cluster. If you later change the password outside Deck, enter the new password here.',
                 zh: 'Deck 使用该账户登录集群节点。其密码在部署时设置；如在 Deck 之外修改了密码，请在此处更新。',
               })}
         </p>
@@ -107,7 +107,7 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
     <Notice
       kind="warning"
       title={t({
-        en: `Deck will not send the stored password of the DolphinDB account ${consoleUser} to ${addresses.join(', ')} until you retype the password or an administrator confirms these addresses.`,
+        en: `Deck will not send the stored password of the DolphinDB account ${consoleUser} to these addresses until they are confirmed: ${addresses.join(', ')}.`,
         zh: `在以下地址得到确认之前，Deck 不会向其发送已保存的 ${consoleUser} 密码：${addresses.join('、')}。`,
       })}
       action={
@@ -120,8 +120,8 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
     >
       {confirm
         ? t({
-            en: 'Deck has not sent the stored password to these node addresses before. Confirm the addresses only if they belong to this cluster.',
-            zh: '这些是新地址。如其上的节点确属本集群，请确认。',
+            en: 'These node addresses are new. Confirming them lets Deck send the stored password to them, so confirm only if they belong to this cluster.',
+            zh: '这些是新地址。确认后，Deck 可向其发送已保存的密码，因此请仅在其上的节点确属本集群时确认。',
           })
         : t({
             en: 'Deck will not send the stored password to new node addresses. Retype the password, or ask an administrator to confirm the addresses.',

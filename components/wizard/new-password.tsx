@@ -49,7 +49,7 @@ export function NewPassword({ clusterId, user, rules, renew }: Props) {
         }
       >
         {t({
-          en: 'Anyone who can reach the cluster can sign in with this password.',
+          en: 'Anyone who can reach the cluster can sign in with the default password.',
           zh: '任何能访问集群的人都可以用它登录。',
         })}
       </Notice>

@@ -39,7 +39,7 @@ const words: Record<Until | 'image', { doNow: Text; about: Text; next: WizardSlu
   licence: {
     doNow: { en: 'Install the licence now', zh: '立即安装授权许可' },
     about: {
-      en: 'Writes dolphindb.lic on every host. If you skip this, Deck does it when you deploy.',
+      en: 'Deck writes the licence file, dolphindb.lic, on every host. If you skip this step, Deck writes the file when you deploy.',
       zh: '在每台主机写入 dolphindb.lic。此步可跳过，部署时会自动完成。',
     },
     next: 'configuration',

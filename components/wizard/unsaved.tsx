@@ -58,7 +58,7 @@ export function OvertakenNotice({ keep, discard }: { keep: () => void; discard: 
     <Notice
       kind="warning"
       title={t({
-        en: 'The draft has changed since you started editing.',
+        en: 'The saved draft has changed since you started editing.',
         zh: '在您开始修改之后，草稿已发生变化。',
       })}
       action={
@@ -73,7 +73,7 @@ export function OvertakenNotice({ keep, discard }: { keep: () => void; discard: 
       }
     >
       {t({
-        en: 'The draft was changed by another user or on another wizard page. Saving your edits overwrites that change.',
+        en: 'Another user changed the draft, or you changed it on another page of the wizard. If you save your edits here, they will overwrite those changes.',
         zh: '草稿已被其他用户修改，或在向导的其他页面中被修改。保存您的修改将覆盖这些改动。',
       })}
     </Notice>

@@ -205,7 +205,10 @@ export function JobsTable({ jobs, now }: { jobs: BatchJob[]; now: number }) {
       title={{ en: 'Finished jobs', zh: '已结束的作业' }}
       heads={[{ en: 'Job', zh: '作业' }, user, node, { en: 'Duration', zh: '耗时' }, outcome]}
       rows={jobs.filter(({ state }) => state === 'done' || state === 'failed')}
-      none={{ en: 'No background jobs since the nodes started.', zh: '节点启动后没有后台作业。' }}
+      none={{
+        en: 'No finished background jobs to show. This list includes only jobs that have run since the nodes last started.',
+        zh: '没有可显示的已结束后台作业。仅列出节点本次启动后的作业。',
+      }}
     >
       {(job) => (
         <tr key={`${job.node} ${job.id} ${job.receivedAt}`}>

@@ -14,7 +14,7 @@ export function objectOf({ how, right, object }: Pick<RightChange, 'how' | 'righ
   if (everything) return right === 'DB_OWNER' || right === 'DB_MANAGE' ? '' : '*';
   if (scope === 'prefix' && how === 'deny')
     throw new AppError('ACCOUNT-RIGHT', {
-      en: `You can deny ${right} for all databases, but not for only some of them.`,
+      en: `You cannot deny ${right} for specific databases. You can deny it only for all databases.`,
       zh: `${right} 只能对全部数据库禁止。`,
       remedy: {
         en: 'To deny the permission on all databases, enter *. If you only want to undo an earlier grant on a database prefix, revoke that grant instead.',

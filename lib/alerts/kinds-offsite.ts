@@ -2,7 +2,7 @@ export const offsiteKinds = {
   'offsite-behind': {
     name: { en: 'Off-site copy overdue', zh: '异地副本滞后' },
     explanation: {
-      en: 'A restore point has been waiting to be copied off site for longer than the number of hours set in this rule. No newer restore point has an off-site copy.',
+      en: 'A restore point has waited longer than this rule allows to be copied off site. No newer restore point has been copied either.',
       zh: '某个恢复点超过规则设定的小时数仍未复制到异地存储目标，之后的恢复点也均未复制。',
     },
     remedy: {

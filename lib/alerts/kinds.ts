@@ -53,7 +53,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'host-unreachable': {
     name: { en: 'Host unreachable', zh: '主机不可达' },
     explanation: {
-      en: 'A host is not responding on any of its DolphinDB ports. If no controller is available, Deck also tries SSH before it reports the host as unreachable.',
+      en: 'A host is not responding on any of its DolphinDB ports. When no controller is available, Deck first tries to reach the host over SSH. It raises this alert only if that also fails.',
       zh: '主机上所有节点的端口均无任何响应。没有可用的控制节点时，Deck 还会先尝试通过 SSH 连接。',
     },
     remedy: {
@@ -204,7 +204,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'backup-missing': {
     name: { en: 'Scheduled backup missing', zh: '定时备份缺失' },
     explanation: {
-      en: 'A scheduled backup failed, could not start or is overdue. This rule sets how many backup intervals may pass without a successful scheduled backup. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
+      en: 'A scheduled backup failed, could not start or is overdue. A backup is overdue when none has succeeded for the number of backup intervals set in this rule. The alert clears when a scheduled backup succeeds or you turn off the schedule.',
       zh: '最近一次定时备份失败、到期的备份无法开始，或连续多个备份周期没有成功的定时备份（周期数由本规则设定）。定时备份成功或关闭定时备份后，告警解除。',
     },
     remedy: {
@@ -217,7 +217,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'run-failed': {
     name: { en: 'Run failed', zh: '任务失败' },
     explanation: {
-      en: 'The latest operation on a cluster, such as a restart, failed or was interrupted and has not been resumed. A separate alert rule covers scheduled backups.',
+      en: 'The latest operation on a cluster, such as a restart, failed or was interrupted. It has not been resumed. A separate alert rule covers scheduled backups.',
       zh: '集群最近一次任务失败或被中断，且尚未继续执行。定时备份另有规则。',
     },
     remedy: {

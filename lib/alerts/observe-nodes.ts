@@ -84,7 +84,7 @@ export function* observeMemory(scene: Scene, { threshold }: Rule): Iterable<Obse
     if (state !== 'bad' && isIgnored(scene, node.alias)) continue;
     const percent = share.toFixed(0);
     const message = {
-      en: `${node.alias} is using ${percent}% of the memory that it may use.`,
+      en: `${node.alias} is using ${percent}% of its memory limit.`,
       zh: `${node.alias} 已使用其内存上限的 ${percent}%。`,
     };
     const seen = `memoryUsed ${gb(used)}, ${most.name} ${gb(most.bytes)}`;

@@ -21,7 +21,7 @@ const sentences = {
   'api-token.revoke': { en: 'Revoke API token {name}', zh: '吊销 API 令牌 {name}' },
   'audit-forwarding.test': { en: 'Test the syslog server {name}', zh: '测试 syslog 服务器 {name}' },
   'audit-forwarding.update': {
-    en: 'Change the settings for audit forwarding to {name}',
+    en: 'Change the audit forwarding settings (syslog server {name})',
     zh: '修改审计转发（{name}）',
   },
   'audit.export': { en: 'Export the audit log', zh: '导出审计日志' },
@@ -179,7 +179,10 @@ const sentences = {
     zh: '强制结束 {name} 的升级',
   },
   'upgrade.ended': { en: 'The upgrade of {name} was closed', zh: '{name} 的升级已结束' },
-  'upgrade.finalized': { en: 'Finalize the upgrade of {name} to {to}', zh: '确认 {name} 已升级到 {to}' },
+  'upgrade.finalized': {
+    en: 'Finalize the upgrade of {name} to version {to}',
+    zh: '确认 {name} 已升级到 {to}',
+  },
   'upgrade.roll-back': { en: 'Roll back the upgrade of {name}', zh: '回退 {name} 的升级' },
   'upgrade.rolled-back': { en: '{name} was rolled back to {from}', zh: '{name} 已回退到 {from}' },
   'upgrade.verified': { en: '{name} was upgraded to {to}', zh: '{name} 已升级到 {to}' },

@@ -19,7 +19,7 @@ export async function requireSafeName(): Promise<void> {
   const unsafe = names.find((host) => !isSafe(host));
   if (unsafe === undefined) return;
   throw new AppError('SETUP-NAME', {
-    en: `You cannot set up Deck from this browser address, because Deck is not configured to use the host name ${unsafe}.`,
+    en: `You cannot set up Deck at this URL, because Deck is not configured to use the host name ${unsafe}.`,
     zh: `Deck 未配置使用主机名 ${unsafe}，不能通过该地址进行初始设置。`,
     remedy: {
       en: `Open Deck at the server’s IP address instead. To use this host name, set DECK_URL to the URL that you opened and restart Deck. Example: DECK_URL=http://${unsafe}.`,

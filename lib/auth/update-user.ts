@@ -11,7 +11,7 @@ import { forgetTries, triesOf } from './throttle';
 
 const managedElsewhere = () =>
   new AppError('USER-EXTERNAL', {
-    en: 'This user’s password and roles come from your company’s user directory, which they use to sign in.',
+    en: 'This user signs in through your company’s user directory, so their password and roles cannot be changed in Deck.',
     zh: '该用户通过企业目录登录，其密码和角色由目录决定。',
     remedy: {
       en: 'To change this user’s roles, change their groups in the company directory.',

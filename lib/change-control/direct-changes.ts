@@ -16,7 +16,7 @@ async function beforeChange(clusterId: string): Promise<void> {
   const rules = await rulesOf(clusterId);
   if (rules.unlockedUntil || !locksDirectChanges(rules)) return;
   throw new AppError('CHANGE-LOCKED', {
-    en: 'Deck blocked this action because it would change the cluster without a review step. Such actions are not allowed during a change freeze or when changes need a second user’s approval.',
+    en: 'Deck blocked this action because it would change the cluster immediately, with no plan to review first. This cluster’s rules forbid such actions during a change freeze or when changes need a second user’s approval.',
     zh: '该操作会不经审核立即修改集群，已被 Deck 阻止。集群处于变更冻结期或启用了双人审批时，不允许此类操作。',
     remedy: {
       en: 'An administrator can allow immediate changes to the cluster for one hour: open the cluster’s Runs tab, choose “Change control”, and click “Unlock for one hour”.',
@@ -35,7 +35,7 @@ async function beforeHostChange(hostId: string): Promise<void> {
 async function beforeRemove(clusterId: string): Promise<void> {
   if (!isInUse(await rulesOf(clusterId))) return;
   throw new AppError('CHANGE-CONTROLLED', {
-    en: 'You cannot remove this cluster from Deck while it has freeze windows or requires a second user to approve changes.',
+    en: 'You cannot remove this cluster from Deck, because the cluster has freeze windows or requires a second user to approve changes.',
     zh: '该集群已设置冻结时段或双人审批，不能移除。',
     remedy: {
       en: 'Ask an administrator to turn off change control for the cluster first.',

@@ -11,7 +11,7 @@ export function frozenText({ to }: Freeze, zone: string): Text {
       zh: '该集群处于变更冻结期，至少五周内不能执行影响业务的变更。',
     };
   return {
-    en: `A freeze blocks disruptive changes to this cluster until ${zoned(to, zone)}.`,
+    en: `A change freeze blocks disruptive changes to this cluster until ${zoned(to, zone)}.`,
     zh: `该集群处于变更冻结期，${zoned(to, zone)} 之前不能执行影响业务的变更。`,
   };
 }
@@ -52,7 +52,7 @@ export const selfApproval = (): AppError =>
 
 export const planChanged = (): AppError =>
   new AppError('CHANGE-PLAN-CHANGED', {
-    en: 'The cluster has changed since this request was made. The steps listed in the request are now out of date.',
+    en: 'The cluster has changed since this change request was made, so the steps listed in the request are out of date.',
     zh: '集群已发生变化，当前计划与申请时的计划不一致。',
     remedy: { en: 'Start the operation again to review the new plan.', zh: '请重新发起操作并检查新的计划。' },
   });

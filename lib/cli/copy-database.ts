@@ -19,7 +19,10 @@ export async function copyDatabase({ flags, locale }: Invocation): Promise<numbe
     keepOwner(dataDir);
     const file = await writeAutomaticBackup(dataDir, 'before-restore', new Date(), appDir);
     console.log(
-      { en: `A backup of the previous data is in ${file}.`, zh: `原有数据保存在 ${file}。` }[locale],
+      {
+        en: `The data that was already in the PostgreSQL database has been backed up to ${file}.`,
+        zh: `原有数据保存在 ${file}。`,
+      }[locale],
     );
   };
   const { tables, missingPackages } = await copyToPostgresql(dataDir, {

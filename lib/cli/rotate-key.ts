@@ -31,8 +31,8 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
     ...(retried > 0
       ? [
           {
-            en: `The next time Deck starts, it will make one more attempt with each saved credential that it stopped using after a rejected login (${retried} in total).`,
-            zh: `下次启动时，Deck 会对 ${retried} 个曾被拒绝的登录各重试一次。`,
+            en: `Changing the key cleared Deck’s list of rejected logins (${retried} in total). The next time Deck starts, it will retry each of those logins once.`,
+            zh: `更换密钥后，登录被拒绝的记录已清除（共 ${retried} 条）。下次启动时，Deck 会对这些登录各重试一次。`,
           },
         ]
       : []),

@@ -130,7 +130,7 @@ export async function acceptCertificate(input: AcceptCertificateInput, actor: Ac
     const { offered } = row ?? {};
     if (!row || !offered || fingerprintOf(offered) !== input.fingerprint)
       throw new AppError('CERTIFICATE-MOVED', {
-        en: `${site} no longer presents the certificate shown on this page.`,
+        en: `The certificate of ${site} no longer matches the one shown on this page.`,
         zh: `${site} 当前提供的证书与页面所示不一致。`,
         remedy: { en: 'Reload the page and check again.', zh: '请刷新页面后重新核对。' },
       });

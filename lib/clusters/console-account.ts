@@ -25,7 +25,7 @@ export function unconfirmed(
 }
 
 const whereConfirmed: Text = {
-  en: 'Open the “Account that Deck uses” panel on the Accounts tab. If the cluster is not deployed yet, the panel is in step 4 of the wizard. In that panel, enter the DolphinDB password again, or ask an administrator to confirm that the new node addresses belong to this cluster.',
+  en: 'Enter the DolphinDB password again, or ask an administrator to confirm that the new node addresses belong to this cluster. For either option, use the “Account that Deck uses” panel on the Accounts tab. If the cluster is not deployed yet, that panel is in step 4 of the wizard.',
   zh: '请在“Deck 使用的账户”中重新输入密码，或由管理员在该处确认这些地址。该面板位于“账户”页；集群尚未部署时位于向导第 4 步。',
 };
 
@@ -36,8 +36,8 @@ export function notConfirmed(
   remedy = whereConfirmed,
 ): AppError {
   return new AppError('CLUSTER-ACCOUNT-ADDRESS', {
-    en: `Deck did not send the stored password of ${consoleUser} to ${addresses.join(', ')}. Deck sends this password only to node addresses that have been confirmed. An administrator can confirm an address, or you can confirm it by entering the password again.`,
-    zh: `Deck 未将已保存的 ${consoleUser} 的密码发送到 ${addresses.join('、')}，因为密码只会发送到经过确认的节点地址。可由管理员确认地址，或由您重新输入密码来确认。`,
+    en: `Deck did not send the password of ${consoleUser} to ${addresses.join(', ')}. Deck sends passwords only to addresses that are confirmed as belonging to this cluster. An administrator can confirm new addresses.`,
+    zh: `Deck 未将 ${consoleUser} 的密码发送到 ${addresses.join('、')}，因为密码只会发送到经过确认的节点地址。管理员可以确认新地址。`,
     remedy,
   });
 }

@@ -55,7 +55,7 @@ function hostIdOf(hosts: { id: string; address: string }[], address: string): st
     en: `The cluster has nodes on the host ${address}, but that host has not been added to the cluster in Deck.`,
     zh: `集群使用了 ${address}，但该主机不在集群的主机列表中。`,
     remedy: {
-      en: 'Add the host with that address to the cluster, or move its nodes to another host.',
+      en: `Add host ${address} to the cluster, or move the nodes on that host to another host.`,
       zh: '请添加该主机，或将其节点移到其他主机。',
     },
   });

@@ -95,7 +95,9 @@ test('an operation is refused with the reason before it starts, and allowed agai
   await checkCompatibility(id);
   const refused = await review(rolling, { clusterId: id });
   expect(refused.stages).toEqual([]);
-  expect(refused.findings[0]?.message.en).toContain('getRecoveryTaskStatus has no column Status');
+  expect(refused.findings[0]?.message.en).toContain(
+    'getRecoveryTaskStatus did not return the expected column Status',
+  );
   await expect(beginAccepting(rolling, { clusterId: id }, admin)).rejects.toMatchObject({
     code: 'COMPAT-DISABLED',
   });

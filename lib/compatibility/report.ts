@@ -60,7 +60,7 @@ export function describeDifference(name: string, difference: Difference): Text {
       };
     case 'column':
       return {
-        en: `The result of ${name} has no column ${difference.column}.`,
+        en: `The function ${name} did not return the expected column ${difference.column}.`,
         zh: `${name} 的返回结果缺少 ${difference.column} 列。`,
       };
     case 'type':

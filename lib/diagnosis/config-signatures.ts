@@ -111,11 +111,11 @@ export const configSignatures: Signature[] = [
     'startup',
     /^Invalid config.*<ALIAS>|macro <ALIAS>/,
     {
-      en: 'A line in cluster.cfg uses the node name placeholder <ALIAS>, but applies to only one node. DolphinDB accepts the placeholder only in lines that apply to several nodes.',
+      en: 'cluster.cfg uses the node name placeholder <ALIAS> in a line for a single node. DolphinDB allows this placeholder only in lines that apply to several nodes.',
       zh: 'cluster.cfg 中某行只针对一个节点，却使用了占位符 <ALIAS>。该占位符只能用于针对多个节点的配置行。',
     },
     {
-      en: 'In cluster.cfg, find the line that starts with a single node name and contains <ALIAS>. If the line is for that node only, replace <ALIAS> with the node name. If the line is for several nodes, keep <ALIAS> and replace the node name with a pattern such as node%.',
+      en: 'In cluster.cfg, find the line that has a node name as its prefix and also contains <ALIAS>. If the line is meant for that node only, replace <ALIAS> with the node name. If it is meant for several nodes, keep <ALIAS> and change the prefix to a pattern such as node%.',
       zh: '请将 cluster.cfg 该行中的 <ALIAS> 替换为节点别名。若该行要用于多个节点，请保留 <ALIAS>，并将行首的节点别名改为通配形式，例如 node%。',
     },
   ),

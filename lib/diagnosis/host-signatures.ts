@@ -156,7 +156,7 @@ export const hostSignatures: Signature[] = [
     // What a shell prints when its child gets SIGKILL, in English and Chinese.
     /^(?:\[\d+\][+-]?\s+(?:\d+ )?|\S+: (?:line |行 |第 )?\d+(?: 行)?[:：]\s*\d+ )?(?:Killed|已杀死)(?:$| .*\/dolphindb\b)/,
     {
-      en: 'The process was killed, either by the kernel for lack of memory or with kill -9.',
+      en: 'The process was killed. Either the kernel killed it because memory ran out, or someone ran kill -9.',
       zh: '进程被强制终止：可能是内存不足被内核终止，也可能是被 kill -9 结束。',
     },
     {

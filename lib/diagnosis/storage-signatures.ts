@@ -8,7 +8,7 @@ export const storageSignatures: Signature[] = [
     /\[Raft\] incomplete \w+ file/,
     { en: 'The Raft files of this controller are damaged.', zh: '该控制节点的 Raft 文件已损坏。' },
     {
-      en: 'First make sure that another controller is the Raft leader. Then move the raft and dfsMeta directories of the damaged controller elsewhere, and start that controller. It gets the metadata again from the leader.',
+      en: 'First make sure that a controller other than the damaged one is the Raft leader. Then move the damaged controller’s raft and dfsMeta directories elsewhere, and start that controller. It will copy the metadata from the leader.',
       zh: '请务必先确认另一个控制节点已成为 leader，再移走损坏的控制节点的 raft 和 dfsMeta 目录并启动它。该节点会从 leader 重新同步元数据。',
     },
   ),
@@ -64,7 +64,7 @@ export const storageSignatures: Signature[] = [
       zh: '定时作业或函数视图依赖未加载的插件或模块：$1。',
     },
     {
-      en: 'Add the missing plugin or module to preloadModules. If an update of the plugin or module renamed the function, reinstall the previous version, start the node, and delete the scheduled job or stored function that uses the old name.',
+      en: 'Add the missing plugin or module to preloadModules. If an update renamed the function, reinstall the previous version of the plugin or module. Then start the node and delete the scheduled job or stored function that uses the old name.',
       zh: '请将缺少的插件或模块加入 preloadModules。若是插件或模块更新后函数改了名，请先装回旧版本使节点能够启动，再删除使用旧函数名的定时作业或函数视图。',
     },
   ),
@@ -90,7 +90,7 @@ export const storageSignatures: Signature[] = [
       zh: '定时作业或函数视图使用了启动时不存在的共享表：$1。',
     },
     {
-      en: 'If a scheduled job uses the shared table, create the table in the startup script (startup.dos). If a stored function uses it, upgrade DolphinDB to at least 2.00.11.1 or 1.30.23.1, or contact DolphinDB support.',
+      en: 'If a scheduled job uses the shared table, create the table in the startup script (startup.dos). If a stored function uses it, upgrade DolphinDB to 2.00.11.1 or later (on 1.30, to 1.30.23.1 or later), or contact DolphinDB support.',
       zh: '若是定时作业使用该共享表，请在启动脚本 startup.dos 中创建该表。若是函数视图使用该表，请升级到 2.00.11.1 或 1.30.23.1 及以上版本，或联系 DolphinDB 技术支持。',
     },
   ),

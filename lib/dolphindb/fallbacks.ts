@@ -6,7 +6,7 @@ export const fromConfig: Text = {
   zh: '改用 getConfig 读取该值。',
 };
 export const byRestart: Text = {
-  en: 'If this DolphinDB function is unavailable, a changed setting takes effect only after a restart.',
+  en: 'If this DolphinDB function is unavailable, changes to the setting that it controls take effect only after a restart.',
   zh: '该参数在重启后生效。',
 };
 export const ownSetter: Text = {
@@ -34,7 +34,7 @@ export const editNodeList: Text = {
   zh: '缺少此函数时，Deck 移除节点的方式是将其从集群的节点列表中删除。控制节点重启前，该节点仍显示为已停止。',
 };
 export const readAtStart: Text = {
-  en: 'If this DolphinDB function is unavailable, nodes read changes to their config files only when they start.',
+  en: 'If this DolphinDB function is unavailable, changes to a node’s config files take effect only when the node next starts.',
   zh: '节点在启动时读取已保存的配置。',
 };
 export const progressPerTable: Text = {

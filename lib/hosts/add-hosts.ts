@@ -89,7 +89,7 @@ async function requireNodeAddress(tx: Tx, id: string, address: string): Promise<
   if (uses.length > 0) {
     const names = uses.map(({ cluster }) => cluster.name).join(', ');
     throw new AppError('HOST-IN-USE', {
-      en: `You cannot change the “Address for nodes” field while the configuration of ${names} uses that address.`,
+      en: `You cannot change this host’s “Address for nodes”, because the address is in the configuration of these clusters: ${names}.`,
       zh: `节点地址无法修改：集群 ${names} 的配置正在使用它。`,
     });
   }

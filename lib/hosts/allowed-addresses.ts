@@ -27,7 +27,7 @@ export function requireAllowedAddress(
   const locations = outside(credential.addresses, hosts.map(locationOf));
   if (locations.length === 0) return;
   throw new AppError('CREDENTIAL-ADDRESS', {
-    en: `The allowed addresses of the credential ${credential.name} do not include ${locations.join(', ')}.`,
+    en: `The credential ${credential.name} cannot be used for ${locations.join(', ')}. Deck uses a credential only for the addresses in its list of allowed addresses.`,
     zh: `凭据 ${credential.name} 不允许用于 ${locations.join('、')}。`,
     remedy: {
       en: 'Ask an administrator to add the host’s address to the credential’s allowed addresses in Settings, or enter a new credential of your own.',

@@ -4,8 +4,8 @@ const most = 100;
 
 const bad = (part: string) =>
   new AppError('HOST-PORTS', {
-    en: `“${part}” is not a valid port or port range. You can check at most ${most} ports.`,
-    zh: `“${part}”不是有效的端口或端口范围（最多 ${most} 个）。`,
+    en: `Deck cannot check “${part}”. Enter valid ports or port ranges, with at most ${most} ports in total.`,
+    zh: `无法检查“${part}”。请输入有效的端口或端口范围，总计最多 ${most} 个端口。`,
   });
 
 function expand(part: string): number[] {

@@ -30,10 +30,10 @@ function encodeChecked(original: Buffer | undefined, text: string, where: string
   const bytes = encodeLike(original, text);
   if (decodeConfig(bytes).text === text) return bytes;
   throw new AppError('CONFIG-ENCODING', {
-    en: `Deck did not save ${where}. After your change, Deck would no longer be able to detect the file’s character encoding, and would misread it.`,
+    en: `Deck did not save ${where}, because your change would make the file’s character encoding impossible to detect. Deck would then misread the file.`,
     zh: `未写入 ${where}：修改后将无法识别该文件的编码。`,
     remedy: {
-      en: 'Convert the file to UTF-8 on the host. If you want to keep the current encoding instead, add a long comment in Chinese to the file. Deck needs enough Chinese text to detect that encoding.',
+      en: 'Convert the file to UTF-8 on the host. Or, to keep the current encoding, add a long comment in Chinese. Deck needs enough Chinese text in the file to detect that encoding.',
       zh: '请先在主机上将文件转换为 UTF-8。如需保持现有编码，请在文件中保留一行较长的中文注释，供 Deck 识别编码。',
     },
   });

@@ -60,7 +60,7 @@ export function inPlaceNote(
       zh: 'Deck 采用原地升级：新版本写入当前目录，目录名保持不变，也不会切换符号链接。',
       seen: lines.join('\n'),
       why: {
-        en: 'After an upgrade, this directory holds the new version, even if its name still shows the old version number.',
+        en: 'After an upgrade, the installation directory contains the new version, even if the directory’s name still shows the old version number.',
         zh: '升级后，目录名中的版本号将与实际版本不符，该目录中也不再是旧版本。',
       },
       remedy: {

@@ -1,4 +1,4 @@
-import { counted, type Text } from '@/lib/text';
+import type { Text } from '@/lib/text';
 import { nodesOf, nodesOn } from '@/lib/topology/nodes';
 import type { ClusterSpec, NodeSpec } from '@/lib/topology/spec';
 import type { HostFacts, LicenceFacts } from './facts';
@@ -106,7 +106,7 @@ function memory(
           zh: `授权许可允许每个节点使用 ${limit} GB 内存，建议值为此上限的 85%`,
         }
       : {
-          en: `${host} has ${gb} GB of memory. Controllers and the agent take ${taken} GB. The suggested memory limit shares 85% of the remaining memory equally across ${counted(count, 'node')}`,
+          en: `${host} has ${gb} GB of memory available, of which ${taken} GB is reserved for controllers and the agent. The suggested limit is 85% of the remainder, divided by the number of data and compute nodes on the host (${count})`,
           zh: `${host} 的内存 ${gb} GB，扣除控制节点和代理节点 ${taken} GB，由 ${count} 个节点均分后取 85%`,
         };
   const suggestions: Suggestion[] = [
@@ -122,7 +122,7 @@ function memory(
       name,
       value: String(half),
       reason: {
-        en: `The suggested value is at most half of the ${value} GB suggested for maxMemSize`,
+        en: `The current cache size is more than half of the ${value} GB suggested for maxMemSize`,
         zh: `不超过 maxMemSize=${value} 的一半`,
       },
     });
@@ -142,8 +142,8 @@ function controllerMemory(spec: ClusterSpec, facts: readonly HostFacts[]): Sugge
   const [value, gb] = [rounded(tightest.share), rounded(tightest.gb)];
   const { host, count } = tightest;
   const reason = {
-    en: `With the suggested maxMemSize, ${count === 1 ? 'the controller' : `the ${count} controllers`} on ${host} will use no more than half of the host’s ${gb} GB of memory`,
-    zh: `${host} 的内存 ${gb} GB，${count} 个控制节点合计不超过一半`,
+    en: `With the suggested maxMemSize, ${count === 1 ? 'the controller' : `the ${count} controllers`} on ${host} will use at most half of the ${gb} GB of memory available on that host`,
+    zh: `按建议的 maxMemSize，${host} 上的 ${count} 个控制节点合计最多使用该主机 ${gb} GB 可用内存的一半`,
   };
   return value > 0 ? [{ file: 'controller.cfg', name: 'maxMemSize', value: String(value), reason }] : [];
 }

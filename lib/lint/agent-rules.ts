@@ -54,7 +54,7 @@ function* controllerSiteFindings(agent: OwnCfg, controllers: readonly Site[]): I
   const names = some(controllers.map(siteOf));
   yield finding.error('V-AGT-01', {
     ...locationIn(location),
-    en: `controllerSite ${show(entry.value)} does not match the localSite of any controller (${names.en})`,
+    en: `controllerSite ${show(entry.value)} does not match the localSite of any controller. The controllers use ${names.en}`,
     zh: `controllerSite ${show(entry.value)} 与任何控制节点的 localSite 都不一致（${names.zh}）`,
     ...aliasOf(agent),
   });

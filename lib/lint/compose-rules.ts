@@ -60,7 +60,7 @@ function* commandFaults({ known }: Project, { raw, ports = [] }: Service, report
   }
   if (moved) {
     yield report('V-CMP-03', 'error', {
-      en: `the port mapping ${show(moved)} has different host and container ports, so the node cannot be reached on its configured port`,
+      en: `the host port and the container port differ in the mapping ${show(moved)}, so the node cannot be reached on its configured port`,
       zh: `端口 ${show(moved)} 内外不一致，无法通过节点自身的端口访问`,
     });
   }
@@ -105,7 +105,7 @@ function* sharedFolders({ file, services }: Project): Iterable<Finding> {
     const location = { file, line: first.line };
     yield finding.warning('V-CMP-07', {
       ...locationIn(location),
-      en: `The Compose services ${en} share the directory ${folder}. Each service runs a node, so you cannot move or restore one node’s files separately`,
+      en: `The nodes in the Compose services ${en} share the directory ${folder}, so you cannot move or restore one node’s files separately`,
       zh: `${zh} 共用目录 ${folder}，无法单独迁移或恢复`,
     });
   }

@@ -91,8 +91,8 @@ function withoutFile(node: Process): Finding {
   const site = siteOf(node);
   return finding.info('V-FIL-13', {
     ...locationIn(node),
-    en: `Deck found no ${name} file that sets localSite to ${site}`,
-    zh: `未找到 localSite 为 ${site} 的 ${name}`,
+    en: `cluster.nodes lists ${site}, but Deck found no ${name} file that sets localSite to this address`,
+    zh: `cluster.nodes 列出了 ${site}，但未找到 localSite 为该值的 ${name}`,
     ...aboutNode(node),
   });
 }

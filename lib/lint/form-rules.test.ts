@@ -71,7 +71,7 @@ test.each([
   ['\u3000workerNum=4', 'warning', 'full-width space'],
   ['workerNum=\u00a04', 'warning', 'U+00A0'],
   ['redoLogDir=/a/<ALIAS>;/b/<ALIAS>', 'warning', 'semicolon'],
-  ['startup="/opt/start.dos"', 'warning', 'quotation marks around the value'],
+  ['startup="/opt/start.dos"', 'warning', 'a quoted value'],
   ['workerNum=4 # 核数，勿改', 'warning', 'comment after its value'],
   ['workerNum＝4', 'error', 'U+FF1D'],
   ['"workerNum=4"', 'error', 'in quotes'],

@@ -72,7 +72,7 @@ function inSetting(text: string): Omit<Irregular, 'line'> | undefined {
     lookalikeIn(free ? key : key + value) ??
     (quoted
       ? {
-          en: 'quotation marks around the value, which DolphinDB reads as part of the value',
+          en: 'a quoted value (DolphinDB treats the quotation marks as part of the value)',
           zh: '引号，引号会成为取值的一部分',
         }
       : undefined);
@@ -116,7 +116,7 @@ function* names(tree: ConfigFile[], { files = {} }: Files): Iterable<Finding> {
     if (file)
       yield finding.info('V-FIL-19', {
         ...inFile(file),
-        en: `This file’s content looks like ${USUAL[file.kind]}, so Deck checked it against the rules for that file type. The file has a non-standard name, so DolphinDB reads it only if you pass that name in the node’s start command`,
+        en: `This file has a non-standard name. Deck checked it as ${USUAL[file.kind]}, based on its content. DolphinDB reads the file only if you specify it in the node’s start command`,
         zh: `Deck 已根据内容将此文件按 ${USUAL[file.kind]} 检查。由于文件名不是标准名称，须在节点的启动命令中指定该文件名，DolphinDB 才会读取`,
       });
     else if (dirs.has(dirOf(path)))

@@ -133,7 +133,7 @@ function* misplaced(file: ConfigFile, entry: CfgEntry, known: Parameter): Iterab
     return;
   yield finding.warning('V-FIL-08', {
     ...locationIn(location),
-    en: `${show(entry.key)}: you can prefix a parameter with a node’s alias only in cluster.cfg`,
+    en: `${show(entry.key)} has a node alias as a prefix. Alias prefixes work only in cluster.cfg`,
     zh: `${show(entry.key)}：节点别名前缀仅在 cluster.cfg 中有效`,
   });
 }

@@ -77,7 +77,7 @@ function* needsCache(model: Model, node: Process): Iterable<Finding> {
   };
   yield finding.warning('V-RES-04', {
     ...locationIn(location),
-    en: 'The setting dataSync=1 needs a write cache. Set OLAPCacheEngineSize and TSDBCacheEngineSize to at least 1 (GB), or data nodes of version 3.00.5 will not start',
+    en: 'The setting dataSync=1 needs a write cache. Without one, data nodes of version 3.00.5 will not start. Set OLAPCacheEngineSize and TSDBCacheEngineSize to at least 1 (GB)',
     zh: 'dataSync=1 时须开启缓存引擎：请将 OLAPCacheEngineSize 和 TSDBCacheEngineSize 设为不小于 1，否则 3.00.5 的数据节点无法启动',
   });
 }

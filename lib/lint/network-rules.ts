@@ -49,7 +49,7 @@ function* lanCluster(sides: readonly Side[]): Iterable<Finding> {
     const how = side.get('lanCluster') ? { en: '', zh: '' } : { en: ' (default)', zh: '（默认值）' };
     yield finding.warning('V-NET-01', {
       ...locationIn(entryLine(side, 'lanCluster')),
-      en: `lanCluster is 1${how.en} in this file and 0 in other files. Nodes with different values miss each other’s heartbeats. Use the same value in controller.cfg, agent.cfg and cluster.cfg`,
+      en: `lanCluster is 1${how.en} in this file but 0 in other files. Nodes with different lanCluster values do not receive each other’s heartbeats. Use the same value in controller.cfg, agent.cfg and cluster.cfg`,
       zh: `此处 lanCluster 为 1${how.zh}，其他文件为 0：心跳会丢失，controller.cfg、agent.cfg、cluster.cfg 须一致`,
       remedy: { en: 'Set lanCluster=0', zh: '设置 lanCluster=0' },
     });
@@ -74,7 +74,7 @@ function* publicName(value: string, location: SourceLocation, https: boolean): I
   if (local !== undefined) {
     yield finding.warning('V-NET-03', {
       ...locationIn(location),
-      en: `publicName ${show(local)} can be reached only from the host itself`,
+      en: `publicName contains the loopback address ${show(local)}, which other machines cannot reach`,
       zh: `publicName ${show(local)} 仅能在本机访问`,
     });
     return;
@@ -117,8 +117,8 @@ function* remoteMemory(sides: readonly Side[]): Iterable<Finding> {
     if (isOn(side, 'enableRDMA')) continue;
     yield finding.error('V-NET-05', {
       ...locationIn(entryLine(side, 'enableRDMA')),
-      en: 'enableRDMA must be set on all nodes, but this file does not set it',
-      zh: 'enableRDMA 须在所有节点上启用，此文件未设置',
+      en: 'enableRDMA is enabled elsewhere in the cluster, but not in this file. Enable it on all nodes or on none',
+      zh: '集群的其他配置文件启用了 enableRDMA，此文件未启用。请在所有节点上统一启用或关闭',
     });
   }
 }

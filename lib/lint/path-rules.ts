@@ -59,7 +59,7 @@ function* settingFindings(
   if (exact && value.includes(MACRO)) {
     yield finding.error('V-PTH-01', {
       ...locationIn(location),
-      en: `The <ALIAS> placeholder is not allowed in a setting for a single node (${show(qualifier)}). The node will not start`,
+      en: `This setting applies only to node ${show(qualifier)}, so its value cannot contain the <ALIAS> placeholder. The node will not start`,
       zh: `在明确指定别名 ${show(qualifier)} 时不能使用 <ALIAS>，节点将无法启动`,
       remedy: {
         en: `Change to ${show(value.replaceAll(MACRO, qualifier))}`,
@@ -111,7 +111,7 @@ function* pathFindings(location: SourceLocation, name: string, value: string): I
   if (odd !== undefined) {
     yield finding.warning('V-PTH-07', {
       ...locationIn(location),
-      en: `${name}: ${show(odd)} has spaces or non-ASCII characters, which break the node's command line`,
+      en: `The path ${show(odd)} in ${name} contains spaces or non-ASCII characters, which break the node’s command line`,
       zh: `${name}：${show(odd)} 含有空格或非 ASCII 字符，路径会作为命令行参数传给节点而出错`,
     });
   }

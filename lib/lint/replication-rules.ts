@@ -45,7 +45,7 @@ function* ofController(model: Model, own: OwnCfg): Iterable<Finding> {
   if (factor === 1 && model.ha) {
     yield finding.error('V-REP-02', {
       ...locationIn(location),
-      en: 'An HA cluster needs dfsReplicationFactor of at least 2, not 1',
+      en: 'dfsReplicationFactor is 1, but a high-availability cluster needs a value of at least 2',
       zh: '高可用集群的 dfsReplicationFactor 至少为 2，当前为 1',
     });
   } else if (factor === 1) {

@@ -85,7 +85,7 @@ function* fixedPaths(
     if (!second || first.given.value !== second.given.value) continue;
     yield finding.info('V-PTH-03', {
       ...locationIn(first.given),
-      en: `Several nodes use the same path for ${name}. This is safe only while those nodes are on different hosts`,
+      en: `${name} does not contain the <ALIAS> placeholder, so several nodes use the same path. This is safe only if those nodes are on different hosts`,
       zh: `${name} 未使用 <ALIAS>（节点别名占位符），多个节点的路径相同：仅当这些节点位于不同主机时才安全`,
     });
   }
@@ -99,7 +99,7 @@ function* ofNode(model: Model, node: Process): Iterable<Finding> {
       continue;
     yield finding.warning('V-PTH-09', {
       ...locationIn(given),
-      en: `${name} is inside a data volume (${show(given.value)}). A separate SSD is recommended for metadata and redo logs. If the node already has data, stop it and move the files before you change the path`,
+      en: `${name} (${show(given.value)}) is inside a data volume. A separate SSD is recommended for metadata and redo logs. If the node already has data, stop the node and move the files before you change the path`,
       zh: `${name} 位于数据卷内（${show(given.value)}），建议将元数据和 redo log 放在独立的 SSD 上。若节点已有数据，请先停止节点并迁移文件，再修改路径`,
       alias: node.alias,
     });
@@ -122,7 +122,7 @@ function* spill(model: Model, node: Process): Iterable<Finding> {
     if (hit !== undefined) {
       yield finding.error('V-PTH-14', {
         ...locationIn(given),
-        en: `The directory ${show(hit)} (${name}) is inside tempResultsSpillDir (${show(given.value)}). The node empties tempResultsSpillDir at every start, so the files would be deleted`,
+        en: `The directory ${show(hit)} (${name}) is inside tempResultsSpillDir (${show(given.value)}). The node empties tempResultsSpillDir at every start, which would delete the files in ${show(hit)}`,
         zh: `目录 ${show(hit)}（${name}）位于 tempResultsSpillDir（${show(given.value)}）之内。节点每次启动都会清空 tempResultsSpillDir，上述目录中的文件也会被删除`,
         alias: node.alias,
       });

@@ -54,7 +54,7 @@ function* groupFindings(
   const distinct = new Set(members);
   if (distinct.size < 3)
     yield report({
-      en: `Raft group ${show(id)} needs at least 3 different data nodes, not ${distinct.size}`,
+      en: `Raft group ${show(id)} needs at least 3 different data nodes, but it has ${distinct.size}`,
       zh: `组 ${show(id)} 至少需要 3 个不同的数据节点，当前为 ${distinct.size} 个`,
     });
   const unknown = nodesFile ? [...distinct].filter((member) => !data.has(member)) : [];

@@ -26,7 +26,7 @@ function* beginning(file: ConfigFile, lines: readonly SourceLine[], bom: boolean
       lines.length === 0 ? ['The file is empty', '文件为空'] : ['The first line is blank', '第一行为空行'];
     yield finding.error('V-FIL-01', {
       ...inFile(file, 1),
-      en: `${en}. The node will read no settings and will not start`,
+      en: `${en}, so the node will not read any settings from this file and will not start`,
       zh: `${zh}：节点会将其视为空文件而无法启动`,
       remedy: {
         en: 'Remove the blank lines at the start of the file',

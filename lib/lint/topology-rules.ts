@@ -75,7 +75,7 @@ function* controllerCount(model: Model): Iterable<Finding> {
   if (count % 2 === 0)
     yield finding.error('V-TOP-12', {
       ...locationIn(location),
-      en: `The number of controllers must be odd, not ${count}`,
+      en: `The number of controllers must be odd, but this cluster has ${count}`,
       zh: `控制节点的数量必须为奇数，当前为 ${count}`,
     });
 }
@@ -99,7 +99,7 @@ function* controllerSpread({ processes, ha }: Model): Iterable<Finding> {
     if (left < majority) {
       yield finding.warning('V-TOP-14', {
         ...locationIn(second),
-        en: `If ${first.host} fails, the cluster stops: the remaining ${left} of ${controllers.length} controllers would not be a majority`,
+        en: `If ${first.host} fails, the cluster will stop, because only ${left} of the ${controllers.length} controllers will be left. The cluster needs at least ${majority}`,
         zh: `${first.host} 宕机后 ${controllers.length} 个控制节点仅剩 ${left} 个，不足多数，集群将不可用`,
         host: first.host,
       });
@@ -126,7 +126,7 @@ function* controllerListed({ ha, controllers, rows, nodesFile }: Model): Iterabl
     );
     yield finding.error('V-TOP-15', {
       ...locationIn(locationOf(own, 'localSite')),
-      en: `localSite ${show(site)} is not listed in cluster.nodes${near ? `, which has ${siteOf(near)} on line ${near.line}` : ''}`,
+      en: `localSite ${show(site)} is not listed in cluster.nodes${near ? `. Line ${near.line} of that file has a similar entry: ${siteOf(near)}` : ''}`,
       zh: `cluster.nodes 中没有 ${show(site)}${near ? `，其第 ${near.line} 行为 ${siteOf(near)}` : ''}`,
       alias: own.site.alias,
     });

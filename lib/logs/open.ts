@@ -35,7 +35,7 @@ export interface OpenedLog {
 
 const reasons = {
   runs: (alias: string): Text => ({
-    en: `${alias} is responding, so Deck reads the log through that node.`,
+    en: `Node ${alias} is responding, so Deck requests the log from the node itself.`,
     zh: `${alias} 响应正常，Deck 通过该节点读取日志。`,
   }),
   agent: (alias: string): Text => ({
@@ -48,7 +48,7 @@ const reasons = {
   },
   chosen: { en: 'You selected this source.', zh: '由您指定。' },
   searching: {
-    en: 'The search runs on the host, which is faster than downloading the file.',
+    en: 'Deck searches the log file directly on the host, which is faster than downloading the file first.',
     zh: '由主机直接检索文件，比传回后检索更快。',
   },
   rotated: { en: 'Deck reads rotated log files directly from the host.', zh: '轮转后的文件从主机读取。' },

@@ -26,7 +26,7 @@ export function checkLocation(location: Location): Location {
   const address = location.endpoint.includes('://') ? location.endpoint : `https://${location.endpoint}`;
   const url = URL.canParse(address) ? new URL(address) : undefined;
   demand(url && /^https?:$/.test(url.protocol) && url.href === `${url.origin}/`, {
-    en: 'Enter the endpoint without a path, such as https://s3.example.com:9000.',
+    en: 'Enter the endpoint without a path. Example: https://s3.example.com:9000.',
     zh: '请填写不带路径的 Endpoint，例如 https://s3.example.com:9000。',
   });
   demand(/^[a-z0-9][a-z0-9._-]{2,}$/i.test(location.bucket), {

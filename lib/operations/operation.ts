@@ -101,7 +101,7 @@ function watchedOnly({ installations }: ResolvedCluster, stages: PlanStage[]): F
   const hosts = installations.filter((at) => at.watchedOnly && touched.includes(at.hostId));
   return [...new Set(hosts.map(({ address }) => address))].map((host) =>
     finding.error('HOST-WATCHED', {
-      en: `This operation needs SSH access to ${host}, but Deck cannot sign in to that host. Deck can only monitor it.`,
+      en: `This operation needs SSH access to ${host}, but Deck cannot sign in to that host. Without SSH access, Deck can only monitor the host.`,
       zh: `此操作需要登录 ${host}，而 Deck 无法登录该主机，仅能监视。`,
       host,
       remedy: {

@@ -52,10 +52,10 @@ async function readClusters(ids: string[]) {
 
 const foreignPath = (path: string) =>
   new AppError('ACCESS-PATH', {
-    en: `You cannot use the path ${path}. It could overlap the files of another cluster on the same host.`,
+    en: `You cannot use the path ${path}, because it may overlap a path that another cluster uses on the same host.`,
     zh: `不能使用路径 ${path}：它可能与同一主机上其他集群的文件重叠。`,
     remedy: {
-      en: 'Choose an absolute path that only this cluster uses, or ask an operator who has access to all clusters to make the change.',
+      en: 'Choose an absolute path that only this cluster uses, or ask an operator with access to all clusters to make the change.',
       zh: '请改用仅本集群使用的绝对路径，或请具有所有集群权限的操作员修改。',
     },
   });

@@ -87,7 +87,7 @@ function byShutdown(log: string[], at: number): Found | undefined {
     died: false,
     at,
     why: {
-      en: `The node was shut down cleanly${how.en}. It was stopped by a person, a script or a service, not by Deck.`,
+      en: `The node was shut down cleanly${how.en}. The shutdown request came from a person, a script or a service, not from Deck.`,
       zh: `已正常关闭${how.zh}，但并非由 Deck 执行：可能是其他管理员、脚本或系统服务。`,
     },
   };
@@ -142,8 +142,8 @@ export function diagnoseOutage(node: Gone, host: HostEvidence, observed: NodeEvi
       died: false,
       ...noticed,
       why: {
-        en: 'The node has no log, so it has never been started on this host.',
-        zh: '没有日志：该节点从未在此启动过。',
+        en: 'Deck found no log for this node. The node has probably never been started on this host.',
+        zh: '未找到该节点的日志：该节点可能从未在此主机上启动过。',
       },
     };
   if (host.bootedAt > wroteAt && host.bootedAt <= node.since + BLUR_MS)

@@ -21,7 +21,10 @@ const descriptions: Record<ColumnId, Text> = {
   medLast10QueryTime: { en: 'median duration of the last 10 queries', zh: '最近 10 个查询耗时的中位数' },
   maxLast10QueryTime: { en: 'longest duration of the last 10 queries', zh: '最近 10 个查询的最长耗时' },
   medLast100QueryTime: { en: 'median duration of the last 100 queries', zh: '最近 100 个查询耗时的中位数' },
-  maxLast100QueryTime: { en: 'longest duration of the last 100 queries', zh: '最近 100 个查询的最长耗时' },
+  maxLast100QueryTime: {
+    en: 'duration of the slowest of the last 100 queries',
+    zh: '最近 100 个查询的最长耗时',
+  },
   maxRunningQueryTime: {
     en: 'how long the oldest query still in progress has been running',
     zh: '正在执行的查询的最长耗时',

@@ -38,7 +38,7 @@ const TEMPORARY = /^\/(dev|proc|sys|run)(\/|$)/;
 const LIMITS = { keepDaily: 366, keepWeekly: 520, keepMonthly: 360 } as const;
 
 const badSchedule: Text = {
-  en: 'Enter a five-field cron expression that matches at least one date, such as 30 2 * * *.',
+  en: 'Enter a cron expression with five fields, such as 30 2 * * *. It must not specify an impossible date, such as 30 February.',
   zh: '请输入能匹配到日期的五段式 cron 表达式，例如 30 2 * * *。',
 };
 

@@ -147,10 +147,13 @@ function stalledSeen(seen: Text, stalled: string[]): Text {
 function closedError({ leaving }: GateArgs, seen: Text): AppError {
   const what = leaving.length
     ? {
-        en: `Deck timed out while waiting until it was safe to stop ${namesOf(leaving)}.`,
-        zh: `在规定时间内未能满足安全停止 ${namesOf(leaving)} 的条件。`,
+        en: `The conditions for safely stopping ${namesOf(leaving)} were not met within the time limit.`,
+        zh: `在规定时间内未能满足安全停止 ${namesOf(leaving, 'zh')} 的条件。`,
       }
-    : { en: 'Timed out waiting for the data to recover.', zh: '数据未能在规定时间内恢复完整。' };
+    : {
+        en: 'Deck timed out while waiting for the cluster’s replicas to finish recovering.',
+        zh: '数据未能在规定时间内恢复完整。',
+      };
   return new AppError('ROLLING-GATE', {
     ...what,
     seen: seen.en,
@@ -168,7 +171,7 @@ function loneError({ leaving }: GateArgs, seen: Text): AppError {
     zh: `部分数据仅存于 ${data}：停止期间无法读写这些数据，继续等待也不会改变。`,
     seen: seen.en,
     remedy: {
-      en: 'Add a second replica of the affected data, then resume the run. If this run is an upgrade, you can also roll it back. If it is a rolling restart, you can also start a new one for the remaining nodes from the Overview tab. The affected data will be temporarily unavailable during that restart.',
+      en: 'Add a second replica of the affected data, then resume the run. If this run is an upgrade, you can roll it back instead. If it is a rolling restart, another option is to restart the remaining nodes with a new rolling restart from the Overview tab. That option makes the affected data temporarily unavailable.',
       zh: '请为这些数据增加副本后继续执行。若本任务是升级，也可以回退；若是滚动重启，且可以接受这些数据暂时无法读写，也可在“概览”页对剩余节点重新发起滚动重启，并输入确认文字。',
     },
   });

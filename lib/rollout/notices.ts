@@ -46,23 +46,23 @@ function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
   const long = operation === 'stop';
   return [
     ...notice(data.length > 0, 'OPERATE-AWAY', {
-      en: `Clients connected to ${namesOf(data)} will be disconnected. Writes can fail while fewer data nodes are online than the replication factor (dfsReplicationFactor).`,
-      zh: `连接到 ${namesOf(data)} 的客户端会断开。在线数据节点数少于副本数（dfsReplicationFactor）时，写入可能失败。`,
+      en: `Clients connected to ${namesOf(data)} will be disconnected. Writes can fail while the number of online data nodes is below the replication factor (dfsReplicationFactor).`,
+      zh: `连接到 ${namesOf(data, 'zh')} 的客户端会断开。在线数据节点数少于副本数（dfsReplicationFactor）时，写入可能失败。`,
     }),
     ...notice(compute.length > 0, 'OPERATE-AWAY', {
       en: `Queries running on ${namesOf(compute)} will fail.`,
-      zh: `正在 ${namesOf(compute)} 上执行的查询会报错终止。`,
+      zh: `正在 ${namesOf(compute, 'zh')} 上执行的查询会报错终止。`,
     }),
     ...notice(agents.length > 0, 'OPERATE-AWAY', {
       en: `${long ? 'After you stop' : 'While you restart'} an agent, the leader controller cannot start or stop nodes on that agent’s host. Running nodes keep running. Affected agents: ${namesOf(agents)}.`,
-      zh: `${namesOf(agents)} ${long ? '停止后' : '重启期间'}，leader 无法启停这些主机上的节点；节点本身继续运行。`,
+      zh: `${namesOf(agents, 'zh')} ${long ? '停止后' : '重启期间'}，leader 无法启停这些主机上的节点；节点本身继续运行。`,
     }),
   ];
 }
 
 /** Shown when Deck could not check for other replicas. */
 const loneUnknown: Text = {
-  en: 'Some data may be unavailable while these nodes are stopped. Deck could not ask the leader controller whether other nodes hold replicas of that data.',
+  en: 'Deck could not check with the leader controller whether the data on these nodes has replicas elsewhere. Some data may therefore be unavailable while these nodes are stopped.',
   zh: '这些节点停止期间，部分数据可能不可用：无法向 leader 确认其他节点是否持有数据副本。',
 };
 

@@ -20,7 +20,7 @@ export function majorityRefusal(away: NodeArgs[], left: number, total: number): 
   const needed = Math.floor(total / 2) + 1;
   return finding.error('OPERATE-MAJORITY', {
     en: `Stopping ${namesOf(away)} leaves only ${left} of ${total} controllers. The cluster needs ${needed} controllers to elect a leader.`,
-    zh: `停止 ${namesOf(away)} 后，${total} 个控制节点仅剩 ${left} 个；集群至少需要 ${needed} 个才能选出 leader。`,
+    zh: `停止 ${namesOf(away, 'zh')} 后，${total} 个控制节点仅剩 ${left} 个；集群至少需要 ${needed} 个才能选出 leader。`,
     remedy: {
       en: 'Do one of the following: use a rolling restart, start the controllers that are down, or stop the whole cluster.',
       zh: '请改用滚动重启逐个重启，或先启动已停止的控制节点，或停止整个集群。',
@@ -33,8 +33,8 @@ export function loneRefusal(away: { alias: string }[], lone: { count: number; ex
   const some = lone.examples.slice(0, 3).join(', ');
   const [only, ...more] = away;
   return finding.error('OPERATE-LAST-REPLICA', {
-    en: `${lone.count === 1 ? '1 chunk has' : `${lone.count} chunks have`} online replicas only on ${namesOf(away)}. Clients cannot read or write that data during this operation. Affected chunks include ${some}.`,
-    zh: `${lone.count} 个 chunk 仅在 ${namesOf(away)} 上有在线副本（例如 ${some}）。操作期间这些数据无法读写。`,
+    en: `This operation stops ${namesOf(away)}, and ${lone.count === 1 ? '1 chunk has' : `${lone.count} chunks have`} no online replica on any other node. Clients cannot read or write that data during the operation. Affected chunks include ${some}.`,
+    zh: `${lone.count} 个 chunk 仅在 ${namesOf(away, 'zh')} 上有在线副本（例如 ${some}）。操作期间这些数据无法读写。`,
     accept: 'word',
     ...(only && more.length === 0 && { alias: only.alias }),
     remedy: {
@@ -58,7 +58,7 @@ export function wholeRefusal(clusterName: string): Finding {
 export function agentRefusal(nodes: NodeArgs[], agents: NodeArgs[]): Finding {
   return finding.error('OPERATE-AGENT-DOWN', {
     en: `${namesOf(nodes)} cannot be started without a running agent on ${agents.map(({ address }) => address).join(', ')}. The leader controller reports ${namesOf(agents)} as offline.`,
-    zh: `无法启动 ${namesOf(nodes)}：leader 未检测到负责启动的代理节点 ${namesOf(agents)}（${agents.map(({ address }) => address).join('、')}）。`,
+    zh: `无法启动 ${namesOf(nodes, 'zh')}：leader 未检测到负责启动的代理节点 ${namesOf(agents, 'zh')}（${agents.map(({ address }) => address).join('、')}）。`,
     remedy: {
       en: 'Start the agents first. If an agent is already running, check its log and the network between its host and the controllers.',
       zh: '请先启动代理节点。若代理节点已在运行，请检查其日志，以及该主机与控制节点之间的网络。',
@@ -71,7 +71,7 @@ export function agentRefusal(nodes: NodeArgs[], agents: NodeArgs[]): Finding {
 export function leaderRefusal(nodes: NodeArgs[], up: number, total: number): Finding {
   return finding.error('OPERATE-NO-LEADER', {
     en: `${namesOf(nodes)} cannot be started because there is no leader controller. Controllers responding: ${up} of ${total}.`,
-    zh: `无法启动 ${namesOf(nodes)}：当前没有 leader，${total} 个控制节点中有 ${up} 个应答。`,
+    zh: `无法启动 ${namesOf(nodes, 'zh')}：当前没有 leader，${total} 个控制节点中有 ${up} 个应答。`,
     remedy: {
       en: 'Start the controllers first, or start the whole cluster.',
       zh: '请先启动控制节点，或启动整个集群。',

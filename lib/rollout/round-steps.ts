@@ -23,8 +23,8 @@ const dataNodes = (nodes: NodeArgs[]) => nodes.filter(({ role }) => role === 'da
 
 function leadsHere(view: LeaderView, leader: string, old: NodeArgs[]): AppError {
   return new AppError('ROLLING-LEADER', {
-    en: `Deck cannot upgrade this host yet, because its controller, ${leader}, has become the leader. The leader’s host is always upgraded last, and Deck has not yet upgraded ${namesOf(old)}.`,
-    zh: `该主机上的 ${leader} 现为 leader，而 ${namesOf(old)} 仍为旧版本。leader 所在主机应最后升级。`,
+    en: `Deck cannot upgrade this host yet, because its controller, ${leader}, has become the leader. The leader’s host must be upgraded last, and these nodes on other hosts still need the upgrade: ${namesOf(old)}.`,
+    zh: `该主机上的 ${leader} 现为 leader，而 ${namesOf(old, 'zh')} 仍为旧版本。leader 所在主机应最后升级。`,
     seen: view.controllers
       .map(({ alias, reachable }) => `${alias ?? ''}: ${reachable ? 'up' : 'down'}`)
       .join('\n'),
@@ -116,7 +116,7 @@ export const ready: Action<ReadyArgs> = {
     if (version) await requireVersion({ controllers: [], nodes, version });
     ctx.log({
       en: `${namesOf(nodes)}: in service${version ? ` with version ${version}` : ''}`,
-      zh: `${namesOf(nodes)}：已恢复服务${version ? `，版本 ${version}` : ''}`,
+      zh: `${namesOf(nodes, 'zh')}：已恢复服务${version ? `，版本 ${version}` : ''}`,
     });
   },
 };

@@ -42,6 +42,6 @@ export const startNodesAction: Action<LedNodesArgs> = {
       return undefined;
     });
     if (pending.length > 0) await starter.giveUp(pending);
-    ctx.log({ en: `${namesOf(args.nodes)}: online`, zh: `${namesOf(args.nodes)}：在线` });
+    ctx.log({ en: `${namesOf(args.nodes)}: online`, zh: `${namesOf(args.nodes, 'zh')}：在线` });
   },
 };

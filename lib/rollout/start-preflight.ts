@@ -68,7 +68,7 @@ function limitFindings(
     ...about(node),
     seen: above.map((name) => `${name}: ${limits[name]?.[1]} > ${allowed[name]?.[1]}`).join('\n'),
     remedy: {
-      en: `Raise the hard resource limits of user ${login.user} in /etc/security/limits.conf. Alternatively, give the host an SSH credential in Deck that can use sudo.`,
+      en: `Raise the hard resource limits of user ${login.user} in /etc/security/limits.conf. Alternatively, edit the host in Deck and choose an SSH credential whose user can run sudo.`,
       zh: `请在 /etc/security/limits.conf 中调高 ${login.user} 的硬限制，或为该主机配置具有 sudo 权限的凭据。`,
     },
   };

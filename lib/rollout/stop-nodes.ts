@@ -67,7 +67,7 @@ async function waitUntilGone(ctx: ActionContext, before: Running[], until: numbe
     if (left().length === 0)
       ctx.log(
         {
-          en: `${node.alias} was restarted as process ${process.pid}, either automatically (datanodeRestartInterval) or by another user`,
+          en: `${node.alias} stopped but is running again as process ${process.pid}. It was restarted automatically (datanodeRestartInterval) or by another user`,
           zh: `${node.alias} 已被重新启动（进程 ${process.pid}）：datanodeRestartInterval 生效，或由他人启动`,
         },
         'err',
@@ -109,7 +109,7 @@ export const stopNodesAction: Action<StopNodesArgs> = {
     await terminateAll(ctx, after);
     const [first] = await waitUntilGone(ctx, after, until);
     if (!first)
-      return ctx.log({ en: `${namesOf(args.nodes)}: stopped`, zh: `${namesOf(args.nodes)}：已停止` });
+      return ctx.log({ en: `${namesOf(args.nodes)}: stopped`, zh: `${namesOf(args.nodes, 'zh')}：已停止` });
     const { output } = await collectEvidence(await hostOf(ctx, first.node.hostId), first.node);
     throw stillRunning(first.node, first.process.pid, output.slice(-1500));
   },

@@ -56,7 +56,7 @@ export async function testProvider<Id extends ProviderId>(
   if (await db().user.count({ where: { username, source: 'local' } }))
     report.findings.push(
       finding.warning('SIGN-IN-NAME-TAKEN', {
-        en: `A local Deck account is also named ${username}. The user with that name in the company directory cannot sign in until you delete the local account.`,
+        en: `The company directory user ${username} cannot sign in, because a local Deck account has the same name. To let this user sign in, delete the local account.`,
         zh: `已有同名的本地用户 ${username}。删除该本地用户后，目录用户才能登录。`,
       }),
     );

@@ -67,7 +67,7 @@ const nameTaken = (name: string) =>
     en: `Deck already has a different user named ${show(name)}.`,
     zh: `Deck 中已有另一个名为 ${show(name)} 的用户。`,
     remedy: {
-      en: 'Sign in with the Deck account that already has this user name, or ask an administrator to delete that account first.',
+      en: 'Sign in as the existing Deck user with this name. Alternatively, ask an administrator to delete that user, then sign in again.',
       zh: '请以该用户登录，或请管理员先删除该用户。',
     },
   });

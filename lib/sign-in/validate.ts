@@ -68,7 +68,7 @@ export function validateLdap(config: WithSecret<LdapConfig>): void {
     zh: '用户过滤器必须是不含占位符的 LDAP 过滤器，例如 (objectClass=person)。Deck 会自动加上用户名条件。',
   });
   check(/^[a-z][a-z0-9-]*$/i.test(config.nameAttribute), {
-    en: 'Enter the one LDAP attribute that holds the user name, such as uid or sAMAccountName.',
+    en: 'Enter a single LDAP attribute for the user name, such as uid or sAMAccountName.',
     zh: '请输入一个用户名属性，例如 uid 或 sAMAccountName。',
   });
   checkShared(config);

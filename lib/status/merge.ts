@@ -150,8 +150,8 @@ function takenAddresses({ calls }: Observed): Text[] {
   };
   return [
     {
-      en: `${first.en}${others.en} Nodes that do not belong to this cluster are using this cluster’s ports. Deck does not read from or change those nodes. Before you start this cluster, stop those nodes or choose different ports.`,
-      zh: `${first.zh}${others.zh}本集群的端口被不属于本集群的节点占用，Deck 不会读取或修改这些节点。启动本集群之前，请先停止这些节点，或更换端口。`,
+      en: `${first.en}${others.en} Deck does not query or change nodes that it cannot identify as part of this cluster. Before you start this cluster, stop those nodes or move this cluster’s nodes to other ports.`,
+      zh: `${first.zh}${others.zh}Deck 不会读取或修改无法确认属于本集群的节点。启动本集群之前，请先停止这些节点，或更换端口。`,
     },
   ];
 }

@@ -52,7 +52,7 @@ async function connectionOf({
       zh: 'Deck 无法使用这些证书。',
       seen: failureOf(error),
       remedy: {
-        en: 'Paste the certificates in PEM format. With a client certificate, also paste the matching private key. The key must not have a passphrase.',
+        en: 'Paste the certificates in PEM format. If you use a client certificate, also paste its private key. The key must not have a passphrase.',
         zh: '请粘贴 PEM 格式的内容。客户端证书须附带与之匹配且无口令的私钥。',
       },
     });

@@ -113,11 +113,11 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
     return present ? [`then: ${nodeLine(node)}`, `now:  ${nodeLine(present)}`] : [];
   });
   return new AppError('SETUP-BACK-MOVED', {
-    en: `Deck cannot revert to this revision in one step, because that would change the address, role or group of ${aliases.join(', ')}.`,
+    en: `Deck cannot revert to this revision in one step. The revision has a different address, role or group for ${aliases.join(', ')}, and Deck cannot remove a node and add it back in the same change.`,
     zh: `该修订中 ${aliases.join('、')} 的地址、类型或所属组与现在不同，同一次变更无法先移除再添加同名节点。`,
     seen: rows.join('\n'),
     remedy: {
-      en: 'Revert in two steps. First, on the “Nodes Setup” page, remove each node whose address, role or group is different in the revision that you chose. Then revert to that revision, which adds those nodes back.',
+      en: 'Revert in two steps. First, on the “Nodes Setup” page, remove each node whose address, role or group the revert would change. Then retry the revert, which adds those nodes back.',
       zh: '请先在“节点管理”中移除地址、类型或所属组有变化的节点，再恢复该修订。',
     },
   });
@@ -137,7 +137,7 @@ function foreignError(): AppError {
 function hostError(gone: string[], add: NewNode[]): AppError {
   const nodes = add.filter(({ host }) => gone.includes(host)).map(({ alias }) => alias);
   return new AppError('SETUP-BACK-HOST', {
-    en: `In the configuration revision that you chose, nodes ${nodes.join(', ')} run on hosts that are no longer on the Hosts page. Missing hosts: ${gone.join(', ')}.`,
+    en: `These hosts have been removed from the Hosts page: ${gone.join(', ')}. The configuration revision that you chose has nodes on them: ${nodes.join(', ')}.`,
     zh: `该修订中 ${nodes.join('、')} 所在的主机 ${gone.join('、')} 已不在主机列表中。`,
     remedy: {
       en: 'On the Hosts page, add these hosts again and check each one. Then try again to revert to the configuration revision that you chose.',

@@ -55,7 +55,7 @@ function* metadataFindings(spec: ClusterSpec, after: ClusterSpec): Iterable<Find
   const fresh = all.filter(({ alias }) => !known.has(alias)).length;
   if (fresh * 2 < all.length) return;
   yield finding.error('SETUP-METADATA', {
-    en: `${fresh} of ${all.length} controllers would be new and have no metadata. If a new controller became the Raft leader, you would lose databases, users and permissions. Replace fewer than half of the controllers at a time`,
+    en: `After this change, ${fresh} of the ${all.length} controllers would be new and have no metadata. The new controllers could elect one of themselves as Raft leader, and you would then lose databases, users and permissions. Replace fewer than half of the controllers at a time`,
     zh: `${all.length} 个控制节点中有 ${fresh} 个是没有元数据的新节点，它们可能自行选出 leader，导致库表、用户和权限丢失。每次更换的控制节点须少于半数`,
   });
 }

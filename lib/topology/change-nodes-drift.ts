@@ -18,7 +18,7 @@ export function driftOfRows(spec: ClusterSpec, nodeChange: NodeChange, rows: str
   return [
     ...missing.map((site) =>
       finding.error('SETUP-DRIFT', {
-        en: 'A node recorded in Deck is missing from the leader controller’s node list. Resolve this on the Drift page first',
+        en: 'The leader controller does not list one of the nodes that Deck has on record. Resolve the difference on the Drift page first',
         zh: 'leader 的节点列表中缺少 Deck 已知的节点，请先在“配置漂移”页面处理该差异',
         file: 'cluster.nodes',
         seen: site,
@@ -26,7 +26,7 @@ export function driftOfRows(spec: ClusterSpec, nodeChange: NodeChange, rows: str
     ),
     ...foreign.map((site) =>
       finding.error('SETUP-DRIFT', {
-        en: 'The leader controller lists a node that is not recorded in Deck. Resolve this on the Drift page first',
+        en: 'The leader controller’s node list includes a node that Deck does not know about. Resolve this difference on the Drift page first',
         zh: 'leader 的节点列表中有 Deck 未知的节点，请先在“配置漂移”页面处理该差异',
         file: 'cluster.nodes',
         seen: site,

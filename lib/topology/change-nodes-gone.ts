@@ -27,7 +27,7 @@ export function goneFindings(
         ...about,
         rule: 'SETUP-HOST-UNSEEN',
         message: {
-          en: `Deck cannot confirm that ${host} is permanently lost. The host is not responding, but ${names.en} may still be running on it. Deck cannot check this, because the cluster has no leader controller`,
+          en: `Deck cannot confirm that ${host} is permanently lost. The host is not responding, but ${names.en} may still be running on it. The cluster has no leader controller to report node status`,
           zh: `${host} 对 Deck 无响应，且没有 leader 可确认 ${names.zh} 是否仍在运行，无法认定主机已失效`,
         },
       };
@@ -38,7 +38,7 @@ export function goneFindings(
         rule: 'SETUP-HOST-LIVES',
         seen: seen.join(', '),
         message: {
-          en: `Deck cannot reach ${host}, but the host is still up: the leader controller sees ${list(seen).en} running on it`,
+          en: `Deck cannot reach ${host}, but the host is still up. The leader controller reports these nodes as running there: ${list(seen).en}`,
           zh: `${host} 对 Deck 无响应，但 leader 仍检测到 ${list(seen).zh} 在运行，主机并未失效`,
         },
       };
@@ -61,7 +61,7 @@ export function goneFindings(
         zh: `Deck 不会改动 ${host} 上的任何内容，因此该主机的配置文件仍指向本集群。若该主机恢复，请勿启动已移除的节点：${names.zh}`,
       },
       why: {
-        en: `${host} is not responding, so Deck cannot stop its nodes. Remove ${names.en} only if the host is permanently lost.`,
+        en: `${host} is not responding, so Deck cannot stop the nodes on that host. Remove ${names.en} from the cluster only if the host is permanently lost.`,
         zh: `${host} 无响应，无法停止其节点。仅当该主机已永久失效时才能移除 ${names.zh}。`,
       },
       remedy: {

@@ -98,22 +98,22 @@ export function changeWay(spec: ClusterSpec, nodeChange: NodeChange): { way: Cha
   const joining = of(nodeChange.add, 'agent', 'datanode', 'computenode');
   if (joining.length > 0) {
     reasons.push({
-      en: `The leader controller adds ${namesOf(joining)} immediately, without downtime.`,
-      zh: `${namesOf(joining)}：由 leader 在线加入，立即生效。`,
+      en: `When you apply this change, the leader controller adds ${namesOf(joining)} to the cluster immediately, without downtime.`,
+      zh: `${namesOf(joining, 'zh')}：由 leader 在线加入，立即生效。`,
     });
   }
   const compute = of(removed, 'computenode');
   if (compute.length > 0) {
     reasons.push({
-      en: `Deck stops ${namesOf(compute)} before removal. Compute nodes are removed immediately, while the cluster keeps running.`,
-      zh: `${namesOf(compute)}：先停止，再在线移除，立即生效。`,
+      en: `Deck stops and then removes ${namesOf(compute)}. Removing a compute node takes effect immediately, and the cluster keeps running.`,
+      zh: `${namesOf(compute, 'zh')}：先停止，再在线移除，立即生效。`,
     });
   }
   const later = of(removed, 'datanode', 'agent');
   if (later.length === 0) return { way: 'online', reasons };
   reasons.push({
-    en: `Deck removes ${namesOf(later)} from cluster.nodes now. A controller still lists removed nodes until that controller is restarted.`,
-    zh: `${namesOf(later)}：立即从 cluster.nodes 中删除；控制节点重启之前仍会列出该节点。`,
+    en: `Deck removes ${namesOf(later)} from cluster.nodes immediately. However, each controller keeps listing removed nodes until it restarts.`,
+    zh: `${namesOf(later, 'zh')}：立即从 cluster.nodes 中删除；控制节点重启之前仍会列出该节点。`,
   });
   return { way: 'restart', reasons };
 }
@@ -127,7 +127,7 @@ function otherControllers({ add, remove, ha }: NodeChange): Text {
         zh: `${names} 组成 Raft 组，取代 ${left}。新控制节点初始没有元数据，将从数据节点恢复。`,
       }
     : {
-        en: `The cluster will go back to its original controller, ${names}. That controller still has its files and metadata. Deck removes the other controllers: ${left}.`,
+        en: `The original controller, ${names}, will manage the cluster alone again, using the files and metadata that it still has. Deck will remove the other controllers: ${left}.`,
         zh: `恢复由 ${names} 单独管理集群，其配置文件和元数据保持原样；${left} 退出。`,
       };
 }
@@ -135,7 +135,7 @@ function otherControllers({ add, remove, ha }: NodeChange): Text {
 function fullStopReason(controllers: { alias: string }[]): Text {
   return {
     en: `Adding or removing controllers (${namesOf(controllers)}) changes the Raft group, which requires stopping the whole cluster.`,
-    zh: `${namesOf(controllers)}：控制节点 Raft 组的成员只能在整个集群停止时变更。`,
+    zh: `${namesOf(controllers, 'zh')}：控制节点 Raft 组的成员只能在整个集群停止时变更。`,
   };
 }
 

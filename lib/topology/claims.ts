@@ -170,7 +170,7 @@ function belongs(what: string, { kind, name }: Owner): Text {
     return { en: `The draft cluster ${name} has already reserved ${what}`, zh: `${what} 属于草稿 ${name}` };
   return name
     ? {
-        en: `The last host check found that ${name} is using ${what}`,
+        en: `The last host check found that the program ${name} is using ${what}`,
         zh: `检查主机时 ${what} 已被 ${name} 占用`,
       }
     : {
@@ -180,7 +180,7 @@ function belongs(what: string, { kind, name }: Owner): Text {
 }
 
 const wanted = (what: string, name: string): Text => ({
-  en: `${name ? `The newer draft cluster ${name}` : 'A newer draft cluster'} also uses ${what}. Change that draft before deploying it`,
+  en: `${name ? `The newer draft cluster ${name}` : 'A newer draft cluster'} also uses ${what}. Before you deploy the newer cluster, edit its draft to remove this conflict`,
   zh: `较晚创建的草稿 ${name} 也使用 ${what}，部署该草稿之前请先修改其配置`,
 });
 

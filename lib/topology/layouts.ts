@@ -39,7 +39,7 @@ const usual: Usual[] = [
   {
     title: { en: 'Several controllers on few servers', zh: '少量服务器上的多控制节点' },
     about: {
-      en: 'With this layout, the cluster keeps running if a controller process crashes. It does not survive the failure of a whole server. This layout needs a licence that allows high availability.',
+      en: 'With this layout, the cluster survives the crash of a controller process, but not the failure of a whole server. This layout needs a licence that allows high availability.',
       zh: '可应对进程故障，不能应对服务器故障。需要支持高可用的授权许可。',
     },
     ...{ hosts: [1, 2], ha: true },

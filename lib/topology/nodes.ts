@@ -1,4 +1,5 @@
 import { siteOf } from '@/lib/config/site';
+import type { Locale } from '@/lib/text';
 import type { ClusterSpec, NodeSpec, Role } from './spec';
 
 /** Returns the nodes of one role in the order of the spec. */
@@ -7,8 +8,8 @@ export function nodesOf(spec: ClusterSpec, role: Role): NodeSpec[] {
 }
 
 /** Returns the nodes' aliases as a human-readable list. */
-export function namesOf(nodes: readonly { alias: string }[]): string {
-  return nodes.map(({ alias }) => alias).join(', ');
+export function namesOf(nodes: readonly { alias: string }[], locale: Locale = 'en'): string {
+  return nodes.map(({ alias }) => alias).join(locale === 'zh' ? '、' : ', ');
 }
 
 /** Returns whether a node is a data node or a compute node. */

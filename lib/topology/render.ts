@@ -27,7 +27,7 @@ const MOST_NAMED = 8;
 export class SpecError extends AppError {
   constructor(readonly problems: ReturnType<typeof specProblems>) {
     super('SPEC-INVALID', {
-      en: 'Deck cannot generate config files from this configuration.',
+      en: 'Deck cannot generate the config files, because some of the cluster’s settings are not valid.',
       zh: '无法根据该配置生成文件。',
       seen: problems
         .slice(0, MOST_NAMED)

@@ -34,7 +34,7 @@ function unreachable({ host }: URL, error: NodeJS.ErrnoException): Failure {
     zh: `${host} 的证书不受信任。`,
     seen,
     remedy: {
-      en: 'Connect with a host name that the certificate lists. For a private certificate authority, pass its PEM file with --ca or DECK_CA_FILE.',
+      en: 'Connect using a host name that is listed in the certificate. If a private certificate authority (CA) issued the certificate, specify the CA’s PEM file with --ca or DECK_CA_FILE.',
       zh: '请使用证书中的主机名。如使用私有 CA，请通过 --ca 或 DECK_CA_FILE 指定其 PEM 文件。',
     },
   });

@@ -35,7 +35,7 @@ function refuseStale({ files, extra }: Comparison): void {
   const stale = files.filter(({ same, moved, local }) => !same && (moved || local === undefined));
   if (stale.length + extra.length === 0) return;
   const error = new AppError('CLIENT-STALE', {
-    en: 'Deck applied nothing, because the files below are out of sync. Each file has changed in the cluster since your last "deck config pull", is missing locally, or is missing from the cluster.',
+    en: 'Deck applied no changes, because the files below are out of sync. Each one either changed in the cluster after your last "deck config pull", exists only in the cluster, or exists only locally.',
     zh: '未应用任何修改：下列文件在上次执行“deck config pull”后已在集群中变更，或只存在于本地、只存在于集群中。',
     seen: [...stale, ...extra].map(({ file }) => file).join('\n'),
     remedy: {

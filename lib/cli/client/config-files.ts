@@ -121,7 +121,7 @@ export async function compare(
   const files = await Promise.all(documents.map((live) => compareFile(directory, live, ha, lock)));
   for (const { file, live } of files.filter((each) => each.live.source === 'stored'))
     out.progress({
-      en: `Warning: Deck cannot read ${file} from the cluster now, so it uses the last copy that it stored. ${live.problem?.en ?? ''}`,
+      en: `Warning: Deck cannot read ${file} from the cluster at the moment and is using the last stored copy instead. ${live.problem?.en ?? ''}`,
       zh: `警告：Deck 目前无法读取 ${file}，改用最近保存的副本。${live.problem?.zh ?? ''}`,
     });
   const others = (await localFiles(directory)).filter((file) => !files.some((each) => each.file === file));

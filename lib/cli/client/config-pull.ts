@@ -16,7 +16,7 @@ function pulledText({ live, local }: ConfigFile): string {
 
 const wouldLoseEdits = (files: string[]) =>
   new AppError('CLIENT-LOCAL-EDITS', {
-    en: 'Deck did not download the cluster’s config files, because they would overwrite your edits to these local files.',
+    en: 'Deck did not download the cluster’s config files, because the download would overwrite these local files, which you have edited.',
     zh: '未拉取：这会覆盖您对下列文件的修改。',
     seen: files.join('\n'),
     remedy: {

@@ -105,7 +105,7 @@ function* checkRunning(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
       zh: '该主机上还有其他 DolphinDB 进程在运行。',
       seen: others.map(describe).join('; '),
       why: {
-        en: 'The other DolphinDB processes on this host compete with the new nodes for memory, disks and ports. Deck does not stop nodes with DolphinDB’s stopAllNode.sh script, because the script would also stop those other processes.',
+        en: 'The other DolphinDB processes on this host compete with the new nodes for memory, disks and ports. Deck does not stop nodes with DolphinDB’s stopAllNode.sh script, because the script would also stop the other processes.',
         zh: '该主机上的其他 DolphinDB 进程会与新节点争用内存、磁盘和端口。官方的 stopAllNode.sh 会将这些进程一并停止，因此 Deck 不用该脚本停止节点。',
       },
       remedy: {

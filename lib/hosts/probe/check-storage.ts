@@ -159,7 +159,7 @@ function* checkFileSystem({ user }: HostFacts, { path, fsType }: Directory): Ite
       zh: `${path} 位于网络文件系统上。`,
       seen: fsType,
       why: {
-        en: 'Network file systems are slow and their locks are unreliable. DolphinDB supports network file systems only when it runs as root.',
+        en: 'Network file systems are slow and their locks are unreliable. To use one, DolphinDB must run as root.',
         zh: '网络文件系统性能差且锁不可靠。DolphinDB 仅在以 root 运行时才支持网络文件系统。',
       },
       remedy:

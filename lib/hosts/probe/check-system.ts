@@ -107,7 +107,7 @@ function* checkOpenFiles({ openFiles, user, root }: HostFacts): Iterable<Finding
       zh: '分区和连接都会占用文件句柄，节点从代理节点继承该限制。',
     },
     remedy: {
-      en: 'Raise nofile for this user in /etc/security/limits.d. Then restart the host’s controller and agent, followed by its other nodes.',
+      en: 'Raise this user’s open files limit (nofile) in /etc/security/limits.d. Then restart the nodes on this host, starting with the controller and the agent.',
       zh: '请在 /etc/security/limits.d 中提高该用户的 nofile，然后先重启该主机的控制节点和代理节点，再重启其余节点。',
     },
     ...(root === 'yes' && user.uid !== 0 ? { fix: 'raise-nofile' } : {}),
@@ -172,7 +172,7 @@ function rightsAdvice(
   return {
     message,
     remedy: {
-      en: 'You do not need root access if the installation directory and the user’s resource limits (ulimit) are already set up. Otherwise, use a credential with sudo.',
+      en: 'If the installation directory and this user’s resource limits (ulimit) are already set up, no action is needed. If they are not, use an SSH credential that has sudo access.',
       zh: '若目录和系统限制已准备好，则无需处理；否则请使用具有 sudo 权限的凭据。',
     },
   };

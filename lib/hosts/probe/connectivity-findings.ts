@@ -82,7 +82,7 @@ function causeOf(to: string, firewalls: string[], ownedByOther: boolean): Text {
   const names = firewalls.join(', ');
   if (names)
     return {
-      en: `the firewall on ${to} (${names}) blocks the port`,
+      en: `the firewall (${names}) on ${to} blocks the port`,
       zh: `被 ${to} 的防火墙（${names}）拦截`,
     };
   if (ownedByOther)

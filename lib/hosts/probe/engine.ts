@@ -74,11 +74,11 @@ function composeFindings({ compose, old }: EngineFacts): Finding[] {
 function rootFindings({ uid, user }: EngineFacts): Finding[] {
   if (uid === 0) return [];
   const message = {
-    en: `Deck runs commands as ${user}, but containers and their files belong to root.`,
+    en: `Deck needs root access to manage containers and their files, but it runs commands on this host as ${user}.`,
     zh: `Deck 以用户 ${user} 操作该主机，而容器及其文件属于 root。`,
   };
   const remedy = {
-    en: 'Connect to this host as root. Alternatively, connect as a user with sudo, and set “DolphinDB user” to root in the host’s SSH credential.',
+    en: 'Give this host an SSH credential for root. Alternatively, use a credential whose user can use sudo, and set “DolphinDB user” to root in that credential.',
     zh: '请为主机配置 root 凭据，或在具有 sudo 权限的凭据中将“DolphinDB 运行用户”设为 root。',
   };
   return [error('H-CNT-04', message, remedy)];

@@ -22,7 +22,7 @@ export function notInheritedFindings(node: NodeArgs, pid: number, output: string
   if (names.length === 0) return [];
   return [
     finding.warning('LAUNCH-NOT-INHERITED', {
-      en: `Node ${node.alias} has the environment variables listed here, but its agent does not. If TZ (time zone) is listed, the agent may have a different value instead. The node will lose its own values the next time the agent starts it.`,
+      en: `The listed environment variables are set for node ${node.alias} but not for its agent. The list includes TZ if the node and the agent use different time zones. The next time the agent starts the node, the node will lose these settings.`,
       zh: `${node.alias} 的部分环境变量在其代理节点中不存在或取值不同，由代理节点重新启动后将会丢失。`,
       ...about(node),
       seen: names.join(', '),

@@ -109,7 +109,7 @@ function restarterBlockers(node: NodeArgs, { table, pid, loop, unit, supervision
       zh: `${node.address} 上的 ${parent.name}（进程 ${parent.pid}）会在 ${node.alias} 退出后将其重新拉起。`,
       ...about(node),
       remedy: {
-        en: 'Stop the watchdog process that restarts the node, but leave the node running. Then try again. You can replace the watchdog with a systemd unit or supervisord.',
+        en: 'Stop the watchdog process that restarts the node, but leave the node running. Then try again. If you still want automatic restarts, use a systemd unit or supervisord instead of the watchdog.',
         zh: '请在不停止节点的前提下结束该守护进程后重试。可改用 systemd 服务或 supervisord。',
       },
     }),
@@ -145,7 +145,7 @@ export function stopNotes(node: NodeArgs, { unit, supervision }: Inspection): Fi
         zh: `${address} 上的 systemd 服务 ${unit.unit} 除 ${alias} 外还运行着其他进程。Deck 只停止 ${alias}，不停止整个服务。此后 systemd 不会在 ${alias} 崩溃时自动将其拉起；如需恢复自动拉起，请重启整个服务。`,
       }
     : {
-        en: `Deck sends SIGTERM only to ${alias}, so no other process is stopped. Deck ignores the ExecStop and KillMode settings of the systemd unit ${unit.unit}. The unit file is not changed.`,
+        en: `Deck stops ${alias} by sending SIGTERM directly to its process, so no other process is stopped. This bypasses the ExecStop and KillMode settings of the systemd unit ${unit.unit}. The unit file is not changed.`,
         zh: `Deck 使用 SIGTERM 停止 ${alias}，并跳过 ${unit.unit} 的 ExecStop 和 KillMode，因此不影响其他进程。单元文件不会被修改。`,
       };
   return [finding.info('LAUNCH-UNIT', { ...text, ...about(node) })];

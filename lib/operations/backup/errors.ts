@@ -6,7 +6,7 @@ const gigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(2)} GB`;
 /** The error for an installation that has running nodes. */
 export function nodesRun(address: string, dir: string, pids: number[]): AppError {
   return new AppError('BACKUP-RUNNING', {
-    en: `DolphinDB is still running on ${address}: ${counted(pids.length, 'process', 'processes')} started from ${dir}.`,
+    en: `DolphinDB is still running on ${address}. Deck found ${counted(pids.length, 'process', 'processes')} running from ${dir}.`,
     zh: `${address} 上的 DolphinDB 仍在运行：有 ${pids.length} 个从 ${dir} 启动的进程。`,
     seen: pids.join(', '),
     remedy: {

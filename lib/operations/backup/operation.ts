@@ -37,7 +37,7 @@ const noCopy = finding.warning('BACKUP-NO-COPY', {
 });
 
 const outdated = finding.warning('BACKUP-OLD-CONFIG', {
-  en: 'Deck could not read the cluster’s current configuration, so it uses the configuration that it last applied. If someone has since moved a metadata directory without using Deck, the backup will miss that directory.',
+  en: 'Deck could not read the cluster’s current configuration, so this backup uses the last configuration that Deck applied. If someone later moved a metadata directory without using Deck, the backup will miss that directory.',
   zh: '无法读取当前配置，将使用最近一次应用的配置。若此后手动修改过元数据目录，备份将遗漏该目录。',
 });
 

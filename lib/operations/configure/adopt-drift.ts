@@ -62,7 +62,7 @@ export async function reviewAdoption(asked: Asked): Promise<AdoptReview> {
 
 function movedOn(): AppError {
   return new AppError('CONFIG-DRIFT-MOVED', {
-    en: 'The cluster’s config file has changed since you reviewed it, so the copy stored in Deck was not updated.',
+    en: 'Deck did not update its copy of the config file, because the file in the cluster changed again after you reviewed it.',
     zh: '配置文件在审阅之后又被修改，未采纳任何内容。',
     remedy: { en: 'Review the drift again.', zh: '请重新查看。' },
   });

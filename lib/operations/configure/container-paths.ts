@@ -26,7 +26,7 @@ export function unmountedPaths([was, before]: Located, [is, after]: Located): Fi
       .filter((location) => !known.includes(location))
       .map((location) =>
         finding.error('CONTAINER-PLACE', {
-          en: `${location} is not mounted in the containers on ${at.address}. Data written there would be lost with the container.`,
+          en: `${location} is not mounted in the containers on ${at.address}. Data written to that path would be lost when a container is removed or recreated.`,
           zh: `${at.address} 上的容器无法访问 ${location}：写入其中的数据会随容器一起丢失。`,
           host: at.address,
           remedy: { en: `Use a directory under ${at.dir}.`, zh: `请使用 ${at.dir} 下的目录。` },

@@ -19,7 +19,7 @@ function rowsElsewhere({ hosts }: ClusterSpec, documents: Documents): { host: st
 }
 
 const removeOrAdd = {
-  en: 'Some nodes are on a host that has not been added to this cluster in Deck. If a change made in Nodes Setup was interrupted, resume or revert it there. If another tool added the nodes, you can remove them with that tool. To keep the nodes instead, stop them first. Then add the host and its nodes in Nodes Setup, with the same aliases and ports.',
+  en: 'Some nodes are on a host that has not been added to this cluster in Deck. If a change in Nodes Setup was interrupted, resume or revert it there. If another tool added the nodes, you can remove them with that tool. To keep the nodes instead, stop them, then add the host and its nodes in Nodes Setup. Use the same aliases and ports.',
   zh: '部分节点所在的主机未在 Deck 中加入该集群。若是 Deck 中的节点变更中断所致，请在“节点管理”中继续或撤回该变更。若这些节点由其他工具添加，请用该工具将其移除；或先停止这些节点，再在“节点管理”中以相同的别名和端口重新添加。',
 };
 
@@ -89,7 +89,7 @@ export function adoptRefusal(spec: ClusterSpec, stored: Documents, after: Docume
     });
   const hosts = [...new Set(elsewhere.map(({ host }) => host))];
   return new AppError('CONFIG-DRIFT-HOST', {
-    en: `The cluster’s node list includes nodes on ${hosts.join(', ')}, but Deck does not manage those hosts as part of this cluster. Deck could not monitor or remove those nodes, so it cannot replace its saved node list with the cluster’s list.`,
+    en: `Deck cannot adopt the cluster’s node list, because it includes nodes on ${hosts.join(', ')}. Deck does not manage those hosts as part of this cluster, so it would be unable to monitor or remove those nodes.`,
     zh: `集群的节点列表包含尚未在 Deck 中加入该集群的主机：${hosts.join('、')}。Deck 无法监控或移除这些主机上的节点，因此不能采纳该列表。`,
     seen: elsewhere.map(({ raw }) => raw).join('\n'),
     remedy: removeOrAdd,

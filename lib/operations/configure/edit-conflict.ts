@@ -27,7 +27,7 @@ export async function editConflict(
     .map(({ name, before, after }) => `${name}: now ${shown(name, before)}, wanted ${shown(name, after)}`);
   const text = by
     ? {
-        en: `Deck did not write your change to ${key} (${where}). After you reviewed your change, ${by.author} edited the same file in revision ${by.revision}.`,
+        en: `Deck did not write your change to ${key} (${where}), because ${by.author} edited that file (revision ${by.revision}) after you reviewed your change.`,
         zh: `${key}（${where}）在审阅之后被 ${by.author} 通过修订 ${by.revision} 修改，未写入。`,
       }
     : {

@@ -69,7 +69,7 @@ function refused(key: GroupKey, cause: unknown, restored: boolean): AppError {
         }),
     seen,
     remedy: {
-      en: 'Correct the line or setting named in the server’s message, then apply the change again.',
+      en: 'Correct the line or setting named in DolphinDB’s error message, then apply the change again.',
       zh: '请按服务器提示修正后重新应用。',
     },
     cause,
@@ -126,7 +126,7 @@ async function putBack(
  */
 function stands(key: GroupKey, cause: unknown): AppError {
   return new AppError('CONFIG-REFUSED-STANDS', {
-    en: `The leader controller reported an error for the change to ${key}, but the file may still contain the change. The connection was lost before Deck could restore the file’s previous content.`,
+    en: `The leader controller rejected the change to ${key}, but the change may already have been written to the file. Deck lost the connection before it could restore the file’s previous content.`,
     zh: `leader 拒绝了 ${key}，且在恢复原内容之前连接中断。`,
     ...(isDdbError(cause) ? { seen: cause.detail.seen ?? cause.text.en } : {}),
     remedy: {

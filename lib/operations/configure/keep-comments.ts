@@ -69,7 +69,7 @@ async function saveCopies(ctx: ActionContext, args: ControllersArgs): Promise<Co
       const where = `${copy.host}:${copy.path}`;
       ctx.log(
         {
-          en: `The comments in the config file ${where} may be lost. DolphinDB removes comments when it saves a config file, and Deck could not connect to the host to back up this file first. ${text.en}`,
+          en: `Deck could not connect to the host to back up the config file ${where}. The comments in that file may be lost, because DolphinDB removes comments when it saves a config file. ${text.en}`,
           zh: `${where}：无法保留注释。${text.zh}`,
         },
         'err',
@@ -127,7 +127,7 @@ async function notices(args: ControllersArgs): Promise<Finding[]> {
   if (commented.length === 0) return [];
   return [
     finding.info('CONFIG-COMMENTS', {
-      en: 'DolphinDB removes the comments when it rewrites these config files. Deck first saves a copy of each file in a subdirectory named .deck-comments, next to the file. Deck restores the comments afterwards.',
+      en: 'DolphinDB removes comments when it rewrites these config files. To keep your comments, Deck copies each file before the rewrite and restores the comments afterwards. Each copy is saved in a .deck-comments directory next to the original file.',
       zh: 'DolphinDB 重写以下文件时会丢弃注释。Deck 会先将其复制到同目录下的 .deck-comments，保存后再恢复注释。',
       seen: commented.map(({ host, path }) => `${host}:${path}`).join('\n'),
     }),

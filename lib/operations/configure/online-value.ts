@@ -41,7 +41,7 @@ const notOnline = (text: Text): AppError =>
   new AppError('CONFIG-NOT-ONLINE', {
     ...text,
     remedy: {
-      en: 'Save the new value in the configuration only, without setting it on running nodes. Then restart the node.',
+      en: 'Save the new value in the configuration instead of setting it on running nodes. Then restart the node to apply the value.',
       zh: '请保存配置但不在线生效，然后重启该节点。',
     },
   });
@@ -97,7 +97,7 @@ async function restore(node: OnlineNode, set: Setter, previous: Setting): Promis
       await set(typedValue(parameter(name), value));
       if (matches(name, await readBack(node, previous), value))
         return {
-          en: `Deck set ${name} back to its previous value, ${value}. To change this parameter, save the value you want in the configuration, then restart the node.`,
+          en: `Deck set ${name} back to its previous value, ${value}. To apply the new value, save it in the configuration and restart the node.`,
           zh: `已恢复为 ${name}=${value}。如需修改，请保存配置后重启该节点。`,
         };
     }

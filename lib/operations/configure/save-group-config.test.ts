@@ -95,7 +95,9 @@ describe('saving through the leader', () => {
     faults = [{ call: 'saveClusterNodesConfigs', when: 'before', error: lost }];
     await saveGroupConfig.apply(ctx, args);
     expect(group).toEqual(WANTED);
-    expect(messages.join()).toContain('controller2 h:1 reports that cluster.cfg was not saved');
+    expect(messages.join()).toContain(
+      'controller2 h:1 confirms that the previous attempt did not save cluster.cfg',
+    );
   });
 
   test('that nobody can confirm ends as unknown, and a resume finds it done', async () => {

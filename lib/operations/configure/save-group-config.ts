@@ -65,7 +65,7 @@ async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): 
     if (standing === 'target') ctx.log(savedBy(document.key, by));
     else {
       ctx.log({
-        en: `The leader controller ${by} reports that ${document.key} was not saved, so Deck is trying to save the file again`,
+        en: `The leader controller ${by} confirms that the previous attempt did not save ${document.key}. Deck is trying again`,
         zh: `${document.key}：${by} 确认未保存，将重新保存`,
       });
     }

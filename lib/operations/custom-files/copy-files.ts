@@ -165,7 +165,7 @@ function logFiles(ctx: ActionContext, { set, files, kept }: Due): void {
   for (const each of files.slice(0, LOGGED_FILES)) ctx.log(destinationOf(set, each));
   for (const path of kept.slice(0, LOGGED_FILES).map((each) => destinationOf(set, each)))
     ctx.log({
-      en: `Deck did not overwrite ${path}, although it differs from the source file on ${set.address}`,
+      en: `${path} already exists and differs from the source file on ${set.address}. Deck kept the existing file`,
       zh: `${path} 与 ${set.address} 上的文件不同，未替换`,
     });
 }

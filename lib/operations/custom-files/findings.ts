@@ -27,7 +27,7 @@ function copiedFinding(host: string, surveys: Survey[]): Finding[] {
         zh: `以下插件、模块、脚本等文件将复制到 ${host}`,
       };
   const why = {
-    en: 'Deck does not copy system libraries such as ODBC drivers, or files that your scripts load from other directories.',
+    en: 'Deck does not copy system libraries (such as ODBC drivers) or files that your scripts load from other directories.',
     zh: '脚本从其他目录加载的文件以及 ODBC 驱动等系统库不会被复制。',
   };
   return [finding.info('SETUP-FILES', { ...message, host, seen: listed(lines), why })];
@@ -63,7 +63,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
     ...about(
       'leftOut',
       finding.warning('SETUP-FILES-LEFT', {
-        en: `Deck will not copy the listed paths to ${host}. Deck skips a path if it is unreadable or larger than ${limit}. Deck also skips a directory that contains node data, another DolphinDB installation or too many files`,
+        en: `Deck will not copy the listed paths to ${host}. Deck skips paths that are unreadable or larger than ${limit}. It also skips directories that contain node data, another DolphinDB installation or too many files`,
         zh: `以下内容不会复制到 ${host}：其中含有节点数据或另一套安装、超过 ${limit}、文件过多或无法读取`,
         accept: 'read',
         remedy: {

@@ -104,7 +104,7 @@ export function requireDownloadAddress({ source, url, image }: DeployInput['pack
     en: 'The hosts must download this package, but it has no download URL.',
     zh: '安装包需由主机下载，但未设置下载地址。',
     remedy: {
-      en: 'In Settings, enter the URL of the DolphinDB download site in the “Base address” field. Then add this DolphinDB version again on the Packages page to give it a download URL.',
+      en: 'In Settings, under “Downloads”, set “Base address” to the URL of the DolphinDB download site. Then add this DolphinDB version again on the Packages page, so that the package gets a download URL.',
       zh: '请在“设置”中设置下载基址，然后重新添加该版本。',
     },
   });

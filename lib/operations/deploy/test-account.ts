@@ -20,7 +20,7 @@ async function requireOwnPassword(id: string, user: string): Promise<void> {
   if (!(await hasPublishedPassword(id))) return;
   if ((await rejectedLogins(id)).some(({ kind }) => kind === 'dolphindb')) return;
   throw new AppError('ACCOUNT-DEFAULT-PASSWORD', {
-    en: `Deck cannot switch to another DolphinDB account while its current account, ${user}, still has the default password.`,
+    en: `Deck uses the DolphinDB account ${user}, which still has the default password. You must change that password before Deck can switch to another account.`,
     zh: `${user} 仍在使用默认密码，暂时不能改用其他账户。`,
     remedy: {
       en: 'Click “Set a new password…” in the warning at the top of the cluster’s pages, then try again.',

@@ -31,7 +31,7 @@ function groupOwns(address: string, path: string, now: string, planned: string):
     .split('\n')
     .filter((line) => !lines.has(line));
   return new AppError('DEPLOY-GROUP-OWNS', {
-    en: `Deck cannot apply the deployment wizard’s configuration to ${path} on ${address}, because the cluster has already been started. After the first start, the controllers read this configuration from their Raft log, so rewriting the file would have no effect.`,
+    en: `Deck cannot write your changes from the deployment wizard to ${path} on ${address}, because the cluster has already been started. After the first start, the controllers ignore this file and read the configuration from their Raft log.`,
     zh: `${address} 上的 ${path} 与计划不同，但集群首次启动后其内容由 Raft 组管理，直接修改文件不会生效。`,
     seen:
       added.length > 0

@@ -85,7 +85,7 @@ async function keptLicence(at: ResolvedInstallation, name: string): Promise<Buff
   const found = KEPT.test(name) ? await onHost(at.hostId, (conn) => readOne(conn, at, name)) : undefined;
   if (found) return found.bytes;
   throw new AppError('LICENCE-MISSING', {
-    en: 'The host no longer has the old licence file that Deck kept when the licence was replaced.',
+    en: 'When Deck replaced the licence, it saved the old licence file on the host. That file is now missing.',
     zh: '主机上已找不到保留的授权许可文件。',
   });
 }

@@ -40,7 +40,7 @@ export function oneByOneFindings(
   if (waiting.length === 0) return [];
   return [
     finding.error('LICENCE-IMAGE', {
-      en: 'These nodes use the licence built into their container image, and would still use that licence after a rolling restart.',
+      en: 'A rolling restart will not apply the new licence to these nodes. They would keep using the licence built into their container image.',
       zh: '这些节点使用镜像自带的授权许可，逐个重启后仍会沿用。',
       alias: waiting.map(({ alias }) => alias).join(', '),
       remedy: { en: 'Choose to restart the whole cluster.', zh: '请选择重启整个集群。' },

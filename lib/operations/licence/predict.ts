@@ -84,7 +84,7 @@ function tooLittleMemory(candidate: LicenceTerms, nodes: PredictedNode[]): Findi
   const [first] = short;
   if (!first) return [];
   const text = {
-    en: `The licence allows only ${allowed} GB of memory per node, but maxMemSize is ${first.memoryGb} on ${first.alias}.${short.length > 1 ? ` It is also too high on ${counted(short.length - 1, 'other node')}.` : ''}`,
+    en: `The licence allows only ${allowed} GB of memory per node, but maxMemSize on ${first.alias} is ${first.memoryGb} GB.${short.length > 1 ? ` maxMemSize also exceeds the limit on ${counted(short.length - 1, 'other node')}.` : ''}`,
     zh: `授权许可每节点仅允许 ${allowed} GB 内存，低于 ${first.alias}${short.length > 1 ? ` 等 ${short.length} 个节点` : ''}的 maxMemSize=${first.memoryGb}。`,
   };
   const remedy = {
@@ -112,7 +112,7 @@ function warningsOf(candidate: LicenceTerms, nodes: PredictedNode[], now: Date):
   if (wide)
     found.push(
       finding.warning('LICENCE-CORES', {
-        en: `The licence allows only ${counted(cores, 'core')} per node, but workerNum is ${wide.workers} on ${wide.alias}.`,
+        en: `On ${wide.alias}, workerNum is ${wide.workers}, which is more than the ${counted(cores, 'core')} per node that the licence allows.`,
         zh: `授权许可每节点仅允许 ${cores} 核，低于 ${wide.alias} 的 workerNum=${wide.workers}。`,
       }),
     );

@@ -34,10 +34,10 @@ export async function awaitEveryController(ctx: ActionContext, args: ChangingArg
   });
   if (complete) return;
   throw new AppError('SETUP-CONTROLLER-DOWN', {
-    en: `No response from ${names(down)}. A controller that is down keeps the old node list. If that controller later became the Raft leader, the new nodes would drop out of the cluster.`,
+    en: `No response from ${names(down)}. A controller that is down does not receive the updated node list. If that controller later became the Raft leader, the new nodes would drop out of the cluster.`,
     zh: `${names(down)} 无响应：它会保留旧的节点列表，一旦成为 leader，新节点就会丢失。`,
     remedy: {
-      en: 'Start the cluster, then resume this run. Nodes that are already running are not affected.',
+      en: 'Start the cluster to bring up the stopped controllers, then resume this run. Starting the cluster does not affect nodes that are already running.',
       zh: '请启动集群（已在运行的节点不受影响），然后继续执行此任务。',
     },
   });
@@ -79,7 +79,7 @@ export async function behindWith(
             zh: `无法读取 ${alias} 的节点列表（${failure}），已标记为需要重启`,
           }
         : {
-            en: `controller ${alias} has not added ${missing.join(', ')} to its node list yet. Deck will mark this controller as needing a restart`,
+            en: `controller ${alias} has not added ${missing.join(', ')} to its node list yet, so Deck will mark this controller as needing a restart`,
             zh: `${alias} 尚未列出 ${missing.join('、')}，已标记为需要重启`,
           },
       'err',

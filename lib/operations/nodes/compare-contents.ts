@@ -60,7 +60,7 @@ export const noteContents: Action<NoteContentsArgs> = {
     await conn.writeFile(noteOf(folder), JSON.stringify(contents), { ...options, mode: 0o600 });
     const { databases, tables, users } = contents;
     ctx.log({
-      en: `counted ${counted(databases.length, 'database')}, ${counted(tables.length, 'table')} and ${counted(users.length, 'user')} besides admin`,
+      en: `counted ${counted(databases.length, 'database')}, ${counted(tables.length, 'table')} and ${counted(users.length, 'user')} (excluding the admin user)`,
       zh: `${databases.length} 个数据库、${tables.length} 张表、${users.length} 个用户（不含 admin）`,
     });
   },
@@ -72,7 +72,7 @@ function lacks(missing: string[]): AppError {
     zh: '变更前的部分数据库、表、数据或用户缺失。',
     seen: missing.slice(0, 30).join('\n'),
     remedy: {
-      en: 'Deck has deleted nothing. Resume the run to repeat the check for missing data. If data is still missing and no one deleted it on purpose, undo this run’s changes. For a take-over of a cluster that runs in containers, follow “Revert to the old containers” in the manual. For any other run, use the Nodes Setup page.',
+      en: 'Deck has deleted nothing. Resume the run to check again. If data is still missing and no one deleted it on purpose, undo this run’s changes on the Nodes Setup page. To undo the take-over of a cluster in containers, follow “Revert to the old containers” in the manual instead.',
       zh: 'Deck 未删除任何数据。请继续执行以重新核对。若缺失的内容并非由用户删除，请在“节点管理”中撤回变更或执行相反的变更。如果此任务是接管容器中的集群，请参阅手册中的“恢复到原容器”。',
     },
   });
@@ -91,8 +91,8 @@ export const compareContents: Action<CompareContentsArgs> = {
     const before = await readNote(ctx, args, args.of);
     if (!before)
       return ctx.log({
-        en: 'Deck skipped the check for missing data because this run has not changed any nodes',
-        zh: '未变更任何节点，无需核对数据是否缺失',
+        en: 'Deck skipped the check for missing data because there are no earlier counts of databases, tables, rows and users to compare with',
+        zh: '没有变更前的数据库、表、行数和用户统计可供比对，已跳过数据缺失核对',
       });
     let missing: string[] = [];
     const now = await poll(ctx, patienceOf(ctx), async () => {

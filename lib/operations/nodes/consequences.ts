@@ -17,7 +17,7 @@ function stopped(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
       zh: '期间整个集群不可用：从停止数据节点到其重新启动，无法读写和登录，作业与流订阅会中断。',
     },
     {
-      en: 'Afterwards Deck starts every node of the cluster, even those that are stopped now.',
+      en: 'At the end of this change, Deck starts every node in the cluster, including nodes that are currently stopped.',
       zh: '完成后会启动集群的所有节点，包括目前已停止的节点。',
     },
     ...tolerance(after),
@@ -42,11 +42,11 @@ function left(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
   if (compute.length > 0)
     messages.push({
       en: `Queries running on ${namesOf(compute)} will be interrupted.`,
-      zh: `停止 ${namesOf(compute)} 时，其上正在执行的查询会中断。`,
+      zh: `停止 ${namesOf(compute, 'zh')} 时，其上正在执行的查询会中断。`,
     });
   if (of('datanode').length > 0)
     messages.push({
-      en: 'Before Deck removes a running data node, it moves the node’s replicas to other data nodes. If a partition has too few replicas after the removal, Deck creates more from a remaining replica.',
+      en: 'Before Deck removes a running data node, it moves the node’s replicas to other data nodes. If a partition has too few replicas after the removal, Deck creates the missing replicas by copying an existing one.',
       zh: '运行中的数据节点先迁出副本再停止；最后仍缺少的副本从其他数据节点补齐。',
     });
   if (removed.length > 0)
@@ -58,7 +58,7 @@ function left(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
   if (controllers.length > 0 && !nodeChange.ha)
     messages.push({
       en: `A removed controller must stay stopped. Do not start ${namesOf(controllers)} again, even though the files remain on the hosts.`,
-      zh: `请勿再用主机上保留的文件启动 ${namesOf(controllers)}。`,
+      zh: `请勿再用主机上保留的文件启动 ${namesOf(controllers, 'zh')}。`,
     });
   const after = changedSpec(spec, nodeChange).hosts;
   const gone = spec.hosts.filter(({ address }) => !after.some((host) => host.address === address));
@@ -84,7 +84,7 @@ export function downtimeConsequences(bytes: number): Text[] {
       zh: `预计停机约 ${minutes} 分钟${rate ? `（按复制速度 ${rate} 估算）` : ''}，数据量大的节点启动更慢。`,
     },
     {
-      en: 'Deck backs up the cluster’s metadata and configuration. Deck also counts databases, tables, rows and users before and after the change, and compares the counts.',
+      en: 'Deck backs up the cluster’s metadata and configuration. To check that nothing is lost, Deck counts the databases, tables, rows and users before and after the change.',
       zh: '将备份元数据和配置；变更前统计数据库、表、行数和用户，变更后逐项核对。',
     },
   ];
@@ -97,14 +97,14 @@ export function returnConsequences({ add }: NodeChange): Text[] {
   return [
     {
       en: `This change adds ${namesOf(data)} back to the cluster. Each node will reuse its old data if the data is still on its host.`,
-      zh: `${namesOf(data)} 将沿用其遗留在主机上的数据（如仍存在）。`,
+      zh: `${namesOf(data, 'zh')} 将沿用其遗留在主机上的数据（如仍存在）。`,
     },
   ];
 }
 
 /** Returns what happens to removed compute nodes on a server without `removeNode`. */
 export const stillListed = (aliases: string[]): Text => ({
-  en: `The removed nodes (${aliases.join(', ')}) stay in the node list, shown as stopped, until the controllers restart. This DolphinDB version cannot remove them from the list sooner.`,
+  en: `Until the controllers restart, the node list will still show the removed nodes (${aliases.join(', ')}) as stopped. This DolphinDB version cannot remove nodes from the list without a controller restart.`,
   zh: `该版本的 DolphinDB 在控制节点重启前仍会将 ${aliases.join('、')} 显示为已停止。`,
 });
 
@@ -125,7 +125,7 @@ export function consequencesOf(spec: ClusterSpec, nodeChange: NodeChange): Text[
     ...(data
       ? [
           {
-            en: 'Existing data stays on its current nodes. Only new data is written to the new nodes. To spread existing data afterwards, choose “Rebalance” under Replicas on the Data tab.',
+            en: 'Existing data is not moved to the new nodes automatically. To spread it across the nodes after this change, choose “Rebalance…” under Replicas on the Data tab. Until then, the new nodes receive only new data.',
             zh: '已有数据不会自动迁移，新数据会使用新节点；如需迁移已有数据，请在完成后到“数据”页的“副本”中执行“再平衡”。',
           },
         ]

@@ -70,7 +70,7 @@ export const deleteMoved: Action<CarryNodeArgs> = {
     // The directory may now belong to another cluster, whose old copies have the same names.
     if (!remote || found?.kind !== 'marked' || found.marker.cluster.id !== ctx.clusterId)
       return ctx.log({
-        en: `Deck did not delete the old data on ${location}. The DolphinDB installation that holds this data is unreachable or no longer belongs to this cluster`,
+        en: `Deck did not delete the old data (${location}), because the DolphinDB installation that holds it is unreachable or no longer belongs to this cluster`,
         zh: `${location}：未删除，该安装无法访问或已不属于本集群`,
       });
     const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `old copy of ${move.alias}` };
@@ -96,7 +96,7 @@ const unreached = (move: CarryNodeArgs) =>
 
 const doubtful = (alias: string) =>
   finding.error('MOVE-LAST-COPY', {
-    en: `The data that ${alias} left on its old host may be the only copy. Either the node’s move to its new host was not verified, or the node has since been removed from the cluster. I confirm that I no longer need this data.`,
+    en: `The data that ${alias} left on its old host may be the only copy, because either the node’s move was not verified or the node has since been removed from the cluster. I confirm that I no longer need the data on the old host.`,
     zh: `${alias} 在迁移后已被移出集群，或迁移未通过核对，因此原主机上的数据可能是仅存的一份。我确认不再需要原主机上的数据。`,
     accept: 'answer',
     alias,

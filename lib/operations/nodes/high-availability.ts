@@ -94,7 +94,7 @@ export function canGather(version: string): boolean {
 
 function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean): Finding[] {
   const risk = finding.warning('SETUP-HA-RISK', {
-    en: 'DolphinDB rates the switch to high availability as high risk: partitions may go missing, become inconsistent, or reappear after deletion. Deck verifies the result. Deck also keeps the current controller’s files, so that you can return to a single controller',
+    en: 'DolphinDB warns that switching to high availability is high-risk: partitions may go missing, become inconsistent, or reappear after deletion. After the switch, Deck checks that no databases, tables, rows or users are missing. Deck also keeps the current controller’s files, so you can return to a single controller',
     zh: 'DolphinDB 将此变更列为高风险操作：变更后可能出现分区丢失、不一致或垃圾分区。Deck 会逐项核对，并保留原控制节点以便回退',
     accept: 'read',
     remedy: {
@@ -171,7 +171,7 @@ export function offlineFindings({ spec }: ResolvedCluster, online: readonly stri
     .filter(({ alias }) => !online.includes(alias))
     .map(({ alias, host }) =>
       finding.error('SETUP-HA-OFFLINE', {
-        en: `${alias} is not running. Start the cluster first: the new controllers need every data node running to rebuild the cluster’s metadata`,
+        en: `${alias} is not running. Start the cluster first. All data nodes must be running, because the new controllers rebuild the cluster’s metadata from them`,
         zh: `${alias} 未运行。新控制节点的元数据来自全部数据节点，请先启动集群`,
         alias,
         host,
@@ -195,7 +195,7 @@ export function haConsequences({ ha }: NodeChange, rehearse = false): Text[] {
       zh: `集群将停止并启动${rehearse ? '三' : '两'}次，停机时间约为${rehearse ? '三' : '两'}次重启加一次元数据备份，通常为数分钟。`,
     },
     {
-      en: 'Deck checks that the numbers of databases, tables, rows and users are the same after high availability is enabled. The original controller’s files and metadata stay unchanged.',
+      en: 'After high availability is enabled, Deck checks that no databases, tables, rows or users are missing. The original controller’s files and metadata stay unchanged.',
       zh: '变更前统计数据库、表、行数和用户，变更后逐项核对。原控制节点的配置文件和元数据保持不变。',
     },
     {

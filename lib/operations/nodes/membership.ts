@@ -82,7 +82,7 @@ export async function saveRows(ctx: ActionContext, session: DdbSession, change: 
   const rows = await saveNodeRows(session, change);
   if (rows)
     return ctx.log({
-      en: `Deck checked cluster.nodes on the leader controller. The file now has ${rows.length} rows`,
+      en: `Deck saved cluster.nodes and read it back from the leader controller to confirm the change. The file now has ${rows.length} rows`,
       zh: `cluster.nodes：${rows.length} 行，已从 leader 读回确认`,
     });
   throw new AppError('SETUP-NOT-SAVED', {

@@ -56,7 +56,7 @@ function pathFindings({ alias, from, to, paths }: Move): Finding[] {
   if (was.data !== is.data)
     return [
       finding.error('SETUP-MOVE-PATH', {
-        en: `${alias} stores its data in ${was.data}, but nodes on ${to.address} store their data in ${is.data}. To move the node, both hosts must use the same path`,
+        en: `${alias} cannot be moved, because its data path must be the same on both hosts. The node uses ${was.data}, but nodes on ${to.address} use ${is.data}`,
         zh: `${alias} 的数据位于 ${was.data}，而 ${to.address} 上的节点使用 ${is.data}：迁移前后的路径必须一致`,
         alias,
         host: to.address,
@@ -218,7 +218,7 @@ export function moveConsequences(moves: Move[]): Text[] {
     ...(mounts.length > 0
       ? [
           {
-            en: `Deck moves the files under these mount points, but not the mount points themselves: ${mounts.join(', ')}.`,
+            en: `Deck moves the files under these mount points, but the mount points themselves stay on the old host: ${mounts.join(', ')}.`,
             zh: `挂载点保持不变，仅迁移其中的内容：${mounts.join('、')}。`,
           },
         ]

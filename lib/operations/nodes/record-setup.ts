@@ -30,7 +30,7 @@ export const recordSetup: Action<RecordSetupArgs> = {
   async apply(ctx, args) {
     if (args.rehearsal)
       return ctx.log({
-        en: 'the cluster’s nodes have not changed, so Deck does not need to update its list of nodes',
+        en: 'no nodes were changed, so Deck’s record of the cluster does not need updating',
         zh: '节点保持原状，无需登记',
       });
     const rows = await onLeaderAgain(ctx, args, (session) => getClusterNodesCfg(session));

@@ -33,7 +33,7 @@ async function requireCopies(session: DdbSession, { nodes, staying, lost }: Remo
   );
   if (count > 0)
     throw new AppError('SETUP-LAST-REPLICA', {
-      en: `Removing the node would lose ${counted(count, 'chunk')} of data. No running data node that stays in the cluster has a good replica of that data.`,
+      en: `Removing the node would lose data. For ${counted(count, 'chunk')}, there is no good replica on any running data node that would stay in the cluster.`,
       zh: `有 ${count} 个 chunk 在保留且运行中的数据节点上没有最新且完好的副本，移除会造成数据丢失。`,
       seen: examples.join('\n'),
       remedy: {

@@ -44,7 +44,7 @@ export const busy = finding.warning('SETUP-REPLICAS-BUSY', {
   en: 'A chunk cannot be moved or copied while clients write to it. Moving a chunk can also make long queries on that chunk fail',
   zh: '正在写入的 chunk 无法迁移或复制；迁移期间，耗时较长的查询可能报错',
   remedy: {
-    en: 'Stop writes and long queries first. Deck cannot move or copy a chunk that is being written to, so it keeps retrying. The run fails after ten minutes without progress.',
+    en: 'Stop writes and long queries first. If a chunk is being written to, Deck keeps trying to move or copy that chunk. The run fails after ten minutes without progress.',
     zh: '请先停止写入和耗时较长的查询。否则 Deck 会持续重试，十分钟内无进展则失败。',
   },
 });
@@ -84,7 +84,7 @@ export async function replicaFindings(
     if (lone.count > 0)
       return [
         finding.error('SETUP-LAST-REPLICA', {
-          en: `Deck cannot remove ${mute.join(', ')}, because it cannot move the only good replica of ${counted(lone.count, 'chunk')} stored there. The node that holds the replica must be running. Another running data node must stay in the cluster to receive it`,
+          en: `Deck cannot remove ${mute.join(', ')}, because the only good replica of ${counted(lone.count, 'chunk')} would be lost. Deck can move a replica only if the node that holds it is running and another running data node stays in the cluster`,
           zh: `${lone.count} 个 chunk 的最后一个完好副本位于 ${mute.join('、')}，须在该节点和另一个数据节点均运行时才能迁出`,
           seen: lone.examples.join(', '),
         }),

@@ -54,7 +54,7 @@ export async function backOf(input: SetupInput, about: Known): Promise<NodesBack
   const back = await nodesOfRevision(input.clusterId, input.revertOf, about);
   if (names(back.nodeChange) === names(input)) return back;
   throw new AppError('SETUP-BACK-CHANGED', {
-    en: `The cluster’s nodes have changed since you reviewed this revert. Reverting to configuration revision ${input.revertOf} would now make changes that you have not seen.`,
+    en: `The cluster’s nodes have changed since you reviewed the plan to revert to configuration revision ${input.revertOf}. Reverting now would make changes that you have not reviewed.`,
     zh: `集群的节点在您审阅之后发生了变化。此时恢复到配置修订 ${input.revertOf}，会执行您尚未审阅的变更。`,
     remedy: { en: 'Reload the page and review the change again.', zh: '请重新加载页面并再次审阅。' },
   });

@@ -37,7 +37,7 @@ export function revertMoveFindings({ started }: WayHome): Finding[] {
 
 /** Describes the effects of reverting a node move. */
 export const homeConsequence: Text = {
-  en: 'All nodes return to their original hosts and directories, with their previous metadata and configuration. This works even if the new hosts are down.',
+  en: 'Reverting the move returns all nodes to their original hosts and directories, and restores their previous metadata and configuration. You can revert even if the new hosts are down.',
   zh: '所有节点恢复到原主机和原目录，元数据和配置恢复到变更之前。即使新主机已宕机，也可以撤回。',
 };
 

@@ -19,11 +19,11 @@ function undocumented({ cluster: { spec }, nodeChange }: SetupFacts): Finding[] 
   const message =
     nodeChange.ha === undefined
       ? {
-          en: 'This change to the controllers has been tested only on a simulator, not on real DolphinDB servers. Deck assumes that the controllers accept new Raft members and addresses after a restart. DolphinDB does not document this behaviour',
+          en: 'Deck’s procedure for changing controllers has been tested only on a simulator, not on real DolphinDB servers. The procedure relies on behaviour that DolphinDB does not document: controllers must accept new Raft members and addresses after a restart',
           zh: '此次控制节点变更依赖官方文档未说明的行为：Raft 组须在重启后接受新的成员和地址。Deck 仅在模拟器上测试过该流程',
         }
       : {
-          en: 'Switching between a single controller and high availability has been tested only on a simulator. DolphinDB’s manual only outlines the procedure. Deck assumes that a restart writes the controller’s metadata to disk, but this behaviour is not documented',
+          en: 'Deck’s procedure for switching between a single controller and high availability has been tested only on a simulator. DolphinDB’s manual gives few details about this switch. The procedure relies on undocumented behaviour: it assumes that a restart writes the controller’s metadata to disk',
           zh: '单控制节点与高可用之间的切换依赖官方文档未说明的行为：官方仅给出概要，其中的 master checkpoint 步骤由重启集群代替。Deck 仅在模拟器上测试过该流程',
         };
   return [finding.warning('SETUP-UNDOCUMENTED', { ...message, remedy })];
@@ -32,7 +32,7 @@ function undocumented({ cluster: { spec }, nodeChange }: SetupFacts): Finding[] 
 /** Warns about the documented bug in moving replicas, if this version has it. */
 export function moveDefects(ha: boolean, version: string): Finding[] {
   const defect = finding.warning('SETUP-REPLICAS-VERSION', {
-    en: `Before version ${MOVE_FIXED}, moving replicas in a high-availability cluster could cause inconsistent query results. This cluster runs ${version}`,
+    en: `Moving replicas in this high-availability cluster can cause inconsistent query results, because the cluster runs DolphinDB ${version}. The bug is fixed in ${MOVE_FIXED}`,
     zh: `在 ${MOVE_FIXED} 之前的版本中，高可用集群迁移副本可能导致查询结果不一致。本集群版本为 ${version}`,
     remedy: {
       en: 'Upgrade the cluster first. Alternatively, stop all writes before this change and compare row counts afterwards.',

@@ -46,13 +46,13 @@ export const uploadCopy: Action<z.infer<typeof UploadArgs>> = {
     });
     const [sent, size] = [formatBytes(sentBytes), formatBytes(row.sizeBytes)];
     ctx.log({
-      en: `The off-site copy in ${target.name} is verified. Its size is ${size}, of which ${sent} had to be uploaded.`,
+      en: `Deck verified the off-site copy in ${target.name}. Total size: ${size}. Uploaded in this run: ${sent}.`,
       zh: `${target.name} 中的副本已通过校验。共 ${size}，本次发送 ${sent}。`,
     });
     if (repairedFiles > 0)
       ctx.log(
         {
-          en: `Damaged files replaced in the off-site storage: ${repairedFiles}.`,
+          en: `Deck replaced ${repairedFiles} damaged ${repairedFiles === 1 ? 'file' : 'files'} in the off-site storage.`,
           zh: `已替换目标中 ${repairedFiles} 个损坏的文件。`,
         },
         'err',

@@ -134,7 +134,7 @@ describe('refused with its reason', () => {
     const { findings, plan } = await decided(request);
     const [refusal] = findings;
     expect(refusal).toMatchObject({ rule: 'OPERATE-LAST-REPLICA', accept: 'word' });
-    expect(refusal?.message.en).toMatch(/^6 chunks have online replicas only on/);
+    expect(refusal?.message.en).toMatch(/, and 6 chunks have no online replica on any other node/);
     expect(plan.stages[0]?.steps[0]?.args).toMatchObject({ confirmed: true });
   });
 });

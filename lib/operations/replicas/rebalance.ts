@@ -48,7 +48,7 @@ function pinnedFindings({ pinned: { unhealthy, written, 'read-only': readOnly } 
   if (unhealthy)
     findings.push(
       finding.warning('REBALANCE-UNHEALTHY', {
-        en: `Deck will not move ${counted(unhealthy, 'partition')} with a missing or bad replica`,
+        en: `Deck will not move ${counted(unhealthy, 'partition')}, because ${unhealthy === 1 ? 'it has' : 'each has'} a missing or bad replica`,
         zh: `${unhealthy} 个分区缺少副本或存在异常副本，不会迁移`,
         remedy: {
           en: 'To include the skipped partitions in the rebalance, repair their replicas first.',
@@ -102,7 +102,7 @@ function serverFindings({ version, tasks }: Planned, ha: boolean): Finding[] {
   if (!hasArrived(version, [PATHS_FIXED]))
     defects.push(
       finding.warning('REBALANCE-VERSION', {
-        en: `This cluster runs ${version}. In versions before ${PATHS_FIXED}, replicas moved to a new node can end up in the wrong directory`,
+        en: `Replicas moved to a new node can end up in the wrong directory, because this cluster runs DolphinDB ${version}. The bug is fixed in ${PATHS_FIXED}`,
         zh: `在 ${PATHS_FIXED} 之前的版本中，向新节点迁移副本可能导致存储路径错误。本集群版本为 ${version}`,
         remedy: { en: 'Upgrade the cluster first.', zh: '请先升级集群。' },
         accept: 'read',

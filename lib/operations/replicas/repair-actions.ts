@@ -89,7 +89,7 @@ export const deleteBadReplicas: Action<RepairArgs> = {
     };
     if (await poll(ctx, patienceOf(ctx), () => onStorageLeader(args, areGone), 1000)) return;
     throw new AppError('REPAIR-NOT-DELETED', {
-      en: 'The leader controller still lists replicas that Deck asked it to delete.',
+      en: 'Deck asked the leader controller to delete replicas, but some of them are still in the controller’s replica list.',
       zh: '已请求删除的副本仍在 leader 的列表中。',
       remedy: {
         en: 'Look for the reason in the leader controller’s log, then resume the run.',

@@ -80,7 +80,7 @@ function lossFindings(it: Repair, targets: Target[]): Finding[] {
   if (cluster.contained || facts.files.some(({ path }) => !path.startsWith('/')))
     return [
       finding.error('REPAIR-CANNOT-SAVE', {
-        en: 'This repair can lose data, so the affected replicas must be backed up first. Deck cannot make that backup: it cannot find replica files when nodes run in containers or use relative volume paths',
+        en: 'This repair can lose data, so the affected replicas must be backed up first. Deck cannot locate their files to back them up, because this cluster’s nodes run in containers or use relative volume paths',
         zh: '此修复可能丢失数据，须先备份受影响的副本。但节点运行在容器中或 volumes 使用相对路径时，Deck 无法定位副本文件，因此不能代为备份',
         remedy: {
           en: 'Back up the replicas’ files yourself. Then repair the replicas with the DolphinDB functions listed on the Replicas page of Deck’s manual.',
@@ -135,10 +135,10 @@ function validate(it: Repair): Finding[] {
   if (targets.length === 0)
     return [
       finding.error('REPAIR-UNSUITABLE', {
-        en: 'Deck cannot apply this repair to the selected chunks. Either their state has changed since the last check, they have no good replica, or no data node can store another replica',
+        en: 'Deck cannot apply this repair to the selected chunks. Possible reasons: the chunks’ state has changed since the last check, the chunks have no good replica, or no data node can store another replica',
         zh: '此修复不适用于这些 chunk：其问题已发生变化，或没有可保留的副本、可用的目标节点',
         remedy: {
-          en: 'Choose “Check now” on the Replicas page, and check the free disk space of the data nodes.',
+          en: 'Click “Check now” on the Replicas page to refresh the state of the chunks. Also make sure that the data nodes have enough free disk space.',
           zh: '请在“副本”页选择“立即检查”，并确认数据节点的磁盘空间。',
         },
       }),

@@ -27,7 +27,7 @@ export async function installPreflight(ctx: PreflightContext, { node, unit }: Un
   if (!other) return [];
   return [
     finding.warning('SERVICES-OTHER-LAUNCHER', {
-      en: `Node ${node.alias} is already started by ${other} when host ${node.address} boots. The systemd service that Deck installs would start the same node a second time.`,
+      en: `When host ${node.address} boots, ${other} already starts node ${node.alias}. The systemd service that Deck installs would start the same node a second time.`,
       zh: `${node.address} 上的 ${node.alias} 已由 ${other} 启动。安装服务后，开机时两者都会启动该节点。`,
       ...about(node),
       remedy: {

@@ -70,7 +70,7 @@ export async function writeSettings(ctx: HostContext, args: UnitArgs): Promise<v
   await asRoot(ctx, `chown ${owner} ${quote(script)}`);
   await ctx.conn.writeFile(dropIn, dropInText(args.unit, settings, ownUser), { ...options, mode: 0o644 });
   ctx.log({
-    en: `wrote ${dropIn}, so that the service starts ${args.node.alias} with its current user, environment and resource limits`,
+    en: `wrote ${dropIn}, so that the service starts ${args.node.alias} with the same user, environment and resource limits that the node has now`,
     zh: `${dropIn}：该服务将沿用 ${args.node.alias} 的用户、环境变量和资源限制`,
   });
 }

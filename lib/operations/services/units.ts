@@ -17,7 +17,7 @@ async function requireSystemd(ctx: HostContext): Promise<void> {
     en: `${ctx.conn.address} does not run systemd.`,
     zh: `${ctx.conn.address} 未使用 systemd。`,
     remedy: {
-      en: 'On this host, start controllers and agents from Deck, or with the init system that the host uses instead of systemd.',
+      en: 'To start controllers and agents on this host, use Deck or the host’s own init system.',
       zh: '请在 Deck 中启动控制节点和代理节点，或使用该主机自身的启动机制。',
     },
   });

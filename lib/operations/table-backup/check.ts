@@ -126,7 +126,7 @@ async function verified(ctx: ActionContext, link: NodeLink, args: DatabaseArgs):
     const { problems, checked, partitions } = await freezeAndVerify(ctx, link, args, final);
     if (problems.length === 0) {
       ctx.log({
-        en: `Verified ${counted(partitions, 'partition')}. Backing them up used ${formatBytes(checked.newBytes)} of additional disk space.`,
+        en: `Verified ${counted(partitions, 'partition')}. This backup added ${formatBytes(checked.newBytes)} to the disk space in use.`,
         zh: `已校验 ${partitions} 个分区，新占用空间 ${formatBytes(checked.newBytes)}。`,
       });
       return checked;

@@ -32,7 +32,7 @@ export function incomplete(database: string, problems: string[]): AppError {
     zh: `${database} 的备份两次均未通过校验，Deck 未创建恢复点。`,
     seen: problems.slice(0, 20).join('\n'),
     remedy: {
-      en: 'Check the backup disk and the replicas of the listed partitions. Then resume the run.',
+      en: 'Check the replicas of the listed partitions, and the disk that stores the backup. Then resume the run.',
       zh: '请检查备份磁盘以及所列分区的副本，然后继续执行该任务。',
     },
   });

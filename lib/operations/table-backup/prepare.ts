@@ -33,7 +33,7 @@ export const prepareBackup: Action<PrepareArgs> = {
       en: `The file system of ${args.root} on ${args.node.address} does not support hard links.`,
       zh: `${args.node.address} 上 ${args.root} 所在的文件系统不支持硬链接。`,
       remedy: {
-        en: 'Deck needs hard links to share unchanged files between restore points. Edit the backup policy and choose a directory on ext4, XFS or NFS.',
+        en: 'Restore points share unchanged files through hard links. Edit the backup policy and choose a directory on a file system that supports hard links, such as ext4, XFS or NFS.',
         zh: '恢复点通过硬链接共享未变化的文件。请编辑策略，改用 ext4、XFS 或 NFS 上的目录。',
       },
     });

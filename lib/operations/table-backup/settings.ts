@@ -30,7 +30,7 @@ function fetchSettings(ctx: ActionContext, { controllers }: SettingsArgs): Promi
       });
       if (content?.length) return content;
       throw new AppError('TABLE-BACKUP-SETTINGS', {
-        en: `Controller ${alias} did not write the backup file of users and permissions.`,
+        en: `Deck asked controller ${alias} to back up the DolphinDB users and permissions, but the backup file is missing or empty.`,
         zh: `${alias} 未生成用户与权限的备份文件。`,
         seen: file,
         remedy: {

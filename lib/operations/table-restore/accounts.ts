@@ -61,7 +61,7 @@ export const restoreTableRights: Action<RightsArgs> = {
 
 const settingsMissing = (file: string) =>
   new AppError('RESTORE-SETTINGS-MISSING', {
-    en: 'Deck cannot restore users and permissions, because the temporary file that it copied from the backup for this purpose is missing.',
+    en: 'Deck cannot restore users and permissions, because its temporary copy of the backup’s users and permissions file is missing.',
     zh: '用户和权限文件的临时副本已丢失。',
     seen: file,
     remedy: { en: 'Start a new restore from the same restore point.', zh: '请从该恢复点重新发起恢复。' },

@@ -21,7 +21,7 @@ function inputProblem({ input, facts }: RestoreCase): Finding | undefined {
   const { database, table, partitions, newDatabase, newTable } = input;
   if (((table || newDatabase) && !database) || ((partitions || newTable) && !table))
     return finding.error('RESTORE-SELECTION', {
-      en: 'Your selection is incomplete. To select a table or enter a new database name, you must choose a database. To select partitions or enter a new table name, you must choose a table.',
+      en: 'Your selection is incomplete. Select a database before you select a table or enter a new database name. Select a table before you select partitions or enter a new table name.',
       zh: '选择表或重命名数据库前，请先选择数据库；选择分区或重命名表前，请先选择表。',
     });
   if (newDatabase && (!DATABASE_NAME.test(newDatabase) || isDrillDatabase(newDatabase)))
@@ -139,13 +139,13 @@ function settingsFinding({ input, facts }: RestoreCase): Finding | undefined {
       zh: '无法恢复用户和权限。恢复点中须包含这些内容，且集群版本须为 DolphinDB 2.00.12.2、3.00.0.2 或更高。',
     });
   return finding.info('RESTORE-SETTINGS', {
-    en: 'Deck adds users who are in the backup but not in the cluster, with their backed-up permissions and passwords. This includes users who were deleted after the backup. Existing users stay unchanged. Deck also adds any missing stored functions (function views).',
+    en: 'Deck recreates each user that is in the backup but not in the cluster, including users deleted after the backup. These users get the permissions and passwords saved in the backup. Existing users stay unchanged. Deck also adds any missing stored functions (function views).',
     zh: 'Deck 将添加缺少的用户及其权限，密码为备份时的密码，其中包括备份后已删除的用户。缺少的函数视图也会一并添加。已有用户保持不变。',
   });
 }
 
 const damaged = finding.warning('RESTORE-FROM-DAMAGED', {
-  en: 'Some files of this restore point are damaged. If Deck needs one of the damaged files, it stops the restore before changing any table.',
+  en: 'Some files of this restore point are damaged. If the data that you selected depends on a damaged file, the restore stops before it changes any table.',
   zh: '该恢复点有部分文件已损坏。若所选数据用到这些文件，恢复会在改动任何表之前停止。',
   accept: 'read',
 });
@@ -153,7 +153,7 @@ const damaged = finding.warning('RESTORE-FROM-DAMAGED', {
 function leftoverFinding({ leftovers }: RestoreFacts): Finding | undefined {
   if (leftovers.length === 0) return undefined;
   return finding.info('RESTORE-LEFTOVERS', {
-    en: `An unfinished restore left ${counted(leftovers.length, 'temporary table')} behind, which Deck will drop before this restore.`,
+    en: `Before this restore starts, Deck will drop ${counted(leftovers.length, 'temporary table')} left by an earlier restore that did not finish.`,
     zh: `此前未完成的恢复遗留了 ${leftovers.length} 张临时表，Deck 将先删除这些表。`,
     seen: leftovers.slice(0, 20).map(objectOf).join('\n'),
   });

@@ -63,7 +63,10 @@ function noNode(alias: string | undefined): AppError {
   return new AppError('RESTORE-NO-NODE', {
     en: alias ? `${alias} is not a running data node of this cluster.` : 'No data node is running.',
     zh: alias ? `${alias} 不是该集群中正在运行的数据节点。` : '当前没有运行中的数据节点。',
-    remedy: { en: 'Start the node on the Overview tab.', zh: '请在“概览”页启动数据节点。' },
+    remedy: {
+      en: 'On the Overview tab, start the data node that you want to use for the restore.',
+      zh: '请在“概览”页启动数据节点。',
+    },
   });
 }
 

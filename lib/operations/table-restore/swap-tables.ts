@@ -28,7 +28,7 @@ function stagingMissing(database: string, { staging }: Swap): AppError {
   return new AppError('RESTORE-STAGING-MISSING', {
     en: `Deck restored the data into the temporary table ${database}/${staging}, but that table was dropped before Deck could give it its final name.`,
     zh: `恢复的表 ${database}/${staging} 在 Deck 重命名之前已被删除。`,
-    remedy: { en: 'Start the restore again from the restore point.', zh: '请从该恢复点重新发起恢复。' },
+    remedy: { en: 'Start a new restore from the same restore point.', zh: '请从该恢复点重新发起恢复。' },
   });
 }
 

@@ -58,7 +58,7 @@ export function rowDifferences(expected: PartitionRows, found: PartitionRows, on
 export function rowsDiffer({ database, name }: TableName, differences: string[]): AppError {
   const more = differences.length > 10 ? [`… ${differences.length} in all`] : [];
   return new AppError('RESTORE-ROWS', {
-    en: `The row counts of ${database}/${name} differ from the expected ones.`,
+    en: `The table ${database}/${name} does not have the expected number of rows.`,
     zh: `${database}/${name} 的行数与预期不一致。`,
     seen: [...differences.slice(0, 10), ...more].join('\n'),
     remedy: {

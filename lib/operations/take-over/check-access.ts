@@ -66,7 +66,7 @@ function wrongUser(host: SeenHost, members: Member[]): TakeOverFinding[] {
     ];
   if (user === host.user) return [];
   const item = finding.error('TAKE-USER', {
-    en: `The nodes run as ${user}, but Deck runs commands as ${host.user}.`,
+    en: `The nodes run as the Linux user ${user}, but Deck runs commands on their host as the user ${host.user}.`,
     zh: `节点以用户 ${user} 运行，而 Deck 使用的用户是 ${host.user}。`,
     ...subjectOf(members),
     seen: `${host.name}: ${aliasesOf(members)}`,
@@ -79,7 +79,7 @@ function wrongAddress(host: HostAt, nodes: Addressed[]): TakeOverFinding[] {
   if (others.length > 0)
     return [
       finding.error('TAKE-ADDRESS', {
-        en: 'The configuration uses several addresses for one host, but Deck needs a single address for each host.',
+        en: 'The nodes on one host are configured with different host addresses. Deck needs all nodes on a host to use the same address.',
         zh: '配置中同一台主机使用了多个地址，Deck 要求只使用一个。',
         ...subjectOf(nodes),
         seen: `${host.name}: ${nodes.map(({ site }) => `${site.alias} (${site.host})`).join(', ')}`,
@@ -145,7 +145,7 @@ function closedDirectories({ installations }: FoundCluster): TakeOverFinding[] {
     const dir = ownDirectory(at);
     if (at.apart || !host.closed.includes(dir) || wrongUser(host, members).length > 0) return [];
     return finding.error('TAKE-CLOSED', {
-      en: `${host.user} cannot write to ${dir}, where Deck keeps its own files and backups.`,
+      en: `User ${host.user} cannot write to ${dir}, where Deck keeps its own files and backups.`,
       zh: `用户 ${host.user} 对 ${dir} 没有写权限，而 Deck 需在此保存记录和备份。`,
       host: host.address,
       seen: host.name,

@@ -39,7 +39,7 @@ export function checkFile(host: SeenHost, kind: FileKind, path: string, blocks: 
   if (text === undefined)
     return [
       finding[blocks && kind !== 'cluster' ? 'error' : 'warning']('TAKE-FILE', {
-        en: `The file ${path} does not exist, but a running node was started with it.`,
+        en: `A running node was started with the config file ${path}, but that file does not exist now.`,
         zh: `运行中的节点启动时指定了 ${path}，但该文件不存在。`,
         ...about,
         remedy: { en: 'Restore the file, then scan again.', zh: '请恢复该文件后重新扫描。' },
@@ -61,7 +61,7 @@ export function checkFile(host: SeenHost, kind: FileKind, path: string, blocks: 
   return lines.slice(0, MOST_LINES).map(({ line, reason }, index) => {
     const more = index === MOST_LINES - 1 ? lines.length - MOST_LINES : 0;
     return finding.warning('TAKE-LINE', {
-      en: `Line ${line} of ${path} cannot be parsed: ${reason.en}.${more ? ` Further lines that cannot be parsed: ${more}.` : ''}`,
+      en: `Line ${line} of ${path} cannot be parsed: ${reason.en}.${more ? ` ${more} more ${more === 1 ? 'line' : 'lines'} cannot be parsed.` : ''}`,
       zh: `${path} 第 ${line} 行无法解析：${reason.zh}。${more ? `其后还有 ${more} 行无法解析。` : ''}`,
       ...about,
       line,

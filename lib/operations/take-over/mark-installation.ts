@@ -28,7 +28,7 @@ async function markerIn(ctx: HostContext, dir: string): Promise<Marker | undefin
 
 function otherVersion(alias: string, found: string, wanted: string): AppError {
   return new AppError('TAKE-VERSION', {
-    en: `${alias} now runs version ${found}, not ${wanted}.`,
+    en: `${alias} now runs version ${found}, but Deck expected ${wanted}.`,
     zh: `${alias} 当前运行 ${found} 版本，而非 ${wanted}。`,
     remedy: {
       en: 'The cluster changed during the take-over. Remove the cluster from Deck, and take it over again when all its nodes run the same version.',

@@ -21,7 +21,7 @@ function unplaced(host: SeenHost, process: ServerProcess): TakeOverFinding[] {
     ];
   if (!hasInstallation(process)) {
     const item = finding.warning('TAKE-UNSEEN', {
-      en: `DolphinDB runs as user ${user}. Deck runs commands as user ${host.user}, who has no permission to see where DolphinDB is installed.`,
+      en: `Deck cannot see where DolphinDB is installed. DolphinDB runs as user ${user}, and Deck’s user ${host.user} does not have permission to inspect that process.`,
       zh: `DolphinDB 以用户 ${user} 运行，用户 ${host.user} 无权查看其安装位置。`,
       host: host.name,
       seen: `${host.name}: PID ${pid}${mode ? ` (${mode})` : ''}`,
@@ -86,7 +86,7 @@ function renamedExecutables({ name, renamed = [] }: SeenHost): TakeOverFinding[]
       host: name,
       seen: `${name}: PID ${pid}, ${executable} (${mode})`,
       remedy: {
-        en: 'Rename the executable file to dolphindb. Creating a symbolic link named dolphindb is not enough. After renaming the file, use it to restart the nodes, then scan again.',
+        en: 'Rename the executable file to dolphindb. A symbolic link with that name is not enough. Then restart the nodes so that they run the renamed file, and scan again.',
         zh: '请将该文件本身命名为 dolphindb（仅建立链接无效），用它重启节点后重新扫描。',
       },
     }),
@@ -95,7 +95,7 @@ function renamedExecutables({ name, renamed = [] }: SeenHost): TakeOverFinding[]
 
 function withoutController({ host, site, controllers }: Member): TakeOverFinding {
   return finding.warning('TAKE-CONTROLLER', {
-    en: `Deck found agents on the selected hosts, but their controllers are not running on any of those hosts. The controllers are: ${controllers.join(', ')}.`,
+    en: `Deck found agents on the selected hosts, but the controllers of those agents (${controllers.join(', ')}) are not running on any selected host.`,
     zh: `Deck 在所选主机上找到了代理节点，但对应的控制节点未在这些主机上运行。这些控制节点是：${controllers.join('、')}。`,
     host: host.name,
     seen: `${host.name}: ${site.alias}`,

@@ -190,8 +190,8 @@ export const copyContainers = hostAction<CopyContainersArgs>({
         exitCode === 0
           ? { en: `${copy.to}: copied from ${from}`, zh: `${copy.to}：已从 ${from} 复制` }
           : {
-              en: `${from} is empty, so there is nothing to copy to ${copy.to}`,
-              zh: `${from} 为空，没有需要复制到 ${copy.to} 的内容`,
+              en: `container ${from} has no directory ${copy.from}, so there is nothing to copy to ${copy.to}`,
+              zh: `容器 ${from} 中没有目录 ${copy.from}，没有需要复制到 ${copy.to} 的内容`,
             },
       );
     }

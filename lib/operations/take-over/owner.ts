@@ -38,7 +38,7 @@ function readMarker(text: string | undefined): Marker['cluster'][] {
 function replaces(names: string[]): Finding {
   const name = [...new Set(names)].join(', ');
   return finding.warning('TAKE-DECK', {
-    en: `A Deck server previously managed this cluster under the name ${name}. I confirm that no other Deck server still manages the cluster, and I want this server to take it over.`,
+    en: `A Deck server previously managed this cluster under the name ${name}. I confirm that no other Deck server still manages the cluster, and I want this Deck server to take it over.`,
     zh: `该集群曾由某个 Deck 以名称 ${name} 管理。我确认该 Deck 已不再管理此集群，现由本 Deck 接替。`,
     accept: 'answer',
   });

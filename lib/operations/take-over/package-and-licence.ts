@@ -72,7 +72,7 @@ export async function readLicence({
   const failed = (why: Text) => ({
     findings: [
       finding.warning('TAKE-LICENCE', {
-        en: `Deck cannot save a copy of the licence ${path}.`,
+        en: `Deck cannot save a copy of the cluster’s licence file (${path}).`,
         zh: `Deck 无法保存授权许可 ${path} 的副本。`,
         host: first.host.address,
         why,

@@ -23,7 +23,7 @@ export function unlistedNodes(cluster: FoundCluster): Finding[] {
       seen: lines.join('\n'),
       accept: 'read',
       why: {
-        en: 'Deck does not monitor, back up or restart nodes that are missing from cluster.nodes. An upgrade of the cluster would still replace their binaries.',
+        en: 'Deck does not monitor, back up or restart nodes that are not listed in cluster.nodes. However, upgrading the cluster would replace the binaries that those nodes use.',
         zh: 'Deck 不会监控、备份或重启这些节点，而升级会替换它们正在使用的程序文件。',
       },
       remedy: {
@@ -50,7 +50,7 @@ export function orphanedNodes(host: SeenHost, clusters: readonly FoundCluster[])
       host: host.name,
       seen: `${host.name}: ${aliases.join(', ')} (${at.programs})`,
       remedy: {
-        en: 'Start the agent and the controller that manage the listed nodes. Then select the controller’s host and scan again, so that Deck can find the cluster that the nodes belong to.',
+        en: 'Deck needs the controller of these nodes to identify their cluster. Start their controller and agent, select the controller’s host, then scan again.',
         zh: '请启动其代理节点和控制节点，勾选控制节点所在主机，然后重新扫描。',
       },
     });

@@ -74,7 +74,7 @@ function oneAddress({ installations }: FoundCluster): Finding[] {
     const spare = spareSites(host).map(({ alias }) => alias);
     return [
       finding.info('TAKE-AGENTS', {
-        en: `After the take-over, all nodes on ${host.name} will share one address and need only one agent. Deck will keep the agent ${agent} and remove ${spare.join(', ')}. Note that several replicas of a partition may still be stored on this one host.`,
+        en: `After the take-over, all nodes on ${host.name} will share one address, so they will need only one agent. Deck will keep the agent ${agent} and remove ${spare.join(', ')}. Several replicas of the same partition may still be stored on ${host.name}.`,
         zh: `${host.name} 上的节点将共用一个地址：由 ${agent} 启动全部节点，${spare.join('、')} 将移除。同一分区的多个副本仍可能位于该主机。`,
         host: host.address,
       }),
@@ -91,7 +91,7 @@ function amongPrograms({ spec, documents }: FoundCluster, { host, at }: NamedIns
   );
   return locations.map((location) => {
     const message = {
-      en: `Deck must recreate the containers to manage this cluster, but it cannot copy the data in ${location} (set in cluster.cfg). That directory is part of the container image, not a Docker volume.`,
+      en: `Deck must recreate the containers to manage this cluster, but it cannot copy the data in ${location} (set in cluster.cfg). That directory is not on a Docker volume, and it also contains the container image’s binaries.`,
       zh: `cluster.cfg 让数据节点写入 ${location}，该路径包含镜像内的程序，且不在任何卷上。Deck 须重建容器才能管理，但无法复制此类目录中的数据。`,
     };
     const remedy = {
@@ -116,11 +116,11 @@ function remade(apart: NamedInstallation[]): Finding[] {
       accept: 'read',
       seen: locations.join('\n'),
       why: {
-        en: 'Recreating the containers also fixes the Docker Compose problems listed below. Those problems have codes that start with V-CMP.',
+        en: 'Recreating the containers also fixes the Docker Compose problems below whose codes start with V-CMP.',
         zh: '下方以 V-CMP 标识的问题会随原容器一并消除。',
       },
       remedy: {
-        en: 'Deck stops the old containers but does not delete them or their files, so you can switch back later.',
+        en: 'Deck stops the original containers but keeps them and their files, so you can return to those containers later.',
         zh: '原容器及其文件保持原样（已停止），可用于回退。',
       },
     }),

@@ -83,7 +83,7 @@ function missingHosts(
       zh: '集群有节点位于主机列表之外的主机上。',
       ...about,
       remedy: {
-        en: 'Add the missing hosts with “Add hosts” above, using any address that Deck can reach. Then scan again.',
+        en: 'Click “Add hosts” above to add the missing hosts. For each host, enter an address that Deck can reach. Then scan again.',
         zh: '请通过上方的“添加主机”，以 Deck 可访问的地址添加这些主机，然后重新扫描。',
       },
     });
@@ -107,7 +107,7 @@ function absent(cluster: FoundCluster, host: SeenHost, node: NodeSpec): Finding[
     zh: '部分控制节点或代理节点未在运行，或 Deck 无法读取其配置文件。',
   };
   const remedy = {
-    en: 'Start the stopped controllers and agents as usual, then scan again. Deck can find a node’s installation directory only while the node is running. If the nodes are already running, see “Hosts and other processes” below.',
+    en: 'Deck can find a node’s installation directory only while the node is running. Start the stopped controllers and agents the way you normally do, then scan again. If they are already running, see “Hosts and other processes” below.',
     zh: '请按原有方式启动后重新扫描：Deck 根据进程确定安装位置。若节点已在运行，请查看下方的“主机与其他进程”。',
   };
   return [finding.error('TAKE-DOWN', { ...message, ...subject, remedy })];
@@ -122,7 +122,7 @@ function wrongProject({ host, at, started, site }: Member): Finding[] {
   if (!at.contained || at.apart || project === at.programs || project === path.dirname(at.programs))
     return [];
   const message = {
-    en: `The container of ${site.alias} mounts its files from ${project ?? 'an unknown location'} on the host. Deck needs those files to be in ${at.programs} on the host.`,
+    en: `The container of ${site.alias} mounts files from ${project ?? 'an unknown location'}, but Deck needs the files to be in the host directory ${at.programs}.`,
     zh: `${site.alias} 的容器使用的文件位于 ${project ?? '未知位置'}，而不是 ${at.programs}。`,
   };
   const remedy = {

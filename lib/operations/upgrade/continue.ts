@@ -61,7 +61,7 @@ function awayFindings(installations: InstallationFacts[]): Finding[] {
       zh: `以下主机没有响应，无法规划剩余步骤：${names.join('、')}。`,
       seen: away.map(({ host, error }) => `${host}: ${error?.code} ${error?.text.en}`).join('\n'),
       remedy: {
-        en: 'Bring the hosts back online and try again. If a host is permanently lost, an administrator can close the upgrade without rollback. This ends the upgrade in Deck and changes nothing on the hosts.',
+        en: 'Bring the hosts back online and try again. If a host is permanently lost, an administrator can click “Close upgrade without rollback…”. Deck then stops tracking the upgrade and changes nothing on the hosts.',
         zh: '请恢复这些主机后重试。若主机已永久丢失，管理员可强制结束该升级：这只会结束 Deck 中的升级流程，不会回退，也不会改动主机。',
       },
     }),
@@ -75,7 +75,7 @@ function stopFinding(name: string, { method, replaced }: Rest): Finding {
     return note(
       { en: 'The upgrade continues one host at a time', zh: '与之前一样逐台主机执行' },
       {
-        en: 'Hosts that are already upgraded keep their nodes running.',
+        en: 'Deck will not stop the nodes again on hosts that are already upgraded.',
         zh: '已完成的主机不会再次停止。',
       },
     );

@@ -71,7 +71,7 @@ function validate({ cluster: { name }, facts: { view, hosts } }: It): Finding[] 
     ),
     ...held.map(({ host, dir }) =>
       finding.warning('UPGRADE-HELD', {
-        en: 'For the upgrade, Deck created a file on this host that stops systemd from starting DolphinDB. Deck cannot remove the file because the host is unreachable. If the host comes back online, run this command there to remove the file:',
+        en: 'Deck created a file on this host to block systemd from starting DolphinDB during the upgrade. The host is unreachable, so Deck cannot remove the file. If the host comes back online, run this command there to remove the file:',
         zh: '该主机没有响应，Deck 无法删除升级期间阻止 systemd 启动 DolphinDB 的文件。若其恢复，请在其上执行以下命令删除该文件：',
         host,
         seen: releasing(dir),
@@ -127,7 +127,7 @@ export const end: Operation<OfUpgrade, Facts, EndHost[]> = {
     const { upgrade, view, hosts } = facts;
     if (!view.untouched && actor.role !== 'administrator')
       throw new AppError('AUTH-FORBIDDEN', {
-        en: 'This upgrade has already changed files or nodes on the hosts, so only an administrator can close it without rollback.',
+        en: 'Only an administrator can close this upgrade without rollback, because the upgrade has already made changes on the hosts.',
         zh: '主机已有改动：仅管理员可强制结束该升级。',
       });
     await changeUpgrade(tx, upgrade, { endedBy: actor.userName });

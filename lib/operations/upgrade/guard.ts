@@ -101,10 +101,10 @@ function startRollbackAgain(): AppError {
 
 function unfinished(to: string): AppError {
   return new AppError('UPGRADE-UNFINISHED', {
-    en: `The upgrade to ${to} is unfinished. The hosts may have different binaries, so Deck will not start any nodes.`,
+    en: `The upgrade to ${to} is unfinished. Deck will not start any nodes, because some hosts may have the new binaries while others have the old ones.`,
     zh: `到 ${to} 的升级尚未完成也未回退：各主机上的程序可能不一致，不能启动节点。`,
     remedy: {
-      en: 'Resume the upgrade or roll it back on the Upgrade tab. You can still stop nodes while the upgrade is unfinished.',
+      en: 'On the Upgrade tab, resume the upgrade or roll it back. Until then, you can stop nodes but not start them.',
       zh: '请在该集群的“升级”页面继续升级或回退。仍可执行停止操作。',
     },
   });
@@ -112,7 +112,7 @@ function unfinished(to: string): AppError {
 
 function notFinalized(to: string): AppError {
   return new AppError('UPGRADE-OPEN', {
-    en: `Deck blocks this operation until you finalize or roll back the upgrade to ${to}. The operation would change the cluster so that it no longer matches the backup needed for a rollback.`,
+    en: `Deck blocks this operation until you finalize or roll back the upgrade to ${to}. A rollback needs the backup made for the upgrade, and after this operation the cluster would no longer match that backup.`,
     zh: `到 ${to} 的升级确认完成或回退之前，不能执行此操作，否则集群将与回退所用的备份不一致。`,
     remedy: {
       en: 'First finalize the upgrade to make it permanent, or roll it back.',

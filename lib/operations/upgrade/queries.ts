@@ -124,7 +124,7 @@ export async function requireNoneOpen(clusterId: string, tx: Pick<Tx, 'upgrade'>
     en: `The upgrade to ${newVersionOf(open)} has not been finalized (made permanent) or rolled back.`,
     zh: `到 ${newVersionOf(open)} 的升级尚未结束：既未确认完成，也未回退。`,
     remedy: {
-      en: 'First open the Upgrade tab. Click “Finalize…” to make that upgrade permanent, or roll it back. If neither is possible, click “Close upgrade without rollback…”, which changes nothing on the hosts.',
+      en: 'On the Upgrade tab, either click “Finalize…” to make the earlier upgrade permanent, or roll that upgrade back. If neither is possible, click “Close upgrade without rollback…”, which changes nothing on the hosts.',
       zh: '请在“升级”页面确认完成、回退或强制结束。',
     },
   });

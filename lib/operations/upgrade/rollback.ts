@@ -38,7 +38,7 @@ type Input = z.infer<typeof Input>;
 
 const messages = {
   none: {
-    en: 'The leader controller reports no writes since the upgrade started. Deck checks again just before it stops the nodes. Before you roll back, stop all clients that write data.',
+    en: 'The leader controller reports no writes since the upgrade started. During the rollback, Deck checks for writes again just before it stops the nodes. Before you roll back, stop all clients that write data.',
     zh: 'leader 确认自升级开始以来没有新数据写入。停机前会再次检查，请先停止写入。',
   },
   written: {
@@ -46,11 +46,11 @@ const messages = {
     zh: '自升级开始以来有新数据写入。回退会丢失备份之后写入的数据。',
   },
   asked: {
-    en: 'No data has been written since the upgrade started. The leader controller confirmed this before the nodes were stopped, and all nodes have stayed stopped.',
+    en: 'No data has been written since the upgrade started. The leader controller reported no writes before the nodes were stopped, and no node has been started since.',
     zh: '停止节点之前，leader 确认没有新数据写入；此后未启动过任何节点。',
   },
   unknown: {
-    en: 'The cluster is not responding, so Deck cannot ask it whether data was written since the upgrade. Instead, Deck will compare each host’s metadata with the pre-upgrade backup. If the comparison shows any writes, the rollback stops without changing anything.',
+    en: 'Deck cannot find out from the cluster whether data has been written since the upgrade started. Instead, Deck will compare each host’s metadata with the pre-upgrade backup. If the comparison shows any writes, the rollback stops without changing anything.',
     zh: '当前无法向集群查询新数据。任务会先将各主机的元数据与备份比对，若有写入则停止且不做任何改动。',
   },
   'not-replaced': {
@@ -58,7 +58,7 @@ const messages = {
     zh: '尚未替换任何程序：无需恢复，也不会丢失数据。仅以旧版本启动未运行的节点。',
   },
   'never-started': {
-    en: 'No node has been started on the new version. Before rolling back, Deck checks that no data has been written since the pre-upgrade backup, if there is one.',
+    en: 'No node has been started on the new version. If a pre-upgrade backup exists, Deck checks before rolling back that no data has been written since that backup.',
     zh: '尚无节点以新版本启动过。如有升级前的备份，Deck 会先确认备份之后没有数据写入。',
   },
   kept: {
@@ -152,18 +152,18 @@ async function checkWrittenData(cluster: ResolvedCluster, input: Input): Promise
 
 const mixes = (name: string) =>
   finding.warning('UPGRADE-CONFIRM', {
-    en: 'After this rollback, the hosts will have metadata from different points in time',
+    en: 'After this rollback, the metadata will be inconsistent across hosts, because each host’s metadata will date from a different time',
     zh: '将混合不同时刻的元数据',
     accept: 'word',
     why: {
-      en: 'Restore the metadata backups only if the old DolphinDB version cannot read the current metadata. Restoring them makes Raft logs and chunk metadata inconsistent across hosts. This is because each upgraded host returns to the time just before its own upgrade, while the other hosts keep their current metadata. If a majority of the controllers go back to older Raft logs, the other controllers may lose their newer log entries. Chunks written during the upgrade may be lost.',
+      en: 'Restore the metadata backups only if the old DolphinDB version cannot read the current metadata. Each upgraded host gets back the metadata that it had just before its own upgrade. The other hosts keep their current metadata. As a result, Raft logs and chunk metadata become inconsistent across hosts. If a majority of the controllers go back to older Raft logs, the other controllers may lose their newer log entries. Chunks written during the upgrade may be lost.',
       zh: '每台主机都在自身升级前才备份，备份时间各不相同；尚未升级的主机则保留当前元数据。因此回退后，各主机的 Raft 日志和 chunk 元数据会不一致。若多数控制节点的 Raft 日志较旧，其余控制节点可能丢失较新的日志记录。升级期间写入的 chunk 可能丢失。仅当旧版本无法读取当前元数据时，才应恢复元数据。',
     },
     remedy: typeName(name),
   });
 
 const exportFirst = (name: string): Text => ({
-  en: `First export any new data that you need. Then type the cluster name “${name}” to confirm that the cluster may lose its new data.`,
+  en: `First export any new data that you want to keep. Then type the cluster name “${name}” to confirm that you accept losing the data written since the upgrade started.`,
   zh: `请先导出需要保留的新数据。如接受丢失这些数据，请输入集群名称“${name}”。`,
 });
 

@@ -38,7 +38,7 @@ async function UpgradeLink({ clusterId }: { clusterId: string }) {
 async function AfterSetup({ clusterId, moved }: { clusterId: string; moved: boolean }) {
   const t = await getT();
   const kept = {
-    en: 'The nodes have moved. A copy of their data remains on the old hosts until you finalize the move, which deletes that copy.',
+    en: 'The nodes have moved, but a copy of their data remains on the old hosts. Deck deletes that copy when you finalize the move.',
     zh: '节点已迁移。原主机上仍保留一份旧数据，确认完成迁移时才会删除。',
   };
   return (

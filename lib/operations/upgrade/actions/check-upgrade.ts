@@ -24,7 +24,7 @@ async function requireOpenImage(ctx: HostContext, project: string): Promise<void
   const command = `cd ${quote(project)} && grep -qsE '[$][{]?IMAGE' ${names.join(' ')} && grep -q '^IMAGE=' .env`;
   if (await succeeds(ctx, command)) return;
   throw new AppError('UPGRADE-IMAGE-FIXED', {
-    en: `The Compose project in ${project} on ${ctx.conn.address} does not use the IMAGE variable in its .env file to select the container image.`,
+    en: `The Compose project in ${project} on ${ctx.conn.address} does not take its container image from the IMAGE variable in the .env file.`,
     zh: `${ctx.conn.address} 上 ${project} 的项目未使用 .env 中的镜像。`,
     remedy: {
       en: 'In the Compose project’s .env file, set IMAGE to the container image that the nodes use now. In each service of the Compose file, use “image: $IMAGE”.',
@@ -68,7 +68,7 @@ async function inspect(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text
   const { fileName } = marker.package;
   const [free, needed] = [formatBytes(facts.freeBytes), formatBytes(needBytes)];
   return {
-    en: `${dir} has ${free} of free disk space, and the upgrade needs ${needed}. The installed package is ${fileName}`,
+    en: `Disk space in ${dir}: ${free} free, ${needed} needed for the upgrade. The installed package is ${fileName}`,
     zh: `${dir}：${fileName}；剩余 ${free}，需要 ${needed}`,
   };
 }

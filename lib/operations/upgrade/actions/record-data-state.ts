@@ -54,7 +54,7 @@ export const noteData: Action<NoteDataArgs> = {
       const { code } = toAppError(error);
       ctx.log(
         {
-          en: `${code}: Deck could not record what the databases contain now. If you roll back the upgrade, Deck will compare files instead to find out whether new data was written`,
+          en: `${code}: Deck could not record the current state of the databases. If you roll back the upgrade, Deck will compare files instead to detect newly written data`,
           zh: `${code}：未能记录数据库的当前状态。回退时 Deck 将改为比对文件，以判断是否有新数据写入`,
         },
         'err',

@@ -55,7 +55,7 @@ export const restoreBinaries = hostAction<OldProgramsArgs>({
         zh: `恢复后 ${ctx.conn.address} 上的程序不是 ${version} 版本。`,
         seen: `recorded ${before?.version ?? 'nothing'} ${before?.binarySha256 ?? ''}, seen ${now ?? 'no file'}`,
         remedy: {
-          en: 'Check the log of the restore step, then resume the run.',
+          en: 'Check the log of the step that restored the backup, then resume the run.',
           zh: '请查看恢复备份这一步骤的日志，然后继续执行。',
         },
       });

@@ -174,7 +174,7 @@ describe('known hazards of single releases', () => {
       'stored function (function view) uses a DolphinDB catalog',
     ],
     ['2.00.17 to 3.00.4', '2.00.17', '3.00.4.2', {}, 'from 2.00.16 or 2.00.17'],
-    ['followers that do not stop safely', '3.00.4', '3.00.5', {}, 'may not shut down safely'],
+    ['followers that do not stop safely', '3.00.4', '3.00.5', {}, 'from shutting down safely'],
     ['controllers that do not end', '3.00.4.2', '3.00.5', { lanCluster: true }, 'stopController.sh'],
     ['shell() that is off', '2.00.11.3', '3.00.4.3', {}, 'shell()'],
     ['Orca that is off', '3.00.4.3', '3.00.5', {}, 'Orca'],

@@ -103,7 +103,7 @@ function restarts({ restartInterval }: UpgradeFacts): Finding[] {
   if (!restartInterval) return [];
   return [
     finding.info('V-OPS-03', {
-      en: `This cluster’s controllers automatically restart a stopped node after ${restartInterval} s. That will not happen during the upgrade, because Deck also stops the controllers`,
+      en: `This cluster’s controllers normally restart a stopped node after ${restartInterval} s. They will not restart nodes during the upgrade, because Deck stops the controllers too`,
       zh: `该集群会在节点停止 ${restartInterval} 秒后自动将其拉起。升级期间 Deck 会一并停止控制节点，因此节点不会被自动拉起`,
     }),
   ];

@@ -73,7 +73,7 @@ function uncompared(all: EditedFiles[]): Finding[] {
   const suspects = pathsIn(all);
   const message = url
     ? {
-        en: `The hosts will download the original package of version ${from}. Deck compares your dolphindb.dos, modules and trading calendars with that package so that it can preserve your edits. If the download fails, the upgrade overwrites your edited files`,
+        en: `To preserve your edits to dolphindb.dos, modules and trading calendars, Deck compares these files with the originals. The hosts will download the package of the current version (${from}) for this comparison. If the download fails, the upgrade overwrites your edited files`,
         zh: `各主机将下载 ${from} 版本，以识别并保留对 dolphindb.dos、模块和交易日历的修改。若下载失败，这些文件将被新版本替换`,
       }
     : {
@@ -86,7 +86,7 @@ function uncompared(all: EditedFiles[]): Finding[] {
       zh: `您自行添加的模块不受影响，交易日历中的日期也不会被删除。被替换的现有文件将保存到各安装目录的 ${saved} 中。`,
     },
     remedy: {
-      en: `If you have edited files that came with DolphinDB, first upload the DolphinDB ${from} package to Deck. Deck can then compare your files with the originals and make sure that the upgrade keeps your edits.`,
+      en: `If you have edited files that came with DolphinDB, upload the DolphinDB ${from} package to Deck before you upgrade. Deck can then compare your files with the originals and keep your edits.`,
       zh: `如需确保保留修改，请先上传 ${from} 版本的安装包。`,
     },
   };
@@ -140,7 +140,7 @@ export function outsideFindings(
       zh: '以下配置引用了安装包之外的文件，升级和回退均不会改动这些文件',
       seen: listed(lines),
       remedy: {
-        en: 'Plugins and the init script must match the server version. Update them yourself.',
+        en: 'Update these files yourself. Plugins and DolphinDB’s init script (dolphindb.dos) must match the server version.',
         zh: '插件和初始化脚本须与 server 版本一致，请手动更新。',
       },
     }),

@@ -58,8 +58,8 @@ const HAZARDS: Hazard[] = [
     when: (from, _to, set) => within(from, '3.00.0', '3.00.4.1') && set?.ha === true && !set.lanCluster,
     severity: 'warning',
     message: {
-      en: 'If lanCluster is 0, follower controllers may not shut down safely in versions before 3.00.4.1',
-      zh: '3.00.4.1 之前的版本在 lanCluster=0 时，follower 控制节点可能无法安全关闭',
+      en: 'lanCluster is turned off in this cluster. In versions before 3.00.4.1, this can prevent follower controllers from shutting down safely',
+      zh: '本集群未启用 lanCluster。在 3.00.4.1 之前的版本中，这可能导致 follower 控制节点无法安全关闭',
     },
     remedy: stays,
   },
@@ -67,7 +67,7 @@ const HAZARDS: Hazard[] = [
     when: (from, _to, set) => within(from, '3.00.0', '3.00.4.3') && set?.ha === true && set.lanCluster,
     severity: 'warning',
     message: {
-      en: 'Before 3.00.4.3, controllers may fail to exit with lanCluster=true, which makes stopController.sh hang',
+      en: 'If lanCluster is true, controllers may fail to exit in versions before 3.00.4.3. stopController.sh then hangs',
       zh: '3.00.4.3 之前的版本在 lanCluster=true 时，控制节点可能无法退出，stopController.sh 会一直等待',
     },
     remedy: stays,

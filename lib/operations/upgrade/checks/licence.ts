@@ -36,7 +36,7 @@ function expiry({ now }: UpgradeFacts, { host, licenceExpires }: InstallationFac
     ];
   return [
     finding.error('V-LIC-01', {
-      en: `The licence on ${host} expired on ${licenceExpires}. Stopped nodes will not start again`,
+      en: `The licence on ${host} expired on ${licenceExpires}, so any node that stops on this host cannot be started again`,
       zh: `${host} 上的授权许可已于 ${licenceExpires} 过期，节点停止后将无法再启动`,
       host,
       ...replaceIt,

@@ -70,7 +70,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
         zh: `Deck 不知道从 ${from.version} 升级到 ${to.version} 的兼容性等级，请查阅 DolphinDB 的版本说明`,
         seen,
         why: {
-          en: 'The compatibility level in DolphinDB’s release notes tells you whether you can roll back an upgrade after the new version has written data.',
+          en: 'The compatibility level in DolphinDB’s release notes shows whether a rollback is still possible once the new version has written data.',
           zh: '该等级决定写入新数据后能否回退到旧版本。',
         },
       }),

@@ -49,7 +49,9 @@ describe('a rolling upgrade', () => {
     const pair = [host(1), host(2)];
     expect(check({ hosts: pair }).errors).toMatchObject([expect.stringContaining('at least 3 controllers')]);
     const lopsided = [host(1, { controllers: 2 }), host(2)];
-    expect(check({ hosts: lopsided }).errors).toMatchObject([expect.stringContaining('without a majority')]);
+    expect(check({ hosts: lopsided }).errors).toMatchObject([
+      expect.stringContaining('More than half of the controllers must keep running'),
+    ]);
   });
 
   test('with a node offline is refused', () => {

@@ -42,7 +42,7 @@ function group({ hosts }: RollingFacts): Finding[] {
     .filter(({ controllers }) => (all - controllers) * 2 <= all)
     .map(({ host, controllers }) =>
       finding.error('V-UPG-02', {
-        en: `${host} runs ${controllers} of the ${all} controllers. Stopping this host would leave the controllers without a majority`,
+        en: `${host} runs ${controllers} of the ${all} controllers. More than half of the controllers must keep running, so a rolling upgrade cannot stop this host`,
         zh: `${all} 个控制节点中有 ${controllers} 个在 ${host} 上：停止该主机后不足多数`,
         host,
         remedy,
@@ -57,8 +57,8 @@ function level({ from, to }: UpgradeFacts): Finding[] {
   if (found !== null)
     return [
       finding.error('V-UPG-02', {
-        en: `These two versions cannot run together. DolphinDB’s release notes rate their compatibility as level ${found}, and a rolling upgrade needs level 4 or 5`,
-        zh: `兼容性等级 ${found}：两个版本的节点不能同时工作，滚动升级要求等级 4 或 5`,
+        en: `Nodes on versions ${from.version} and ${to.version} cannot run in the same cluster. According to DolphinDB’s release notes, the compatibility level of this upgrade is ${found}. A rolling upgrade needs level 4 or 5`,
+        zh: `兼容性等级 ${found}：${from.version} 与 ${to.version} 的节点不能同时工作，滚动升级要求等级 4 或 5`,
         seen,
         remedy: { en: 'Upgrade the whole cluster at once.', zh: '请改用整集群升级。' },
       }),

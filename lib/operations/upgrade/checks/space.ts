@@ -90,7 +90,7 @@ function rollbackSpace({ to }: UpgradeFacts, at: InstallationFacts): Finding[] {
     return [];
   return [
     finding.warning('V-UPG-06', {
-      en: `A rollback would need another ${formatBytes(backupBytes)} of disk space in ${dir}. That directory has ${formatBytes(freeBytes)} free before the upgrade`,
+      en: `A rollback would need ${formatBytes(backupBytes)} of disk space in ${dir}, in addition to the space that the upgrade uses. Only ${formatBytes(freeBytes)} is free there now`,
       zh: `若回退，${dir} 还需要 ${formatBytes(backupBytes)}，目前剩余 ${formatBytes(freeBytes)}`,
       host,
       remedy: { en: 'Free some disk space before you roll back.', zh: '回退前请先清理磁盘空间。' },

@@ -28,7 +28,7 @@ export function scriptChecks({ to }: UpgradeFacts, mode: ScriptMode | undefined)
   if (mode === 'online')
     findings.push(
       finding.warning('UPGRADE-SCRIPT', {
-        en: 'Every host downloads the package while the cluster is stopped',
+        en: 'The cluster will be down while each host downloads the package',
         zh: '各主机在集群停止期间下载安装包',
         why: {
           en: 'upgrade.sh downloads and installs in one step, so a slow network means longer downtime.',

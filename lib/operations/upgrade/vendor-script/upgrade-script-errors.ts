@@ -78,7 +78,7 @@ export function unknownScript(address: string, seen: string): AppError {
     zh: `${address} 上没有 upgrade.sh，或与 Deck 已知的脚本不同。未做任何改动。`,
     seen,
     remedy: {
-      en: 'Choose the method “Deck replaces the binaries” instead.',
+      en: 'Use the upgrade method “Deck replaces the binaries” instead of upgrade.sh.',
       zh: '请改用“由 Deck 替换程序”。',
     },
   });
