@@ -63,8 +63,8 @@ export function CheckSummary({ clusterId, last, warnings, mayCheck, check }: Pro
         ) : (
           <p>
             {t({
-              en: 'Deck has not yet checked whether it is compatible with this cluster. An operator can run the check while the cluster is running.',
-              zh: '此集群尚未检查。集群运行时，操作员可以执行检查。',
+              en: 'Deck has not yet checked whether it is compatible with this cluster. An operator can start the check. The cluster must be running.',
+              zh: '此集群尚未检查。操作员可以执行检查，集群须处于运行状态。',
             })}
           </p>
         )}

@@ -126,7 +126,7 @@ async function putBack(
  */
 function stands(key: GroupKey, cause: unknown): AppError {
   return new AppError('CONFIG-REFUSED-STANDS', {
-    en: `The leader controller rejected the change to ${key}, but the change may already have been written to the file. Deck lost the connection before it could restore the file’s previous content.`,
+    en: `Deck sent your change to the config file ${key}, and the leader controller reported an error. Deck then lost the connection, so it could not restore the file’s previous content.`,
     zh: `leader 拒绝了 ${key}，且在恢复原内容之前连接中断。`,
     ...(isDdbError(cause) ? { seen: cause.detail.seen ?? cause.text.en } : {}),
     remedy: {

@@ -103,11 +103,11 @@ function largePrograms({ host, dir, programBytes = 0 }: InstallationFacts): Find
   if (programBytes < LARGE_PROGRAMS) return [];
   return [
     finding.warning('V-UPG-06', {
-      en: `${dir}/server on ${host} is large (${formatBytes(programBytes)}). Deck backs up this whole directory while the nodes are stopped`,
+      en: `The upgrade’s downtime will be longer, because ${dir}/server on ${host} is large (${formatBytes(programBytes)}) and Deck backs it up while the nodes are stopped`,
       zh: `${host} 上的 ${dir}/server 共有 ${formatBytes(programBytes)}，停机期间会全部作为程序备份`,
       host,
       why: {
-        en: 'Backing up a large directory adds downtime. The backup fails if the copy takes more than 30 minutes.',
+        en: 'Deck copies the whole directory. The backup fails if the copy takes more than 30 minutes.',
         zh: '停机时间会延长；复制超过 30 分钟则备份失败。',
       },
       remedy: {
