@@ -130,7 +130,7 @@ function AddRight({ clusterId, name, change, changed }: Omit<Props, 'rights'>) {
             value={object}
             onChange={(e) => setObject(e.target.value)}
             placeholder={objectFields[scope].example}
-            help={t({ en: '* means all.', zh: '* 表示全部。' })}
+            help={t({ en: 'Enter * for all.', zh: '* 表示全部。' })}
           />
           <datalist id={list}>
             {objects[scope].map((path) => (

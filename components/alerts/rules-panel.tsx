@@ -24,7 +24,9 @@ interface Props {
 export function RulesPanel({ rules, mayEdit, save, reset }: Props) {
   const t = useT();
   const [editing, setEditing] = useState<RuleRow>();
-  const taking = useAction(reset, { success: { en: 'Reset to default.', zh: '已恢复默认值。' } });
+  const taking = useAction(reset, {
+    success: { en: 'The rule was reset to its defaults.', zh: '已恢复默认值。' },
+  });
   const heads = [
     { en: 'Rule', zh: '规则' },
     { en: 'State', zh: '状态' },

@@ -93,7 +93,10 @@ export function SchedulePanel({ clusterId, value, next, hosts, mayEdit, save }: 
           required
           disabled={!mayEdit}
           label={t({ en: 'Backups to keep', zh: '保留份数' })}
-          help={t({ en: 'Scheduled backups only.', zh: '仅限定时备份，其他备份不受影响。' })}
+          help={t({
+            en: 'This limit applies only to scheduled backups.',
+            zh: '仅限定时备份，其他备份不受影响。',
+          })}
           value={keep}
           onChange={(event) => setKeep(event.target.value)}
         />

@@ -14,7 +14,7 @@ const leads: Record<UnitOperation, Text> = {
     en: 'Deck installs a systemd service for each controller and agent, and sets the services to start at boot. Running nodes are not affected. A node comes under systemd’s control the next time the node restarts. Installing the services requires root access on the host.',
     zh: '为每个控制节点和代理节点写入服务文件，并设置为开机启动。正在运行的进程不受影响，下次重启后由 systemd 接管。需要主机的 root 权限。',
   },
-  enable: { en: 'Starts the services at boot.', zh: '设置服务开机启动。' },
+  enable: { en: 'The services will start at boot.', zh: '设置服务开机启动。' },
   disable: {
     en: 'The services will no longer start at boot. Running nodes keep running.',
     zh: '取消服务开机启动；正在运行的进程不受影响。',

@@ -12,7 +12,7 @@ export const operationWords: Record<Operation, Text> = {
 
 /** What each operation does, in a sentence. */
 export const operationLeads: Record<Operation, Text> = {
-  start: { en: 'Starts all stopped nodes.', zh: '启动尚未运行的节点。' },
+  start: { en: 'Nodes that are already running are not affected.', zh: '已在运行的节点不受影响。' },
   stop: {
     en: 'Deck shuts down each node safely. This can take several minutes.',
     zh: '逐一安全关闭，可能需要数分钟。',

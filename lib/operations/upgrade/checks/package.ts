@@ -62,7 +62,7 @@ function pluginAbi({ from, to }: UpgradeFacts): Finding[] {
 
 function level({ from, to }: UpgradeFacts): Finding[] {
   const { level: found, sources } = compatibilityOf(from.version, to.version);
-  const seen = sources.join(' ');
+  const seen = sources.join('\n');
   if (found === null)
     return [
       finding.warning('V-UPG-02', {

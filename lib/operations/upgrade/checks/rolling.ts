@@ -52,7 +52,7 @@ function group({ hosts }: RollingFacts): Finding[] {
 
 function level({ from, to }: UpgradeFacts): Finding[] {
   const { level: found, sources } = compatibilityOf(from.version, to.version);
-  const seen = sources.join(' ');
+  const seen = sources.join('\n');
   if (found !== null && found >= 4) return [];
   if (found !== null)
     return [
