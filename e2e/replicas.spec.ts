@@ -103,7 +103,7 @@ test('a corrupted replica is repaired, and three data nodes grow to five that ho
     await expect(dialog).toContainText(/Deck will move \d+ replicas .* in 1 batch/);
     await dialog.getByLabel('Replicas per batch').selectOption('20');
     await expect(dialog).toContainText(/Deck will move \d+ replicas .* in [2-9] batches/);
-    await expect(dialog).toContainText('Before version 3.00.4.3');
+    await expect(dialog).toContainText('The bug is fixed in 3.00.4.3');
     const recoveryTakes = (ms: string) =>
       Promise.all(
         hosts

@@ -76,7 +76,7 @@ database("dfs://scratch", VALUE, 1..2).createPartitionedTable(t, "t", "k")`);
   await expect(dialog.getByRole('row', { name: 'dfs://ticks' })).toContainText(
     'In the final stage of the backup, writes to the whole database are blocked for about',
   );
-  await expect(dialog).toContainText(/Free space: \d/);
+  await expect(dialog).toContainText(/which has \d.* free/);
   await inspect(page);
   await dialog.getByRole('button', { name: 'Start backup' }).click();
   await expect(page.getByText(`Partitions: 50 / ${PARTITIONS}`)).toBeVisible();

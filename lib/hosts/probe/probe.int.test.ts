@@ -219,7 +219,7 @@ describe('between hosts', () => {
     );
     const [dropped, rejected] = result.findings;
     expect(dropped).toMatchObject({ rule: 'V-NET-09', severity: 'error', host: sandboxHost(1) });
-    expect(dropped?.message.en).toMatch(/firewall on 10\.0\.0\.81 \(.*(iptables|nftables)/);
+    expect(dropped?.message.en).toMatch(/firewall \(.*(iptables|nftables).*\) on 10\.0\.0\.81/);
     expect(rejected).toMatchObject({ host: sandboxHost(2) });
   });
 

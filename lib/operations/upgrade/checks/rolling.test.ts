@@ -41,7 +41,7 @@ describe('a rolling upgrade', () => {
   test('between versions of a level below 4 is refused', () => {
     const [from, to] = ['2.00.10.4', '2.00.11.3'].map((version) => ({ version, variant: '', arch: '' }));
     expect(check({ hosts: three }, { from, to } as Partial<UpgradeFacts>).errors).toMatchObject([
-      expect.stringContaining('level 2'),
+      expect.stringContaining('compatibility level of this upgrade is 2'),
     ]);
   });
 
