@@ -74,7 +74,7 @@ async function open() {
   return { url, ask, close: () => server.close() };
 }
 
-test('no route or action answers a page of another origin, or fails on empty input', async () => {
+test('every protected route and action rejects cross-origin requests and handles empty input without crashing', async () => {
   const { url, ask, close } = await open();
   for (const name of closed) {
     for (const origin of [undefined, url]) {
@@ -90,7 +90,7 @@ test('no route or action answers a page of another origin, or fails on empty inp
   close();
 });
 
-test('what is no JSON, and more than anybody needs, is refused without being read to its end', async () => {
+test('a body that is not a JSON object gets 400, and an oversized one gets 413 without being read in full', async () => {
   as('operator');
   const raw = 'POST /api/packages/upload';
   const taking = closed.filter((name) => /^(POST|PUT|PATCH|DELETE) /.test(name) && name !== raw);
@@ -106,7 +106,7 @@ test('what is no JSON, and more than anybody needs, is refused without being rea
   }
 });
 
-test('the first administrator is made under no name that another site could have lead to Deck', async () => {
+test('first-administrator set-up rejects host names that another site could point at Deck', async () => {
   const codeUnder = async (host: string, forwarded = host) => {
     request.headers = new Headers({ host, 'x-forwarded-host': forwarded });
     return (await (actions.get('setupAction') as Action)({}, undefined)).error?.code;
@@ -127,7 +127,7 @@ async function reads(): Promise<() => Promise<void>> {
   };
 }
 
-test('what is read in a session ends with it in every tab, and other sessions of the account read on', async () => {
+test('signing out closes the session’s live streams in every tab, but not those of the account’s other sessions', async () => {
   as('operator');
   const elsewhere = await reads();
   request.headers = new Headers({ cookie: await signIn('operator') });
@@ -140,7 +140,7 @@ test('what is read in a session ends with it in every tab, and other sessions of
   expect(ended).not.toHaveBeenCalled();
 });
 
-test('what a user is reading ends when the account is disabled', async () => {
+test('disabling an account closes its live stream', async () => {
   as('viewer');
   const end = await reads();
   const { id = '' } = (await listUsers()).find(({ role }) => role === 'viewer') ?? {};

@@ -125,7 +125,7 @@ function verdict(rule: Rule, person: Person, target: Target): string[] | RoleNam
   return scope === 'cluster' && hasRole(anywhere, needed) ? ['NOT-FOUND'] : ['AUTH-FORBIDDEN', 'NOT-FOUND'];
 }
 
-test('every page, action and route has exactly one rule', () => {
+test('every page, action and route has exactly one access rule', () => {
   const inline = sources.filter((file) => /\n.*'use server'/.test(readFileSync(file, 'utf8')));
   expect(inline, 'actions must be in files of their own').toEqual([]);
   const all = [...surface.routes.keys(), ...surface.actions.keys(), ...surface.pages.keys(), ...api.keys()];
@@ -133,7 +133,7 @@ test('every page, action and route has exactly one rule', () => {
   expect(listed.map(([name]) => name).sort()).toEqual(all.sort());
 });
 
-test('everything admits exactly the roles of its rule, on a permitted and a forbidden cluster', async () => {
+test('every page, action and route admits only the roles in its rule, on a permitted and a forbidden cluster', async () => {
   probing.on = true;
   for (const [name, rule] of closed())
     for (const apiRoute of api.get(name) ?? [undefined])
@@ -149,7 +149,7 @@ test('everything admits exactly the roles of its rule, on a permitted and a forb
         }
 });
 
-test('a forbidden cluster looks like a missing one', async () => {
+test('a forbidden cluster is indistinguishable from one that does not exist', async () => {
   probing.on = true;
   for (const [name] of closed().filter(([, rule]) => rule.endsWith('cluster')))
     for (const person of limited.filter(({ own }) => own === 'administrator' || own === 'viewer')) {

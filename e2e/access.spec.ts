@@ -15,7 +15,7 @@ const action = () => serverActions().find(({ name }) => name === 'updateUserActi
 
 test.use({ scenario: { users: [viewer, operator] } });
 
-test('guests, pages of other origins and viewers reach what is for them; a page whose session ends leads to the sign-in, and from there back', async ({
+test('guests, cross-origin requests and viewers are restricted, and an ended session redirects to sign-in', async ({
   page,
   deck,
   playwright,
@@ -26,7 +26,7 @@ test('guests, pages of other origins and viewers reach what is for them; a page 
   // A page's streams close when its session ends.
   allowConsole(/401/);
 
-  await test.step('a guest is sent to the sign-in page by every page, and gets nothing from routes and actions', async () => {
+  await test.step('a guest is redirected from pages to sign-in, and is rejected by a route and an action', async () => {
     const guest = await playwright.request.newContext({ baseURL: deck.url });
     const { method, address } = route();
     expect((await guest.fetch(address, { method, data: {} })).status()).toBe(401);
@@ -46,7 +46,7 @@ test('guests, pages of other origins and viewers reach what is for them; a page 
     await guest.dispose();
   });
 
-  await test.step('a page of another origin reaches neither, also with an administrator’s session', async () => {
+  await test.step('cross-origin requests to a route and an action get 403, even with an administrator’s session', async () => {
     await signInByForm(page);
     const { method, address } = route();
     for (const [where, how, headers] of [
@@ -68,7 +68,7 @@ test('guests, pages of other origins and viewers reach what is for them; a page 
   const other = await context.newPage();
   watch(other);
 
-  await test.step('a viewer is offered nothing that changes something', async () => {
+  await test.step('a viewer sees no buttons that make changes', async () => {
     await signInByForm(other, viewer);
     const neutral = /^(Copy|Filter|Change password)$/;
     for (const address of ['/clusters', '/hosts', '/packages', '/runs', '/alerts', '/audit', '/settings']) {
@@ -83,7 +83,7 @@ test('guests, pages of other origins and viewers reach what is for them; a page 
     }
   });
 
-  await test.step('everyone changes the own password, and signs in with it from then on', async () => {
+  await test.step('a viewer changes their own password, and only the new one works afterwards', async () => {
     await other.getByLabel('Current password').fill(viewer.password);
     await other.getByLabel('New password').fill('viewing-was-not-enough');
     await other.getByRole('button', { name: 'Change password' }).click();
@@ -102,7 +102,7 @@ test('guests, pages of other origins and viewers reach what is for them; a page 
     await thief.dispose();
   });
 
-  await test.step('who is disabled is out at once, and back where he was once that is over', async () => {
+  await test.step('a disabled user is signed out at once, and returns to the same page on signing in once re-enabled', async () => {
     await signInByForm(other, operator);
     await other.goto('/hosts');
     await page.goto('/settings');

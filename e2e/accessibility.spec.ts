@@ -20,7 +20,7 @@ async function tabTo(page: Page, name: string | RegExp, most = 40): Promise<numb
   throw new Error(`no focus on ${name}: ${seen.join(' | ')}`);
 }
 
-test.describe('browser tests that only read', () => {
+test.describe('read-only browser tests', () => {
   test.use({ scenario: { hosts: true, package: 'download' }, shared: true });
 
   const dialogs = [
@@ -35,7 +35,7 @@ test.describe('browser tests that only read', () => {
     ['/alerts/channels', 'Add channel', 'Add channel'],
   ] as const;
 
-  test('dialogs have no serious findings in either theme, close with Escape and give the focus back', async ({
+  test('dialogs have no serious accessibility violations in either theme, close on Escape and restore focus', async ({
     page,
     deck,
   }) => {
@@ -57,7 +57,7 @@ test.describe('browser tests that only read', () => {
     }
   });
 
-  test('the keyboard reaches the main action of every page, past the navigation by the skip link', async ({
+  test('the main action of each main page is reachable by keyboard, and the skip link bypasses the navigation', async ({
     page,
   }) => {
     await signIn(page);
@@ -85,7 +85,7 @@ test.describe('browser tests that only read', () => {
     }
   });
 
-  test('the switches change language and theme at once and are remembered', async ({ page }) => {
+  test('the language and theme toggles apply immediately and persist across pages', async ({ page }) => {
     await signInByForm(page);
     const html = page.locator('html');
     await page.getByRole('button', { name: '中文' }).click();
@@ -105,7 +105,7 @@ test.describe('browser tests that only read', () => {
     await expect(html).toHaveAttribute('lang', 'en');
   });
 
-  test('the help link opens the manual in a new tab and in the reader’s language, and codes have anchors', async ({
+  test('the help link opens the manual in a new tab in the user’s language, and error codes have anchors', async ({
     page,
     deck,
   }) => {
@@ -129,7 +129,7 @@ test.describe('browser tests that only read', () => {
     await expect(page.getByRole('heading', { name: 'RUN-ACTIVE', exact: true })).toBeInViewport();
   });
 
-  test('without a choice the browser decides on language and theme', async ({ browser, deck, watch }) => {
+  test('language and theme default to the browser’s preferences', async ({ browser, deck, watch }) => {
     for (const [locale, colorScheme, lang] of [
       ['zh-CN', 'dark', 'zh-CN'],
       ['en-US', 'light', 'en'],
@@ -161,7 +161,7 @@ test.describe('before anyone has signed in', () => {
     }
   }
 
-  test('the set-up page is Chinese for a Chinese browser and its refusals too', async ({ page }) => {
+  test('the set-up page and its validation errors are in Chinese for a Chinese browser', async ({ page }) => {
     await page.goto('/');
     await expect(page.getByRole('heading', { name: '创建首个管理员' })).toBeVisible();
     await page.getByLabel('用户名').fill('admin');
@@ -171,7 +171,10 @@ test.describe('before anyone has signed in', () => {
     expect((await wordsOf(page)).filter(foreign.zh)).toEqual([]);
   });
 
-  test('the set-up page has no serious findings and works by keyboard alone', async ({ page, deck }) => {
+  test('the set-up page has no serious accessibility violations and works by keyboard alone', async ({
+    page,
+    deck,
+  }) => {
     await inspect(page, deck.url, '/setup');
     await expect(page.getByLabel('User name')).toBeFocused();
     await page.keyboard.type('admin');

@@ -90,7 +90,7 @@ async function healthOf(page: Page, clusterId: string, alias: string): Promise<s
 test.use({ scenario: runningCluster, shared: true });
 
 test.describe('on a running cluster', () => {
-  test('a killed node is told of at once and until it is back; a node stopped through Deck is not', async ({
+  test('a killed node raises an alert that clears when it is back; a node stopped through Deck raises none', async ({
     page,
     deck,
     arranged,
@@ -151,7 +151,7 @@ test.describe('on a running cluster', () => {
 });
 
 test.describe('channels and rules', () => {
-  test('the test button tells exactly what the receiver answered, and secrets never come back', async ({
+  test('the Test button shows the receiver’s response, and secrets appear in neither pages nor the log', async ({
     page,
     deck,
   }) => {
@@ -197,7 +197,7 @@ test.describe('channels and rules', () => {
     ]);
   });
 
-  test('a rule is changed, switched off and taken back by administrators; a viewer only reads', async ({
+  test('an administrator edits, disables and resets a rule; a viewer has read-only access', async ({
     page,
     browser,
     deck,

@@ -75,7 +75,7 @@ async function press(page: Page, clusterId: string, button: string): Promise<voi
   await page.waitForURL('**/runs/*');
 }
 
-test('a backup is taken while the cluster runs, proven, told apart from a damaged one, deleted only by typing, resumed after Deck was killed, and taken by schedule', async ({
+test('an online backup is taken, test-restored, flagged when damaged, deleted, resumed after a crash and scheduled', async ({
   page,
   arranged,
   browser,

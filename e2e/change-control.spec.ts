@@ -50,7 +50,7 @@ async function freezeUntil(page: Page, clusterId: string, end: number, approval:
   await expect(page.getByText('Disruptive changes are frozen until')).toBeVisible();
 }
 
-test('a freeze holds back restarts, scripts and Resume, until an administrator gives a reason', async ({
+test('a change freeze blocks restarts, scripts and Resume until an administrator overrides it with a reason', async ({
   page,
   arranged,
 }) => {
@@ -193,7 +193,7 @@ test('a directory user requests an upgrade during a freeze, a second user approv
       return soon;
     });
 
-    await test.step('it starts after the window, although Deck was restarted', async () => {
+    await test.step('the upgrade starts after the freeze window, even though Deck was restarted', async () => {
       await page.goto('about:blank');
       await deck.kill9();
       await deck.restart();

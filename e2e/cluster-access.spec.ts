@@ -45,7 +45,7 @@ test('a user of one cluster sees no other, and queries it with their own Dolphin
     await expect(page.getByText('market-data: Operator')).toBeVisible();
   });
 
-  await test.step('no page names the other cluster, and its address is not found', async () => {
+  await test.step('no page names the other cluster, and its URL returns 404', async () => {
     await signInByForm(limited, desk);
     const pages = ['clusters', 'hosts', 'connections', 'packages', 'runs', 'alerts', 'audit', 'settings'];
     for (const address of [...pages.map((name) => `/${name}`), cluster, `${cluster}/config/setup`]) {
@@ -69,7 +69,7 @@ test('a user of one cluster sees no other, and queries it with their own Dolphin
     await expect(limited.getByRole('dialog')).toContainText('datanode1');
   });
 
-  await test.step('the administrator requires own accounts, which ends the warning', async () => {
+  await test.step('the administrator requires personal DolphinDB accounts for queries, which clears the warning', async () => {
     await page.goto(`${cluster}/accounts`);
     await page.getByRole('button', { name: 'Add account…' }).click();
     const dialog = page.getByRole('dialog');
@@ -86,7 +86,7 @@ test('a user of one cluster sees no other, and queries it with their own Dolphin
     await expect(warning).toHaveCount(0);
   });
 
-  await test.step('Query asks for an account, and runs scripts as that account', async () => {
+  await test.step('the Query page asks for an account and runs scripts as that account', async () => {
     await limited.goto(`${cluster}/query`);
     await limited.getByLabel('DolphinDB account').fill('eve');
     await limited.getByLabel('DolphinDB password').fill('mistyped');
@@ -100,7 +100,7 @@ test('a user of one cluster sees no other, and queries it with their own Dolphin
     await expect(limited.getByRole('cell', { name: 'eve', exact: true })).toBeVisible();
   });
 
-  await test.step('without the role, the cluster is gone for the user', async () => {
+  await test.step('the user no longer sees the cluster once their role is removed', async () => {
     await page
       .getByRole('row')
       .filter({ hasText: desk.username })

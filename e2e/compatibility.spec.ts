@@ -6,7 +6,7 @@ import { expect, test } from './support/test.ts';
 
 test.use({ scenario: runningCluster });
 
-test('a server that differs shows up in the check and its report, and the tab says why it is disabled', async ({
+test('server incompatibilities appear in the check and its report, and affected tabs say why they are disabled', async ({
   page,
   arranged,
 }) => {

@@ -127,7 +127,7 @@ test('GBK comments survive take-over and changes, and command-line options are s
     await expect(page.getByText('master: -maxMemSize 4')).toBeVisible();
   });
 
-  await test.step('the header links to the findings that it counts', async () => {
+  await test.step('the header’s error and warning counts link to the matching findings', async () => {
     const link = page.getByRole('link', { name: /^\d+ errors?, \d+ warnings?$/ });
     await link.click();
     await page.waitForURL('**/config/findings');

@@ -95,7 +95,7 @@ async function secondBrowser(
   return page;
 }
 
-test('the configuration of a running cluster is edited, reviewed, applied, merged, compared and brought back', async ({
+test('the configuration of a running cluster is edited, reviewed, applied, merged, compared and reverted', async ({
   page,
   arranged,
   deck,
@@ -109,7 +109,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
   const deployed = await file(first, 'controller.cfg');
   page.on('dialog', (dialog) => dialog.accept());
 
-  await test.step('what is written by hand survives an edit byte for byte', async () => {
+  await test.step('manually added lines survive an edit byte for byte', async () => {
     await onHost(first, `printf '# kept by hand\\n\\nmyOwn = 1\\n' >> ${configDir}/controller.cfg`);
     const before = await Promise.all(hosts.map((host) => file(host, 'controller.cfg')));
     await page.goto(`${config}/controller`);
@@ -134,7 +134,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     expect(after[0]).toContain('# kept by hand\n\nmyOwn = 1\n');
   });
 
-  await test.step('a node’s link opens its own file; the nodes that have to be restarted carry a mark', async () => {
+  await test.step('a node’s link opens its own file, and nodes that need a restart are flagged', async () => {
     await page.goto(`${config}/controller?node=agent2`);
     await expect(page.getByLabel('What to edit')).toHaveValue('agent2');
     await expect(page.getByRole('button', { name: 'agent.cfg' })).toHaveAttribute('aria-pressed', 'true');
@@ -147,7 +147,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
   const other = await secondBrowser(browser, deck.url, watch);
   other.on('dialog', (dialog) => dialog.accept());
 
-  await test.step('a row with a wildcard is saved in the group', async () => {
+  await test.step('a line with a wildcard qualifier is saved in the Raft group’s configuration', async () => {
     await other.goto(`${config}/nodes`);
     await other.getByLabel('Value of maxPubConnections').fill('80');
     await other.getByLabel('Value of subExecutors').fill('6');
@@ -167,7 +167,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     );
   });
 
-  await test.step('who edits at the same time is told, and loses nothing', async () => {
+  await test.step('a concurrent editor is shown the conflict and can merge without losing edits', async () => {
     await other.keyboard.press('Control+s');
     const conflict = other.getByRole('region', { name: 'Conflict in cluster.cfg' });
     await expect(conflict).toContainText('admin changed cluster.cfg in revision 3');
@@ -183,7 +183,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     );
   });
 
-  await test.step('two revisions are compared and the first is brought back', async () => {
+  await test.step('two revisions are compared, and the configuration is reverted to revision 1', async () => {
     await page.goto(`${config}/revisions`);
     await page.getByLabel('Choose revision 2').check();
     await page.getByLabel('Choose revision 4').check();
@@ -199,7 +199,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     expect((await groupLines()).join()).not.toContain('datanode%.workerNum');
   });
 
-  await test.step('what was changed outside Deck is shown and restored', async () => {
+  await test.step('a change made outside Deck is shown as drift, and the file is restored', async () => {
     const before = await file(first, 'agent.cfg');
     await onHost(first, `sed -i 's/^workerNum=.*/workerNum=1/' ${configDir}/agent.cfg`);
     await page.goto(`${config}/drift`);
@@ -225,7 +225,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     expect(await file(first, 'agent.cfg')).toBe(before);
   });
 
-  await test.step('what was changed outside Deck is taken over, and nothing is written', async () => {
+  await test.step('a change made outside Deck is adopted as a revision, leaving the file unchanged', async () => {
     await onHost(first, `sed -i 's/^workerNum=.*/workerNum=1/' ${configDir}/agent.cfg`);
     const changed = await file(first, 'agent.cfg');
     await page.goto(`${config}/drift`);
@@ -253,7 +253,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     await expect(page.getByText(`agent1 (#${adopted?.number})`, { exact: false })).toBeVisible();
   });
 
-  await test.step('a change restarts exactly the nodes that it is for, data that lies there alone has to be accepted, and they carry no mark', async () => {
+  await test.step('a change restarts only the affected node, after a last-replica confirmation, and leaves no restart flag', async () => {
     await leaveLoneData();
     const before = await Promise.all(hosts.map((host) => processesOf(host)));
     await page.goto(`${config}/nodes`);
@@ -285,7 +285,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     await expect(page.getByText('datanode2 (#', { exact: false })).toBeHidden();
   });
 
-  await test.step('a parameter is set in the running controllers', async () => {
+  await test.step('a parameter is set on the running controllers without changing the config file', async () => {
     await page.goto(`${config}/controller`);
     await page.getByRole('button', { name: 'Set maxConnections now, without a restart' }).click();
     const dialog = page.getByRole('dialog', { name: 'Set maxConnections without restart' });
@@ -297,7 +297,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     expect(await online('maxConnections')).toEqual(['600', '600', '600']);
   });
 
-  await test.step('a parameter is set in the running controllers and kept: no restart is asked for', async () => {
+  await test.step('a parameter is set on the running controllers and saved, with no restart required', async () => {
     await page.goto(`${config}/controller`);
     await page.getByRole('button', { name: 'Set maxConnections now, without a restart' }).click();
     const dialog = page.getByRole('dialog', { name: 'Set maxConnections without restart' });
@@ -347,7 +347,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     await expect(bar(page)).toBeHidden();
   });
 
-  await test.step('a viewer reads everything and changes nothing', async () => {
+  await test.step('a viewer can read the configuration, except its secrets, but cannot change it', async () => {
     const reader = await secondBrowser(browser, deck.url, watch, viewer);
     await reader.goto(`${config}/controller`);
     await expect(parameter(reader, 'maxConnections')).toBeDisabled();
@@ -375,7 +375,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     await reader.context().close();
   });
 
-  await test.step('the database and the log hold no secret of the configuration', () => {
+  await test.step('Deck’s database and log contain no configuration secrets', () => {
     const files = readdirSync(deck.dataDir).filter((name) => name.startsWith('deck.db'));
     expect(files).toContain('deck.db');
     const kept = files.map((name) => ({ name, body: readFileSync(path.join(deck.dataDir, name)) }));
@@ -383,7 +383,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     expect(all.flatMap(({ name, body }) => found(needlesOf(planted), name, body))).toEqual([]);
   });
 
-  await test.step('the file of a host that does not answer is shown as last stored and not edited', async () => {
+  await test.step('an unreachable host’s file is shown read-only from the last saved copy', async () => {
     allowConsole(/Failed to load resource/);
     await fault(third, 'linkdown');
     await page.goto(`${config}/controller`);

@@ -40,7 +40,7 @@ async function readEverything(page: Page, clusterId: string): Promise<void> {
   await Promise.all(urls.map((url) => page.request.get(url)));
 }
 
-test('passwords that change behind Deck’s back cost one failed login each, also across a restart, until a user enters the new ones', async ({
+test('a password changed outside Deck causes only one failed login, even across a restart, until a user updates it', async ({
   page,
   deck,
   arranged,

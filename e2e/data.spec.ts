@@ -14,7 +14,7 @@ db = database("dfs://trades", VALUE, 2024.01.01..2024.01.09)
 t = table(take(2024.01.01 + 0..2, 300) as day, take(\`AAPL\`MSFT, 300) as symbol, 1..300 as price)
 db.createPartitionedTable(t, "fills", \`day).append!(t)`;
 
-test('a viewer finds the largest table and where its copies are, and an operator reads its rows', async ({
+test('a viewer finds the largest table and the location of its replicas, and an operator reads its rows', async ({
   page,
   arranged,
 }) => {
@@ -112,7 +112,7 @@ test('scripts run whole or in part, can be cancelled, keep their variables, and 
   ).toHaveCount(13);
 });
 
-test('an administrator gives a program an account of its own on the cluster, and takes it back', async ({
+test('an administrator creates a DolphinDB account, manages its permissions and groups, then disables and deletes it', async ({
   page,
   arranged,
 }) => {

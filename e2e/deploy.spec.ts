@@ -313,20 +313,20 @@ async function signsIn(password: string): Promise<void> {
 
 test.use({ scenario: false });
 
-test('from the first visit to 1.21 million rows on three hosts, and again without a change', async ({
+test('a fresh Deck deploys a three-host cluster and loads 1.21 million rows, and redeploying changes nothing', async ({
   page,
 }) => {
   // Reloading with unsaved edits asks for confirmation.
   page.on('dialog', (dialog) => dialog.accept());
   const clicks = await countClicks(page);
-  await test.step('first visit makes the first administrator', () => firstVisit(page));
-  await test.step('three hosts are added by a range', () => addHosts(page));
-  await test.step('their keys are compared and accepted, the pre-checks run', () => acceptKeys(page));
-  const id = await test.step('a new draft', () => newDraft(page, 'market-data'));
+  await test.step('the first visit creates the first administrator', () => firstVisit(page));
+  await test.step('three hosts are added as an address range', () => addHosts(page));
+  await test.step('the host keys are compared and accepted, and the pre-checks run', () => acceptKeys(page));
+  const id = await test.step('a new draft is created', () => newDraft(page, 'market-data'));
   await test.step('step 1: the package is uploaded', () => uploadPackage(page, clicks));
   await clicks.aside('what is typed there and not saved', () => downloadStep(page));
   await nextStep(page);
-  await test.step('step 2 licence', () => licenceStep(page, clicks));
+  await test.step('step 2: the licence is set up', () => licenceStep(page, clicks));
   const previewed = await clicks.aside('steps 3 and 4 need nothing more', async () => {
     const licence = page.url();
     await nextStep(page);
@@ -337,26 +337,27 @@ test('from the first visit to 1.21 million rows on three hosts, and again withou
     return files;
   });
   const password = await test.step('the run is watched live', () => watchRun(page));
-  await test.step('the password that was shown has replaced the published one, and is not shown again', async () => {
+  await test.step('the generated password replaces the default one and is not shown again', async () => {
     await expect(signsIn('123456')).rejects.toThrow();
     await signsIn(password);
     const run = `/api/runs/${page.url().split('/').at(-1)}`;
     for (const location of [run, `${run}/log`, `${run}/script`, '/audit', `/clusters/new/${id}/start`])
       expect(await (await page.request.get(location)).text(), location).not.toContain(password);
   });
-  await test.step('processes, ports and files are on the hosts as shown', () => provenOnHosts(previewed));
+  await test.step('the processes, ports and files on the hosts match the preview', () =>
+    provenOnHosts(previewed));
   await test.step('the official client sees twelve nodes and one leader', () => provenByClient(password));
-  await test.step('the first query answers after twelve clicks', async () => {
+  await test.step('the first query returns a result within twelve clicks', async () => {
     await firstQuery(page);
     expect(clicks.way.clicks).toBeLessThanOrEqual(12);
   });
   await page.goto(`/clusters/new/${id}/database`);
-  await test.step('step 5 database', () => databaseStep(page));
+  await test.step('step 5: the database is created', () => databaseStep(page));
   await nextStep(page);
-  await test.step('step 6 query', () => queryStep(page));
+  await test.step('step 6: the queries are run', () => queryStep(page));
   await test.step('the official client counts the rows on a compute node', () => countedByClient(password));
 
-  await test.step('coming back shows every step done', async () => {
+  await test.step('reopening the wizard shows every step as done', async () => {
     await page.goto('/clusters');
     await expect(page.getByRole('row', { name: /market-data/ })).toContainText('running');
     await page.goto(`/clusters/new/${id}/download`);
@@ -382,7 +383,7 @@ test('from the first visit to 1.21 million rows on three hosts, and again withou
     expect(await Promise.all(hosts.map(stateOf))).toEqual(before);
   });
 
-  await test.step('another draft on the same hosts keeps away from the first cluster and says why', async () => {
+  await test.step('a second draft on the same hosts avoids the first cluster’s directory and ports, and explains conflicts', async () => {
     await page.goto('/clusters/new');
     const id = await newDraft(page, 'second');
     const directory = page.getByLabel('Installation directory on every host');

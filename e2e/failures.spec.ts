@@ -25,14 +25,14 @@ async function uploadLicence(page: Page, clusterId: string, name: string): Promi
 
 test.afterEach(() => onEveryHost(`echo 'root:${sandbox('ROOT_PASSWORD')}' | chpasswd`));
 
-test('what stands against a deployment is named where it is seen, in both languages, and once it is mended there the deployment goes on', async ({
+test('deployment errors are reported in both languages, and the deployment continues once each is fixed', async ({
   page,
   arranged,
 }) => {
   const clusterId = arranged.clusterId as string;
   await signIn(page);
 
-  await test.step('what the review finds wrong: nothing can be started', async () => {
+  await test.step('errors in the review block the deployment from starting', async () => {
     for (const [locale, word] of [
       ['zh', '部署并启动'],
       ['en', 'Deploy and start'],
@@ -51,7 +51,7 @@ test('what stands against a deployment is named where it is seen, in both langua
   await onEveryHost(`echo 'root:${changed}' | chpasswd`);
   const runId = await startRun(page, clusterId);
 
-  await test.step('a wrong password: the right one in Settings', async () => {
+  await test.step('a wrong SSH password fails the run and is corrected in Settings', async () => {
     await expectFailure(page, runId, { code: 'SSH-AUTH', names: ['root', /10\.0\.0\.8[0-2]/] });
     await page.goto('/settings');
     await page
@@ -63,7 +63,7 @@ test('what stands against a deployment is named where it is seen, in both langua
     await expect(page.getByText('Credential saved.')).toBeVisible();
   });
 
-  await test.step('a changed host key: compared on the hosts page', async () => {
+  await test.step('a changed host key fails the run, and is compared and accepted on the Hosts page', async () => {
     const before = await fingerprint();
     await fault(last, 'rekey');
     await page.goto(`/runs/${runId}`);
@@ -82,7 +82,7 @@ test('what stands against a deployment is named where it is seen, in both langua
     await expect(page.getByRole('row').filter({ hasText: last }).first()).toContainText('Replaced');
   });
 
-  await test.step('a licence that the server finds too small: a larger one', async () => {
+  await test.step('a licence that allows too few nodes fails the run, and a larger one lets it finish', async () => {
     await page.goto(`/runs/${runId}`);
     await resume(page, runId);
     const names = [/controller[1-3]/, /10\.0\.0\.8[0-2]/, 'authorized by the license'];

@@ -17,7 +17,7 @@ test.use({
   },
 });
 
-test('a cluster that another user than root runs on two servers grows to three by one button, and then outlives the first', async ({
+test('a two-server cluster run by a non-root user is spread over three servers and survives losing the first', async ({
   page,
 }) => {
   await signIn(page);

@@ -77,7 +77,7 @@ test.describe('packages', () => {
     ];
   }
 
-  test('what is no DolphinDB package for Linux is refused with the reason and not kept', async ({
+  test('an upload that is not a DolphinDB package for Linux is rejected with the reason and not stored', async ({
     page,
     deck,
     allowConsole,
@@ -96,7 +96,7 @@ test.describe('packages', () => {
   });
 });
 
-test('hosts are added by a range and removed; a range that makes no sense is refused; a wrong password is named and tried once', async ({
+test('hosts are added by range and removed; an invalid range is rejected; a wrong password is reported, not retried', async ({
   page,
 }) => {
   await signIn(page);
@@ -141,7 +141,7 @@ test.describe('with one host and an operator', () => {
   const operator = { username: 'otto', password: 'operating-is-fun', role: 'operator' } as const;
   test.use({ scenario: { hosts: [first], users: [operator] } });
 
-  test('an operator is told why a credential is not for an address, types another one, gives its host an address for nodes, and an administrator can let it go there', async ({
+  test('an operator cannot use a credential outside its allowed addresses, which an administrator can extend', async ({
     page,
   }) => {
     await signIn(page, operator);
@@ -186,11 +186,11 @@ test.describe('with one host and an operator', () => {
 test.describe('with three hosts', () => {
   test.use({ scenario: { hosts: true } });
 
-  test('their facts are shown as they are, a firewall between them is found, and they download a package themselves', async ({
+  test('host details are accurate, a firewall between hosts is detected, and hosts download a package themselves', async ({
     page,
   }) => {
     await signIn(page);
-    await test.step('the facts shown are those of the host', async () => {
+    await test.step('the details shown match the host', async () => {
       const host = (await hostRows(page)).find((row) => row.address === first);
       const [kernel, cores, memory, name, disk, ports] = await Promise.all([
         onHost(first, 'uname -rm'),
@@ -221,7 +221,7 @@ test.describe('with three hosts', () => {
       await expect(listening.getByRole('cell', { name: '22', exact: true }).first()).toBeVisible();
     });
 
-    await test.step('a firewall between the hosts is found and named', async () => {
+    await test.step('a firewall between the hosts is detected, and the blocked host and port are reported', async () => {
       await fault(third, 'firewall', '8802');
       await page.goto('/hosts');
       await page.getByRole('textbox', { name: 'Ports' }).fill('8800-8803');
@@ -234,7 +234,7 @@ test.describe('with three hosts', () => {
       );
     });
 
-    await test.step('the hosts download a version from the address in Settings', async () => {
+    await test.step('the hosts download a version from the base URL in Settings', async () => {
       await page.goto('/settings');
       await page.getByLabel('Base address').fill(sandbox('DOWNLOADS'));
       const form = page.locator('form').filter({ has: page.getByLabel('Base address') });

@@ -5,7 +5,7 @@ import { expect, test } from './support/test.ts';
 
 test.use({ scenario: false, ignoreHTTPSErrors: true });
 
-test('beyond loopback the first administrator needs the token; over HTTPS the cookie is secure and expiry is announced', async ({
+test('set-up on a non-loopback address needs the token; HTTPS sets a secure cookie and warns of certificate expiry', async ({
   page,
   deck,
 }, info) => {

@@ -76,7 +76,7 @@ async function hurryAlert(page: Page): Promise<void> {
 
 test.use({ scenario: runningCluster });
 
-test('a better licence is taken without a restart, a smaller one with one; what is expired or too small is refused before anything is touched', async ({
+test('a larger licence loads online, a smaller one needs a restart, and an expired or too small one is rejected', async ({
   page,
   arranged,
   deck,
@@ -95,7 +95,7 @@ test('a better licence is taken without a restart, a smaller one with one; what 
     expect(await findings(page)).toEqual([]);
   });
 
-  await test.step('garbage, an expired and a too small licence are refused, another client needs a restart', async () => {
+  await test.step('invalid, expired and too small licences are rejected, and one for a different client needs a restart', async () => {
     await openDialog(page, id);
     await upload(Buffer.from('no licence at all'));
     await expect(dialog.getByText('LICENCE-NOT-A-LICENCE')).toBeVisible();
@@ -111,7 +111,7 @@ test('a better licence is taken without a restart, a smaller one with one; what 
     expect(await files()).toEqual(old);
   });
 
-  await test.step('a better one is loaded by every node as it runs, the old file kept', async () => {
+  await test.step('every node loads a larger licence without a restart, and the old file is kept', async () => {
     await upload(better.buffer);
     await expect(
       dialog.getByText('Load the new licence on 12 running nodes without a restart'),
@@ -132,7 +132,7 @@ test('a better licence is taken without a restart, a smaller one with one; what 
     await expect(page.getByText('until 2044-06-30')).toBeVisible();
   });
 
-  await test.step('a host that is down can be left out by its address; it is marked afterwards', async () => {
+  await test.step('a host that is down is skipped once its address is typed, and is then flagged as having a different file', async () => {
     const last = hosts[2] as string;
     await fault(last, 'kill');
     await openDialog(page, id);
@@ -149,7 +149,7 @@ test('a better licence is taken without a restart, a smaller one with one; what 
     await expect(loaded.getByRole('row').filter({ hasText: 'not responding' })).toHaveCount(4);
   });
 
-  await test.step('a licence that ends soon is shown on the page of clusters and raises an alert', async () => {
+  await test.step('a licence that expires soon is shown on the Clusters page and raises an alert', async () => {
     await hurryAlert(page);
     await page.goto('/clusters');
     await expect(page.getByText(new RegExp(`${tenDays}, (9|10) days left`))).toBeVisible();
@@ -159,7 +159,7 @@ test('a better licence is taken without a restart, a smaller one with one; what 
     ).toBeVisible();
   });
 
-  await test.step('the kept one, which is smaller, is put back by a restart that a person accepts', async () => {
+  await test.step('restoring the saved, smaller licence needs a restart that the user confirms', async () => {
     await page.goto(`/clusters/${id}/licence`);
     const first = onHosts.getByRole('button', { name: `from ${hosts[0]}…` });
     await first.last().click();
@@ -177,7 +177,7 @@ test('a better licence is taken without a restart, a smaller one with one; what 
     await expect(onHosts.getByText('differs')).toHaveCount(0);
   });
 
-  await test.step('a viewer sees it all and can do nothing', async () => {
+  await test.step('a viewer sees the Licence page but cannot replace or restore a licence', async () => {
     const other = await browser.newContext({ baseURL: deck.url });
     const guest = await other.newPage();
     await signIn(guest, viewer);

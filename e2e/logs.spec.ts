@@ -35,7 +35,7 @@ async function stop(host: string, mode: string): Promise<void> {
   await until(`no ${mode} on ${host}`, async () => (await running()).length === 0);
 }
 
-test('logs of nodes that run and of nodes that do not: filtered, searched, at a time, merged, followed, downloaded', async ({
+test('logs of running and stopped nodes can be filtered, searched, opened at a time, merged, followed and downloaded', async ({
   page,
   arranged,
   browser,
@@ -50,7 +50,7 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
   // Browsers allow six connections per address, so a tab uses only one.
   await expect.poll(streams).toEqual([`/api/runs/${runId}/events`]);
 
-  await test.step('a data node’s log comes through its agent, newest first', async () => {
+  await test.step('a data node’s log is read through its agent, newest line first', async () => {
     await open(page, clusterId, 'nodes=datanode1');
     await expect(page.getByText('through the server').first()).toBeVisible();
     await expect(page.getByText('Agent agent1 is responding').first()).toBeVisible();
@@ -60,7 +60,7 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
     expect([...stamps].sort().reverse()).toEqual(stamps);
   });
 
-  await test.step('only errors are left by the level, and a known error is explained', async () => {
+  await test.step('the level filter shows only errors, and a known error is explained', async () => {
     const at = await stampNow(first);
     await append(
       first,
@@ -78,7 +78,7 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
     await expect(page.getByText('Matching lines: 1', { exact: true })).toBeVisible();
   });
 
-  await test.step('text is looked for on the host as it is, and stands in the address', async () => {
+  await test.step('search text is matched literally on the host and survives a reload', async () => {
     await page.getByRole('button', { name: 'ERROR', exact: true }).click();
     const odd = "$(touch /tmp/pwned) 'quoted' [x].*";
     await append(
@@ -95,7 +95,7 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
     await expect(log(page).locator('mark')).toHaveText(odd);
   });
 
-  await test.step('a time leads to the line written then, in a file of many', async () => {
+  await test.step('Go to time jumps to the line written at that time in a large file', async () => {
     const awk = `awk 'BEGIN { for (i = 0; i < 86400; i++) printf "2020-02-03 %02d:%02d:%02d.000001 <INFO> :old line %d\\n", i / 3600, i % 3600 / 60, i % 60, i }'`;
     await onHost(
       first,
@@ -114,7 +114,7 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
     await expect(page.getByText(/Loaded lines: [1-9][\d,]{3,}/)).toBeVisible();
   });
 
-  await test.step('several nodes are merged by time, each line with its node', async () => {
+  await test.step('logs of several nodes are merged by time, and each line is labelled with its node', async () => {
     const third = hosts.at(-1) as string;
     for (const [host, file] of [
       [second, 'datanode2'],
@@ -137,7 +137,7 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
     expect([...stamps].sort().reverse()).toEqual(stamps);
   });
 
-  await test.step('following shows what is written, also after the file was replaced, and pauses for a reader', async () => {
+  await test.step('follow mode shows new lines, even after log rotation, and pauses when the user scrolls away', async () => {
     await open(page, clusterId, 'nodes=datanode2&follow=1');
     await expect(page.getByText('Following')).toBeVisible();
     await expect.poll(streams).toEqual([`/api/clusters/${clusterId}/logs/follow`]);
@@ -154,7 +154,7 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
     await expect(page.getByText(/^Updated/)).toBeVisible();
   });
 
-  await test.step('rotated files are read and searched, also compressed ones', async () => {
+  await test.step('rotated files are read and searched, including compressed ones', async () => {
     await onHost(
       second,
       `cd ${logDir}; echo '2020-01-01 08:00:00.000001 <ERROR> :The queue is full. RefId: S00010' | gzip > datanode2.log.1.gz; touch -d 2020-01-02 datanode2.log.1.gz`,
@@ -166,7 +166,7 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
     await expect(log(page)).toContainText('raise maxCachedBatchJobNum');
   });
 
-  await test.step('when the agent dies the log is read on the host, and so is that of a killed controller', async () => {
+  await test.step('logs are read over SSH when the agent and the controller are down', async () => {
     await stop(first, 'agent');
     await stop(first, 'controller');
     await open(page, clusterId, 'nodes=controller1');
@@ -179,14 +179,14 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
     await expect(log(page)).toContainText('Port 8802 is already in use on the host.');
   });
 
-  await test.step('a file that is not there is named with what to do', async () => {
+  await test.step('a missing log file is reported by name with LOG-MISSING', async () => {
     await onHost(first, `rm -f ${logDir}/datanode1_job.log`);
     await open(page, clusterId, 'nodes=datanode1&kind=job');
     await expect(page.locator('main').getByRole('alert')).toContainText('datanode1_job.log');
     await expect(page.locator('main').getByRole('alert')).toContainText('LOG-MISSING');
   });
 
-  await test.step('the file can be downloaded, compressed when it is long', async () => {
+  await test.step('a log file can be downloaded, and a large one is compressed', async () => {
     await open(page, clusterId, 'nodes=controller1');
     const save = async () => {
       const link = page.getByRole('link', { name: 'Download' });
@@ -204,7 +204,7 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
     );
   });
 
-  await test.step('the password of the cluster never leaves Deck, not even to one who looks for it', async () => {
+  await test.step('the cluster password is masked in the log view and in downloads, and searching for it finds nothing', async () => {
     await append(
       first,
       'controller.log',
@@ -219,7 +219,7 @@ test('logs of nodes that run and of nodes that do not: filtered, searched, at a 
     expect(await answer.text()).not.toContain('123456');
   });
 
-  await test.step('a viewer may read, a guest may not', async () => {
+  await test.step('a viewer can read logs, but a guest cannot', async () => {
     const context = await browser.newContext({ baseURL: deck.url });
     const guest = await context.request.get(`/api/clusters/${clusterId}/logs?nodes=datanode2`);
     expect(guest.status()).toBe(401);

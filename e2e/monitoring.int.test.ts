@@ -99,7 +99,7 @@ test('promtool accepts the rules and every query of the dashboard', () => {
   expect(promtool('check', { groups: [{ name: 'dashboard', rules: recorded }] })).toContain('SUCCESS');
 });
 
-test('every rule fires on what Deck exports when everything is wrong', () => {
+test('every rule fires on the metrics that Deck exports when everything is failing', () => {
   const samples = [...scraped.matchAll(/^((?!deck_nodejs|deck_process)\w.*) (\S+)$/gm)];
   const input_series = samples.map(([, series, value]) => ({ series, values: `${value}+0x1000` }));
   const promql_expr_test = rules.map(({ alert }) => ({

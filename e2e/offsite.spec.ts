@@ -62,7 +62,7 @@ test.describe('off-site copies', () => {
   });
   test.afterAll(() => s3.close());
 
-  test('rows and users come back from S3 after the hosts and Deck are lost', async ({
+  test('rows and users are restored from S3 after the hosts and Deck are lost', async ({
     page,
     arranged,
     deck,
@@ -80,7 +80,7 @@ database("dfs://market", VALUE, 1..20).createPartitionedTable(t, "ticks", "day")
     const before = await rows();
     expect(before[0]).toBe(500);
 
-    await test.step('a backup is copied to S3 by itself, and to a host on request', async () => {
+    await test.step('a backup is copied to S3 automatically, and to a host on request', async () => {
       const base = `/clusters/${arranged.clusterId}/backups`;
       await signIn(page);
       await addBucket(page, '');
@@ -143,7 +143,7 @@ database("dfs://market", VALUE, 1..20).createPartitionedTable(t, "ticks", "day")
   });
 });
 
-test('a silence is audited, and its audit entries reach syslog after an outage', async ({ page }) => {
+test('an alert silence is audited, and its audit entries reach syslog after an outage', async ({ page }) => {
   const server = await rsyslog();
   try {
     await signIn(page);

@@ -45,7 +45,7 @@ const processOf = async (host: string, alias: string) =>
 const managed = async (host: string, role: string) =>
   (await processesOf(host)).find(({ command }) => command.includes(`-mode ${role}`));
 
-test('chosen nodes are restarted; what must not be done is refused with its reason and remedy; a viewer can do none of it', async ({
+test('selected nodes are restarted, unsafe operations are blocked with a reason, and a viewer gets no controls', async ({
   page,
   arranged,
   browser,
@@ -54,7 +54,7 @@ test('chosen nodes are restarted; what must not be done is refused with its reas
   const clusterId = arranged.clusterId ?? '';
   await signIn(page);
 
-  await test.step('a rolling restart of all nodes is shown in its order, and has to be accepted', async () => {
+  await test.step('a rolling restart of all nodes shows the order and requires confirmation', async () => {
     await page.goto(`/clusters/${clusterId}`);
     await page.getByText('Actions', { exact: true }).click();
     await page.getByRole('button', { name: 'Rolling restart of all…' }).click();
@@ -66,7 +66,7 @@ test('chosen nodes are restarted; what must not be done is refused with its reas
     await expect(go).toBeEnabled();
   });
 
-  await test.step('restart: the plan is shown first, then exactly this node has another process', async () => {
+  await test.step('a restart shows its plan first, then replaces only the selected node’s process', async () => {
     const before = await processOf(first, 'datanode1');
     const other = await processOf(first, 'computenode1');
     await select(page, clusterId, ['datanode1']);
@@ -82,7 +82,7 @@ test('chosen nodes are restarted; what must not be done is refused with its reas
     expect((await processOf(first, 'computenode1'))?.pid).toBe(other?.pid);
   });
 
-  await test.step('a majority of controllers is refused', async () => {
+  await test.step('stopping a majority of the controllers is blocked', async () => {
     await select(page, clusterId, ['controller1', 'controller2']);
     await page.getByRole('button', { name: 'Stop…', exact: true }).click();
     await expect(dialog(page)).toContainText('OPERATE-MAJORITY');
@@ -90,7 +90,7 @@ test('chosen nodes are restarted; what must not be done is refused with its reas
     await page.keyboard.press('Escape');
   });
 
-  await test.step('a start whose agent is down offers to start it, and the run does both', async () => {
+  await test.step('starting a node whose agent is down offers to start the agent first, and the run starts both', async () => {
     const client = await Client.connect(`${hosts[1]}:8800`);
     const leader = await client.ask<string>('getActiveMaster');
     client.close();
@@ -121,7 +121,7 @@ test('chosen nodes are restarted; what must not be done is refused with its reas
     expect(await processOf(first, 'datanode1')).toBeDefined();
   });
 
-  await test.step('services are installed with their files shown first', async () => {
+  await test.step('service files are previewed, and then the services are installed', async () => {
     await page.goto(`/clusters/${clusterId}/services`);
     await expect(page.getByText('not installed')).toHaveCount(6);
     await page.getByRole('button', { name: 'Install…' }).click();
@@ -139,7 +139,7 @@ test('chosen nodes are restarted; what must not be done is refused with its reas
     await expect(page.getByText('starts at boot')).toHaveCount(6);
   });
 
-  await test.step('the nodes without services come back by themselves once that is wanted', async () => {
+  await test.step('enabling automatic restart of data and compute nodes saves the setting and lists the controllers to restart', async () => {
     await expect(page.getByText('they stay down until you start them')).toBeVisible();
     await page.getByRole('button', { name: 'Restart them automatically' }).click();
     await page.waitForURL('**/runs/*');
@@ -151,7 +151,7 @@ test('chosen nodes are restarted; what must not be done is refused with its reas
     ).toContainText(/restart controller\d, controller\d, controller\d\./);
   });
 
-  await test.step('a viewer sees the services and no button', async () => {
+  await test.step('a viewer sees the services but no action buttons', async () => {
     const context = await browser.newContext({ baseURL: deck.url });
     const other = await context.newPage();
     await signIn(other, viewer);

@@ -212,7 +212,7 @@ function questions({ documents, licenceId, packageId }: Known) {
   };
 }
 
-test('a stopped cluster reaches nothing of the running one that has its hosts, ports and names', async ({
+test('operations on a stopped cluster never affect a running one with the same hosts, ports and node names', async ({
   page,
   arranged,
   deck,
@@ -257,14 +257,14 @@ test('a stopped cluster reaches nothing of the running one that has its hosts, p
     /10\.0\.0\.8\d:88\d\d belongs to cluster market-data\. Deck expected node \w+ of this cluster/;
   const advised = /Before you start this cluster, stop the conflicting node/;
 
-  await test.step('its page says who answers at its addresses, and takes nothing from there', async () => {
+  await test.step('its overview names the cluster that responds at its addresses, and shows no node as running', async () => {
     await page.goto(`/clusters/${solo.id}`);
     await expect(page.getByRole('main')).toContainText(named);
     await expect(page.getByRole('main')).toContainText('No node is running.');
     await expect(page.getByRole('row').getByText('running', { exact: true })).toHaveCount(0);
   });
 
-  await test.step('none of its pages reaches the other, or leads to its console', async () => {
+  await test.step('none of its pages affects the other cluster or links to that cluster’s console', async () => {
     for (const address of clusterPages) {
       await open(page, `/clusters/${solo.id}${address}`);
       expect(await page.locator('main a[href*=":88"]').count(), address).toBe(0);
@@ -272,20 +272,20 @@ test('a stopped cluster reaches nothing of the running one that has its hosts, p
     expect(await fingerprint()).toEqual(before);
   });
 
-  await test.step('no script runs there', async () => {
+  await test.step('a script is rejected instead of running on the other cluster', async () => {
     const data = { alias: 'datanode1', script: 'undef all' };
     const answer = await page.request.post(`${api}/shell`, { data, headers: { origin: deck.url } });
     expect(await answer.json()).toMatchObject({ error: { code: 'DDB-OTHER-NODE' } });
   });
 
-  await test.step('every action is asked', async () => {
+  await test.step('the test cases cover every cluster action and operation kind', async () => {
     const asked = [...refused, ...failed, ...own, ...harmless];
     expect([...new Set(asked.map(([name]) => name))].sort()).toEqual(actions.map(({ name }) => name).sort());
     const begun = kindsOf(deck.dataDir).map((kind) => nameOf(operation('begin', kind)));
     expect(begun.filter((name) => !asked.map(nameOf).includes(name))).toEqual([]);
   });
 
-  await test.step('what needs its nodes is refused with a word about who answers and what to do', async () => {
+  await test.step('actions that need its nodes are rejected with an error that names the other cluster and the fix', async () => {
     const answers = await pMap(refused, ask, { concurrency: 2 });
     for (const [at, answer] of answers.entries()) {
       expect.soft(answer, nameOf(refused[at] as Asked)).toMatch(named);
@@ -296,13 +296,13 @@ test('a stopped cluster reaches nothing of the running one that has its hosts, p
     expect(await fingerprint()).toEqual(before);
   });
 
-  await test.step('a run that needs none works in its own directories and stops nobody else', async () => {
+  await test.step('runs that need none of its nodes succeed and leave the other cluster untouched', async () => {
     for (const asked of own)
       expect.soft(await run(asked), nameOf(asked)).toMatchObject({ status: 'succeeded' });
     expect(await fingerprint()).toEqual(before);
   });
 
-  await test.step('a run that needs its nodes fails with the same word', async () => {
+  await test.step('runs that need its nodes fail with an error that names the other cluster and the fix', async () => {
     for (const asked of failed) {
       const { status, error } = await run(asked);
       expect.soft(status, nameOf(asked)).toBe('failed');
@@ -312,7 +312,7 @@ test('a stopped cluster reaches nothing of the running one that has its hosts, p
     expect(await fingerprint()).toEqual(before);
   });
 
-  await test.step('starting all of it is refused for its ports', async () => {
+  await test.step('Start all fails because its ports are in use', async () => {
     await page.goto(`/clusters/${solo.id}`);
     await page.getByRole('button', { name: 'Start all', exact: true }).click();
     await page.waitForURL('**/runs/*');

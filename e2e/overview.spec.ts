@@ -36,14 +36,14 @@ async function leaderShown(page: Page): Promise<string> {
   return found;
 }
 
-test('the table can be sorted, filtered, fitted and walked with the keyboard, and remembers it; a drawer tells all of a node', async ({
+test('the node table supports sorting, filters, column choice and keyboard use, and a drawer shows node details', async ({
   page,
   arranged,
 }) => {
   const clusterId = arranged.clusterId ?? '';
   await deployed(page, clusterId);
 
-  await test.step('figures have their exact value on hover and disks of controllers say nothing', async () => {
+  await test.step('metrics show their exact value on hover, and a controller’s disk capacity is shown as a dash', async () => {
     const memory = cell(page, 'datanode1', 'memoryUsed').locator('span');
     await expect(memory).toHaveText(/^\d+(\.\d)? MB$/);
     expect(await memory.getAttribute('title')).toMatch(/^\d{1,3}(,\d{3})+ B$/);
@@ -55,7 +55,7 @@ test('the table can be sorted, filtered, fitted and walked with the keyboard, an
     await expect(cell(page, 'datanode1', 'diskCapacity')).toHaveText(/GB|TB/);
   });
 
-  await test.step('charts say how the cluster as a whole fares', async () => {
+  await test.step('a chart shows cluster-wide memory usage over time', async () => {
     const usage = page.getByRole('region', { name: 'Usage over time' });
     await usage.getByRole('button', { name: 'Last day' }).click();
     await expect(usage.getByRole('img', { name: /^Memory: used now \d/ })).toBeVisible();
@@ -73,7 +73,7 @@ test('the table can be sorted, filtered, fitted and walked with the keyboard, an
     await expect(page.locator('[data-row]')).toHaveCount(12);
   });
 
-  await test.step('sort, columns and roles outlive a reload', async () => {
+  await test.step('sort order, columns and role filters persist across a reload', async () => {
     await page.getByRole('button', { name: /^Agent/ }).click();
     const heading = page.getByRole('columnheader', { name: 'Node', exact: true });
     await heading.getByRole('button').click();
@@ -89,7 +89,7 @@ test('the table can be sorted, filtered, fitted and walked with the keyboard, an
     await expect(page.locator('[data-row]')).toHaveCount(9);
   });
 
-  await test.step('arrows move, Space selects, Enter opens the drawer with figures and charts', async () => {
+  await test.step('arrow keys move focus, Space selects, and Enter opens the drawer with node details and charts', async () => {
     await page.locator('[data-row="0"]').focus();
     await page.keyboard.press('ArrowDown');
     await expect(page.locator('[data-row="1"]')).toBeFocused();
@@ -117,7 +117,7 @@ test('the table can be sorted, filtered, fitted and walked with the keyboard, an
     await page.goto(`/clusters/${clusterId}`);
   });
 
-  await test.step('the hosts and the topology show the same states, and the choice is remembered', async () => {
+  await test.step('the Hosts and Topology views show node status, and the selected view persists across a reload', async () => {
     await page.getByRole('button', { name: 'Hosts', exact: true }).click();
     await expect(page.getByRole('region', { name: 'P1' }).getByText('3 of 3 running')).toBeVisible();
     await expect(page.getByRole('meter', { name: 'Disk' })).toHaveCount(3);
@@ -132,7 +132,7 @@ test('the table can be sorted, filtered, fitted and walked with the keyboard, an
     await page.getByRole('button', { name: /^Agent/ }).click();
   });
 
-  await test.step('a viewer sees it all and can select nothing', async () => {
+  await test.step('a viewer sees the nodes but cannot select or operate them', async () => {
     await signIn(page, viewer);
     await page.goto('/clusters');
     const line = page.getByRole('row').filter({ hasText: 'market-data' });
@@ -146,7 +146,7 @@ test('the table can be sorted, filtered, fitted and walked with the keyboard, an
   });
 });
 
-test('a death is shown with its evidence, a new leader with a notice, and a lost majority leaves a useful picture', async ({
+test('the overview reports a dead node with evidence, announces a new leader, and still shows status without quorum', async ({
   page,
   arranged,
   deck,
@@ -155,7 +155,7 @@ test('a death is shown with its evidence, a new leader with a notice, and a lost
   const clusterId = arranged.clusterId ?? '';
   await deployed(page, clusterId);
 
-  await test.step('a killed data node is shown as stopped, with what Deck saw', async () => {
+  await test.step('a killed data node is shown as stopped, with the evidence that Deck observed', async () => {
     await killNode(hosts[1] as string, 'datanode');
     await expect(cell(page, 'datanode2', 'state')).toContainText('stopped');
     await expect(cell(page, 'datanode2', 'memoryUsed')).toHaveText('—');
@@ -174,7 +174,7 @@ test('a death is shown with its evidence, a new leader with a notice, and a lost
   const first = await leaderShown(page);
   const hostOf = (alias: string) => hosts[Number(alias.at(-1)) - 1] as string;
   const second =
-    await test.step('a killed leader: a notice names the new one, and nothing was reloaded', async () => {
+    await test.step('when the leader is killed, a notice names the new one without a page reload', async () => {
       await page.evaluate(() => Object.assign(window, { unbroken: true }));
       await killNode(hostOf(first), 'controller');
       const notice = page.getByText(
@@ -189,7 +189,7 @@ test('a death is shown with its evidence, a new leader with a notice, and a lost
       return now;
     });
 
-  await test.step('opening a follower says who leads and goes there only when one lets it', async () => {
+  await test.step('opening a follower’s console names the leader and lets the user stay or go to it', async () => {
     const follower = ['controller1', 'controller2', 'controller3'].find(
       (alias) => alias !== first && alias !== second,
     );
@@ -205,7 +205,7 @@ test('a death is shown with its evidence, a new leader with a notice, and a lost
     await page.getByRole('link', { name: 'Back to the overview' }).click();
   });
 
-  await test.step('without a majority the page says so and still tells which nodes run', async () => {
+  await test.step('without quorum the page reports it and still shows which nodes are running', async () => {
     await killNode(hostOf(second), 'controller');
     await expect(page.getByText('No quorum', { exact: true })).toBeVisible();
     await expect(
@@ -216,7 +216,7 @@ test('a death is shown with its evidence, a new leader with a notice, and a lost
     await expect(page.getByText(/^Updated (just now|\d s ago)/)).toBeVisible();
   });
 
-  await test.step('a Deck that is gone is said to be, and the page mends itself when it is back', async () => {
+  await test.step('the page shows Reconnecting while Deck is down, and recovers when Deck is back', async () => {
     allowConsole(deckGone);
     await deck.stop();
     await expect(page.getByText(/^Reconnecting/)).toBeVisible();

@@ -122,7 +122,7 @@ describe(`a hardened cluster of ${version} under continuous writes`, () => {
     await forgetPasswords(three);
   });
 
-  test('gives every tab what it reads', async () => {
+  test('provides the data for every tab', async () => {
     const cluster = await resolveCluster(clusterId);
     const work = await workOf(clusterId);
     expect(work.missed).toEqual([]);
@@ -154,13 +154,13 @@ describe(`a hardened cluster of ${version} under continuous writes`, () => {
     expect(await httpsAliases(cluster)).toHaveLength(12);
   });
 
-  test('takes a setting online, and another with a rolling restart', async () => {
+  test('applies one setting online, and another with a rolling restart', async () => {
     await change(/cluster\.cfg/, 'maxConnections', '600', true);
     await change(/cluster\.cfg/, 'datanode1.workerNum', '3', false);
     expect(Number(await asAdmin(firstDataNode, 'getConfig("workerNum")'))).toBe(3);
   });
 
-  test('gives up a compute node, and a data node once no replica is stale', async () => {
+  test('removes a compute node, and removes a data node only once no replica is stale', async () => {
     const removal = (alias: string) => ({
       clusterId,
       hosts: [],
@@ -203,7 +203,7 @@ describe(`a hardened cluster of ${version} under continuous writes`, () => {
     expect(await connectionProblems()).toEqual([]);
   });
 
-  test('would have locked the account after five failed logins', async () => {
+  test('locks the account after five failed logins', async () => {
     const login = (password: string) => once(firstDataNode, 'login', [deckAccount.user, password], false);
     for (let n = 0; n < 5; n++) await expect(login('wrong')).rejects.toThrow('incorrect');
     await expect(login(deckAccount.password)).rejects.toThrow('locked');

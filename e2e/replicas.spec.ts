@@ -48,7 +48,7 @@ async function bytesOnDisk(): Promise<Map<string, number>> {
   return bytes;
 }
 
-test('a corrupted replica is repaired, and three data nodes grow to five that hold equal shares without a chunk ever losing a copy', async ({
+test('a corrupted replica is repaired, and data is rebalanced from three data nodes to five without losing a replica', async ({
   page,
   arranged,
 }) => {
@@ -60,7 +60,7 @@ test('a corrupted replica is repaired, and three data nodes grow to five that ho
   const dialog = page.getByRole('dialog');
   await signIn(page);
 
-  await test.step('repair', async () => {
+  await test.step('repair a corrupted replica', async () => {
     const bad = (await chunksAt(leader)).find(({ file }) => file.startsWith('/ticks/7/')) as Listed;
     await leader.call('standinDamageReplica', [bad.chunkId, bad.replicas.split(':')[0], 'corrupted']);
     await page.goto(`${cluster}/data`);

@@ -238,7 +238,7 @@ test.afterEach(async () => {
   await onEveryHost('rm -f /run/standin-halts-* /usr/local/bin/unzip');
 });
 
-test('ended, killed or told to cancel in every stage of a deployment, Deck finishes it each time and does nothing twice', async ({
+test('Deck finishes a deployment without repeating work after being stopped, killed or cancelled at each stage', async ({
   page,
   deck,
   arranged,

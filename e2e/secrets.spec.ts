@@ -133,7 +133,7 @@ const filesBelow = (dir: string): string[] =>
     .filter((entry) => entry.isFile())
     .map((entry) => path.join(entry.parentPath, entry.name));
 
-test('secrets that were entered are found in no file, log, answer, page or process list', async ({
+test('entered secrets appear in no file, log, response, page or process list', async ({
   page,
   deck,
   allowConsole,

@@ -68,7 +68,7 @@ async function apply(page: Page) {
 
 test.use({ scenario: runningCluster });
 
-test('nodes join a running cluster, and an earlier revision takes them away and brings them back, without a restart of the others', async ({
+test('nodes are added to a running cluster, then removed and re-added by reverting, without restarting the others', async ({
   page,
   arranged,
 }) => {
@@ -103,7 +103,7 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
   await page.goto(`/clusters/${id}`);
   await expect(page.getByText('datanode4').first()).toBeVisible();
 
-  await test.step('the revision before the change is brought back: the nodes are gone again, and their replicas are on the others', async () => {
+  await test.step('reverting to the revision before the change removes the nodes and moves their replicas to the others', async () => {
     await onHost(first, `sed -i 's/^maxConnections=.*/maxConnections=400/' ${configDir}/controller.cfg`);
     await fill(controller);
     await bringBack(page, id, 1);
@@ -125,7 +125,7 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
     );
   });
 
-  await test.step('and the change itself is brought back: the same nodes join again', async () => {
+  await test.step('reverting to the revision of the change adds the same nodes again', async () => {
     await bringBack(page, id, 2);
     const back = panel(page, 'Revert the nodes to revision 2');
     await expect(back.getByText('datanode4, computenode4')).toBeVisible();
@@ -143,7 +143,7 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
     }
   });
 
-  await test.step('a data node moves to another host, where it goes on with what it kept', async () => {
+  await test.step('a data node moves to another host and keeps its files', async () => {
     const home = '/opt/dolphindb/server/clusterDemo/data/datanode4';
     await onHost(first, `echo mine > ${home}/kept`);
     await page.goto(`/clusters/${id}/config/setup`);
@@ -166,7 +166,7 @@ test('nodes join a running cluster, and an earlier revision takes them away and 
     expect(await onHost(first, `ls -d ${home}*`)).toBe(`${home}.deck-moved`);
   });
 
-  await test.step('the nodes of a host that is dead for good leave, nothing is tried there, and its replicas are made anew', async () => {
+  await test.step('the nodes of a permanently lost host are removed with no attempt to stop them, and its replicas are rebuilt', async () => {
     await onHost(third, `pkill -9 dolphindb; iptables -A INPUT -p tcp -j REJECT --reject-with tcp-reset`);
     await until('the controllers know', async () => {
       const now = await states();

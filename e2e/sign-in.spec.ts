@@ -49,7 +49,7 @@ test('users sign in through LDAP, OpenID Connect and a second factor, and lose a
   watch(other);
   await signIn(page);
 
-  await test.step('the test finds a missing CA, and then the groups of a directory user, who can sign in', async () => {
+  await test.step('the LDAP test reports a missing CA, then finds the groups of a directory user, who can sign in', async () => {
     await page.goto('/settings');
     await page.getByRole('link', { name: /^Configure LDAP/ }).click();
     await page.getByRole('link', { name: 'Set up', exact: true }).first().click();
@@ -74,7 +74,7 @@ test('users sign in through LDAP, OpenID Connect and a second factor, and lose a
     await other.waitForURL('**/sign-in*');
   });
 
-  await test.step('a user of the provider gets in once their group has a role', async () => {
+  await test.step('an OpenID Connect user can sign in once their group has a role', async () => {
     await page.goto('/settings/sign-in/oidc');
     await press(page, 'Add group');
     await fill(page, {
@@ -107,7 +107,7 @@ test('users sign in through LDAP, OpenID Connect and a second factor, and lose a
     await other.waitForURL('**/sign-in*');
   });
 
-  await test.step('once a second factor is required, a password alone reaches nothing', async () => {
+  await test.step('once a second factor is required, a password alone grants no access', async () => {
     await page.goto('/settings/two-factor');
     await press(page, 'Set up…');
     await enrol(page);
@@ -137,7 +137,7 @@ test('users sign in through LDAP, OpenID Connect and a second factor, and lose a
     await other.waitForURL(`${deck.url}/hosts`);
   });
 
-  await test.step('the open page of a user who is removed from the directory is signed out by itself', async () => {
+  await test.step('a user who is removed from the directory is signed out of an open page automatically', async () => {
     await directory.delete(person);
     await other.waitForURL('**/sign-in?*');
     await page.goto('/audit');

@@ -5,7 +5,7 @@ import { expect, test } from './support/test.ts';
 const viewer = { username: 'vera', password: 'viewing-is-enough', role: 'viewer' } as const;
 test.use({ scenario: { users: [viewer] } });
 
-test('health for anybody, a full disk said on every page, figures for Prometheus with the token only, intervals for administrators', async ({
+test('/healthz is public, /metrics needs a token, a full disk is reported, and a viewer cannot change polling', async ({
   page,
   deck,
   browser,
@@ -31,7 +31,7 @@ test('health for anybody, a full disk said on every page, figures for Prometheus
   await page.getByRole('button', { name: 'Create a token' }).click();
   const token = (await page.getByTestId('metrics-token').textContent()) ?? '';
   expect(token.length).toBeGreaterThan(40);
-  await test.step('the token, which is shown once, is copied also where Deck is served by plain HTTP', async () => {
+  await test.step('the metrics token can be copied even without the Clipboard API, as on plain HTTP', async () => {
     await page.context().grantPermissions(['clipboard-read']);
     const clipboard = await page.evaluateHandle(() => navigator.clipboard);
     await page.evaluate(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'));

@@ -37,7 +37,7 @@ function retryingWriter(client: Client) {
   return Object.assign(writer, { done });
 }
 
-test('a backup under a writer outlives the death of Deck and of its node', async ({
+test('a backup under continuous writes survives crashes of Deck and of its data node', async ({
   page,
   arranged,
   deck,

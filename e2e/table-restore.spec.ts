@@ -66,7 +66,7 @@ async function onEarlierPoint(page: Page, base: string, name: string): Promise<v
   await page.getByRole('button', { name }).last().click();
 }
 
-test('a dropped table comes back with every acknowledged row, and drills prove or fail a restore point', async ({
+test('a dropped table is restored with every acknowledged row, and drills pass or fail a restore point', async ({
   page,
   arranged,
   deck,
@@ -96,7 +96,7 @@ db.createPartitionedTable(t, "orders", "day").append!(table(1..2 as day, 1..2 as
 loadTable("${DB}", "orders").append!(table([3] as day, [3] as id))`);
   await backUp(page, base);
 
-  await test.step('the review shows what is new and what is replaced', async () => {
+  await test.step('the review shows which tables are new and which are replaced', async () => {
     await onEarlierPoint(page, base, 'Restore…');
     await expect(dialog.getByRole('row', { name: /ticks/ })).toContainText(/200.*new table/);
     await expect(dialog.getByRole('row', { name: /orders/ })).toContainText(
@@ -106,7 +106,7 @@ loadTable("${DB}", "orders").append!(table([3] as day, [3] as id))`);
     expect(await findingsInBothThemes(page)).toEqual([]);
   });
 
-  await test.step('Deck dies during the restore, which harms nothing and resumes', async () => {
+  await test.step('killing Deck during the restore leaves the tables unchanged, and the restore can be resumed', async () => {
     await hook({ hold: { restore: 60 } });
     await submit(page, 'Restore and replace');
     await until('the restore is under way', () => onHost(first, `ls ${HOOKS}.held 2>/dev/null || true`));

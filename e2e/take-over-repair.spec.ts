@@ -11,7 +11,7 @@ test.use({ scenario: { hosts: true } });
 test.beforeEach(() => removeByHand(hosts, [made]));
 test.afterEach(() => removeByHand(hosts, [made]));
 
-test('a cluster with another user and with host names that only its servers resolve is fixed on the take-over page, and reads as stopped after Stop all', async ({
+test('wrong-user and unresolvable host name errors are fixed on the take-over page, and Stop all shows as stopped', async ({
   page,
 }) => {
   await setUpByHand(made);
@@ -21,7 +21,7 @@ test('a cluster with another user and with host names that only its servers reso
   const errors = page.getByText('error', { exact: true });
   const dialog = page.getByRole('dialog');
 
-  await test.step('two causes are two errors, each with its button', async () => {
+  await test.step('the two problems are shown as separate errors, each with a button to fix it', async () => {
     await expect(errors).toHaveCount(2);
     expect(await findings(page)).toEqual([]);
     expect(await scrollsSideways(page)).toBe(false);
@@ -36,7 +36,7 @@ test('a cluster with another user and with host names that only its servers reso
     await expect(page.getByText(/\/opt\/ddb\/current -> \/opt\/ddb\/2\.00\.11\.3/)).toBeVisible();
   });
 
-  await test.step('it is taken over and monitored', async () => {
+  await test.step('the cluster is taken over and monitored', async () => {
     await page.getByLabel('Name in Deck').fill('named');
     await page.getByLabel('Password').fill('123456');
     await page.getByRole('button', { name: 'Sign in and review' }).click();

@@ -56,7 +56,7 @@ async function saveAccount(page: Page, user: string, password: string): Promise<
   await accountPanel(page).getByRole('button', { name: 'Save account' }).click();
 }
 
-test('running clusters are found and taken over without a restart, and with nothing new on their hosts but records of Deck', async ({
+test('running clusters are discovered and taken over without a restart, adding only .deck.json files to their hosts', async ({
   page,
 }) => {
   await Promise.all(all.map(setUpByHand));
@@ -64,7 +64,7 @@ test('running clusters are found and taken over without a restart, and with noth
   const before = await running();
   await signIn(page);
 
-  await test.step('what was found is shown, and looking writes nothing', async () => {
+  await test.step('the scan shows the discovered clusters and writes nothing to the hosts', async () => {
     await inspect(page);
     await expect(page.getByRole('row', { name: /^agent2 .*ddbagent\.service$/ })).toBeVisible();
     await expect(page.getByRole('row', { name: /^master .*command$/ })).toBeVisible();
@@ -74,7 +74,7 @@ test('running clusters are found and taken over without a restart, and with noth
     expect(await onEveryHost(written)).toEqual(['', '', '']);
   });
 
-  await test.step('they are taken over, with nothing new on the hosts but records of Deck', async () => {
+  await test.step('the clusters are taken over, and only .deck.json files are added to the hosts', async () => {
     for (const name of Object.keys(made) as Name[]) {
       await takeOver(page, name);
       await inspect(page);
@@ -86,7 +86,7 @@ test('running clusters are found and taken over without a restart, and with noth
     expect(await running()).toEqual(before);
   });
 
-  await test.step('the published password is warned of although somebody has typed it, until it is replaced', async () => {
+  await test.step('the default password triggers a warning until it is changed, even if a user entered it', async () => {
     const name = Object.keys(made)[0] as Name;
     await found(page, name).getByRole('link', { name, exact: true }).click();
     const warning = page.getByText('admin still has the default password.');

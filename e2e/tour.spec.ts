@@ -44,7 +44,7 @@ function findingsOf(page: Page, locale: 'en' | 'zh', address: string): Promise<s
 // log a console error.
 test.use({ scenario: runningCluster, timezoneId: 'Asia/Shanghai' });
 
-test('every page speaks one language, has no serious findings in either theme and fits into 1280 px', async ({
+test('every page is in one language, has no serious accessibility violations in either theme and fits 1280 px', async ({
   page,
   deck,
   arranged,

@@ -46,7 +46,7 @@ async function stepsOf(page: Page, runId: string, action: string): Promise<SeenS
   return stages.flatMap(({ steps }) => steps).filter(({ key }) => key.startsWith(`${action}@`));
 }
 
-test('a rolling upgrade under a steady writer and reader, paused after the first host and resumed, fails no work and loses no row', async ({
+test('a rolling upgrade under continuous reads and writes, paused and resumed, fails no request and loses no row', async ({
   page,
   arranged,
   allowConsole,

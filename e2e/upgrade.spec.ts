@@ -71,7 +71,7 @@ async function begin(page: Page, to: string): Promise<void> {
   await page.waitForURL('**/runs/*');
 }
 
-test('a cluster is upgraded by the vendor’s script, verified and finalized; one that does not start in the new version is rolled back to what it was', async ({
+test('a cluster is upgraded with upgrade.sh, verified and finalized, and rolled back if a new version cannot start', async ({
   page,
   arranged,
   browser,

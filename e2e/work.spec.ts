@@ -15,7 +15,7 @@ submitJob("nightly", "Nightly import", broken)
 submitJob("daily", "Daily report", report)
 scheduleJob("daily", "Daily report", report, 17:30m, 2026.01.01, 2036.12.31, "D")`;
 
-test('an operator finds a long query, ends it and closes a session; jobs say what became of them; a viewer can end nothing', async ({
+test('an operator stops a long query and closes a session, jobs show their outcome, and a viewer can stop nothing', async ({
   page,
   arranged,
 }) => {
@@ -58,7 +58,7 @@ test('an operator finds a long query, ends it and closes a session; jobs say wha
   await expect(page.getByRole('cell', { name: 'work.stop-query' })).toBeVisible();
   await expect(page.getByRole('cell', { name: 'work.close-session' })).toBeVisible();
 
-  await test.step('the published password is warned of until it is replaced, also where an earlier try got through unheard', async () => {
+  await test.step('changing the default password clears the warning, even if an earlier attempt succeeded without Deck knowing', async () => {
     await page.goto(work);
     await page.getByRole('button', { name: 'Set a new password…' }).click();
     const password = await page.getByLabel('New password for admin').inputValue();

@@ -25,7 +25,7 @@ test('lists are filtered unless the role is Deck-wide', () => {
   expect(visibleClusters({ clusters: {} })).toEqual({ in: [] });
 });
 
-test('a token never has more than its owner', () => {
+test('a token never has more permissions than its owner', () => {
   expect(narrowAccess(limited, { role: 'administrator' })).toEqual(limited);
   expect(narrowAccess(limited, { role: 'viewer', clusterIds: ['a', 'c'] })).toEqual({
     clusters: { a: 'viewer' },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { limited } from './body';
 
-test('a body is passed on to its limit and broken off behind it, however much is to come', async () => {
+test('passes a body up to the size limit, and aborts a larger one without reading the rest', async () => {
   let sent = 0;
   const long = () =>
     new ReadableStream<Uint8Array>({

@@ -45,7 +45,7 @@ describe.each(FORMS)('%s, byte order mark: %s', (encoding, bom) => {
   });
 });
 
-it('tells GBK that happens to be valid UTF-8 from European text', () => {
+it('distinguishes GBK that happens to be valid UTF-8 from European text', () => {
   expect(decodeText(gbk('# 目录\n')).text).toBe('# 目录\n');
   expect(decodeText(gbk('# 数据\nvolumes=/小\n')).text).toBe('# 数据\nvolumes=/小\n');
   for (const text of ['# café', '# Größe', '# СССР', '# 20°'])
@@ -66,12 +66,12 @@ it('reads and preserves a file with both encodings and undecodable bytes', () =>
   expect(encodeLike(file('1'), text.replace('a=1', 'a=22'))).toEqual(file('22'));
 });
 
-it('shows undecodable bytes of a log line, and does not take cut UTF-8 for GBK', () => {
+it('escapes undecodable bytes in a log line, and does not mistake truncated UTF-8 for GBK', () => {
   expect(decodeLine(Buffer.from([0x61, 0xff, 0x62]))).toBe('a\\xFFb');
   expect(decodeLine(Buffer.from('权限不够').subarray(0, 10))).toBe('权限不\\xE5');
 });
 
-it('drops NUL bytes, cuts long lines and accepts CR as a line ending', async () => {
+it('drops NUL bytes, truncates long lines and accepts CR as a line ending', async () => {
   const bytes = Buffer.concat([Buffer.alloc(100_000), Buffer.from(`first\r${'x'.repeat(50_000)}\rlast`)]);
   expect(await linesOf(bytes, 9000, 10)).toEqual(['first', 'x'.repeat(10), 'last']);
 });

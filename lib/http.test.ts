@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { publicError } from './http';
 
-test('field errors are in Chinese too, and a message of our own is kept', () => {
+test('field errors are translated into Chinese, and custom messages are kept', () => {
   const schema = z.object({
     port: z.number().max(65535),
     name: z.string(),

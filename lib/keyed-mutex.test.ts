@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { gate } from '@/lib/testing/runs/plans';
 import { turns } from './keyed-mutex';
 
-test('work with the same key is done in the order asked for, however long the first takes', async () => {
+test('tasks with the same key run in request order, even when the first one is slow', async () => {
   const inTurn = turns();
   const { open, opened } = gate();
   const done: string[] = [];
@@ -17,7 +17,7 @@ test('work with the same key is done in the order asked for, however long the fi
   expect(done).toEqual(['other key', 'first', 'second']);
 });
 
-test('work that fails is told to its caller alone and keeps nobody waiting', async () => {
+test('a failed task rejects only its own caller and does not block the next task', async () => {
   const inTurn = turns();
   const failing = inTurn('a', () => Promise.reject(new Error('no')));
   const next = inTurn('a', async () => 'done');

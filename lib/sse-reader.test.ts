@@ -70,8 +70,8 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-describe('a stream of events', () => {
-  test('that is answered with an error is asked for again until it comes, from where it had got to', async () => {
+describe('an event stream', () => {
+  test('retries after errors until it connects, and resumes from the last event', async () => {
     open();
     last().tell('line', 7, 'x:7');
     await fail(5);
@@ -85,7 +85,7 @@ describe('a stream of events', () => {
     expect(assign).not.toHaveBeenCalled();
   });
 
-  test('that ends and comes back at once is not called lost', async () => {
+  test('is not reported as lost if it reconnects on the first retry', async () => {
     open();
     last().onopen();
     await fail(1, 1000);
@@ -93,7 +93,7 @@ describe('a stream of events', () => {
     expect(links).toEqual(['live', 'live']);
   });
 
-  test('that is silent for too long is opened again, where silence is not normal', async () => {
+  test('reconnects after a long silence, but only if an idle timeout is set', async () => {
     open(10_000);
     last().onopen();
     await vi.advanceTimersByTimeAsync(9000);
@@ -109,7 +109,7 @@ describe('a stream of events', () => {
     expect(Source.opened).toHaveLength(1);
   });
 
-  test('comes back at once when the browser is online again', async () => {
+  test('reconnects immediately when the browser is back online', async () => {
     open();
     await fail(5);
     await fail(1, 0);
@@ -128,7 +128,7 @@ describe('a stream of events', () => {
     expect(assign).toHaveBeenCalledExactlyOnceWith('/sign-in?back=%2Fruns%2Fr1%3Fstep%3Da');
   });
 
-  test('asks somebody who is signed out and stays on the page to leave only once, and again after a later session', async () => {
+  test('redirects a signed-out user only once, and again only after a successful reconnection', async () => {
     open();
     last().onopen();
     status = 401;
@@ -140,7 +140,7 @@ describe('a stream of events', () => {
     expect(assign).toHaveBeenCalledTimes(2);
   });
 
-  test('does nothing any more once it is closed', async () => {
+  test('neither reconnects nor redirects after it is closed', async () => {
     status = 401;
     open(10_000);
     last().onopen();

@@ -6,7 +6,7 @@ import { missingPaths, namedPaths } from './doc-paths.mjs';
 
 const names = (text: string) => namedPaths('docs/page.md', text).map(({ name }) => name);
 
-test('finds links and code words that begin with a folder of the repository', () => {
+test('finds links and inline code that starts with a repository folder', () => {
   expect(names('see [it](../README.md#use), `lib/ssh/pool.ts` and `e2e/sandbox`')).toEqual([
     '../README.md#use',
     'lib/ssh/pool.ts',
@@ -14,13 +14,13 @@ test('finds links and code words that begin with a folder of the repository', ()
   ]);
 });
 
-test('leaves addresses, commands, placeholders and other words alone', () => {
+test('ignores URLs, commands, placeholders and other text', () => {
   expect(
     names('[a](https://example.com/x) [b](#top) `npm run lib/x` `/opt/lib/x` `lib/<name>.ts` `library/x`'),
   ).toEqual([]);
 });
 
-test('names the paths that do not exist, and no others', () => {
+test('reports only the paths that do not exist', () => {
   const file = path.join(mkdtempSync(path.join(tmpdir(), 'deck-doc-')), 'page.md');
   writeFileSync(
     file,

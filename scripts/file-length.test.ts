@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { longFiles } from './file-length.mjs';
 
-test('names files of the product and their tests with more than 300 lines; browser tests may be longer', () => {
+test('reports source and test files over 300 lines, but exempts e2e tests', () => {
   const lines: Record<string, number> = {
     'lib/short.ts': 300,
     'lib/long.ts': 301,

@@ -6,7 +6,7 @@ import { guarded, isFromDeck } from './front.mjs';
 const deckUrl = 'https://deck.example';
 const here = { host: 'deck.example' };
 
-test('whatever names another origin is refused, whichever method it uses', () => {
+test('a request from another origin is rejected, whatever its method', () => {
   const foreign = [
     'null',
     'not an origin',
@@ -26,7 +26,7 @@ test('whatever names another origin is refused, whichever method it uses', () =>
   expect(isFromDeck({ method: 'POST', headers: local }, deckUrl)).toBe(true);
 });
 
-test('a page from elsewhere may link to Deck, and neither embed nor call it', () => {
+test('another site may link to Deck, but may not embed it or post to it', () => {
   for (const site of ['cross-site', 'same-site']) {
     const from = (method: string, mode: string) =>
       isFromDeck({ method, headers: { ...here, 'sec-fetch-site': site, 'sec-fetch-mode': mode } }, deckUrl);
@@ -62,7 +62,7 @@ function halfSent(port: number, path: string): Promise<string> {
   });
 }
 
-test('a request that does not become whole is ended, answered or not', async () => {
+test('an incomplete request is closed, whether or not a response was sent', async () => {
   const port = await listen((request, response) => {
     if (request.url === '/refused') response.writeHead(401).end();
     else request.resume();
@@ -72,7 +72,7 @@ test('a request that does not become whole is ended, answered or not', async () 
   expect(await halfSent(port, '/api/packages/upload?name=x')).toBe('');
 });
 
-test('scripts need the nonce of their own answer, which Next finds in the request', async () => {
+test('each response has a fresh CSP script nonce, which is passed to Next in the request headers', async () => {
   const port = await listen((request, response) => {
     response.end(JSON.stringify([request.headers['x-nonce'], request.headers['content-security-policy']]));
   }, 60_000);

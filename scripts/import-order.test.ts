@@ -5,7 +5,7 @@ const faults = (texts: Record<string, string>) =>
   orderFaults(importsOf(Object.keys(texts), (file: string) => texts[file] ?? ''));
 
 describe('imports', () => {
-  test('may go down, within a folder, and to the single files', () => {
+  test('may point to a lower layer, the same folder or a top-level file', () => {
     expect(
       faults({
         'lib/alerts/a.ts': "import { b } from '@/lib/status/b';\nimport { d } from './d';",
@@ -26,7 +26,7 @@ describe('imports', () => {
     ]);
   });
 
-  test('may not go in a circle, which is named once', () => {
+  test('may not form a cycle, and a cycle is reported only once', () => {
     expect(
       faults({
         'lib/db/a.ts': "import './b';",
@@ -36,7 +36,7 @@ describe('imports', () => {
     ).toEqual(['in a circle: lib/db/a.ts → lib/db/b.ts → lib/db/c.ts → lib/db/a.ts']);
   });
 
-  test('need a place for each folder', () => {
+  test('fail the check if a folder is missing from the layer order', () => {
     expect(faults({ 'lib/new/a.ts': '' })).toEqual(['lib/new has no place in scripts/import-order.mjs']);
   });
 });

@@ -3,7 +3,7 @@ import { lockFaults } from './lock-file.mjs';
 
 const tool = { optionalDependencies: { '@tool/linux': '1.0.0', '@tool/darwin': '1.0.0' } };
 
-test('a lock file that names a registry, or lacks the binaries of another system, does not do for every machine', () => {
+test('a lock file is reported if it contains a registry URL or lacks another platform’s binaries', () => {
   const whole = { '': {}, 'node_modules/tool': tool, 'node_modules/@tool/linux': {} };
   expect(lockFaults({ packages: { ...whole, 'node_modules/tool/node_modules/@tool/darwin': {} } })).toEqual(
     [],

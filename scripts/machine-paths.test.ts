@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { machinePaths } from './machine-paths.mjs';
 
-test("names lines with a folder of a developer's machine, not other paths that look like one", () => {
+test('reports lines with a path from a developer’s machine, but not similar-looking paths', () => {
   const file = path.join(mkdtempSync(path.join(tmpdir(), 'deck-machine-')), 'page.md');
   const folder = ['', 'work', 'main'].join('/');
   writeFileSync(file, `fine: $d/work/root\nfine: /opt${folder}\ncd ${folder}\n`);

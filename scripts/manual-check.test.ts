@@ -13,13 +13,13 @@ const whole = [
 ];
 const check = (find, texts) => find(Object.keys(texts), (file) => texts[file]);
 
-test('a page of the manual must exist in both languages and be served', () => {
+test('a manual page must exist in both languages and be listed in pages.json', () => {
   expect(languageFaults([...whole, 'docs/dev/b.md'], ['a'])).toEqual([]);
   expect(languageFaults(whole.slice(0, -1), ['a'])).toEqual(['docs/a.zh.md is missing']);
   expect(languageFaults(whole, [])).toEqual(['docs/a.md is not listed in lib/manual/pages.json']);
 });
 
-test('a link to a heading that does not exist is found', () => {
+test('a link to a missing heading is reported', () => {
   const texts = {
     'docs/a.md': '# If it fails\n[1](#if-it-fails) [2](b.md#回退) [3](b.md#gone)',
     'docs/b.md': '## 回退',
@@ -27,7 +27,7 @@ test('a link to a heading that does not exist is found', () => {
   expect(check(anchorFaults, texts)).toEqual(['docs/a.md: b.md#gone leads to no heading']);
 });
 
-test('a comment may cite the repository and public pages only', () => {
+test('a comment may cite only repository files and public URLs', () => {
   const source = "// docs/a.md, a.md, https://example.org/x.md\nconst name = 'text.md'; /* notes.md 3.5 */";
   expect(
     check(citationFaults, { 'docs/a.md': '', 'lib/x.ts': source, 'x.sh': 'true # ../far/away.md' }),
@@ -37,7 +37,7 @@ test('a comment may cite the repository and public pages only', () => {
   ]);
 });
 
-test('a code is found with its message and remedy, also where these have names', () => {
+test('an error code is extracted with its message and remedy, even if the remedy is a named constant', () => {
   const source = `const fix = { en: 'Start it.', zh: '请启动。' };
     say.error('NODE-DOWN', { en: \`\${alias} is down.\`, zh: \`\${alias} 已停止。\`, remedy: fix });
     if (code === 'OTHER-CODE') decode('UTF-8');`;
@@ -54,7 +54,7 @@ test('a code is found with its message and remedy, also where these have names',
 const message = { en: 'It is down.', zh: '已停止。' };
 const remedy = { en: 'Start it.', zh: '请启动。' };
 
-test('a code needs a remedy in both languages, and a listed remedy needs a code that has none', () => {
+test('every error code needs a remedy in both languages, and unneeded entries in the remedy list are reported', () => {
   const codes = new Map([
     ['A-OWN', [{ message }, { message, remedy }]],
     ['A-LISTED', [{ message }]],
@@ -69,13 +69,13 @@ test('a code needs a remedy in both languages, and a listed remedy needs a code 
   ]);
 });
 
-test('the section of a code ends with its listed remedy', () => {
+test('an error code’s section ends with its remedy from the remedy list', () => {
   expect(codeSection('A-B', [{ message }], remedy, 'zh')).toBe(
     '## A-B\n\n- 已停止。\n\n**处理方法：** 请启动。',
   );
 });
 
-test('a long section leaves out only messages without a remedy', () => {
+test('a long section omits only messages that have no remedy', () => {
   const plain = [...'1234567'].map((en) => ({ message: { en } }));
   expect(codeSection('A-B', [...plain, { message, remedy }], undefined, 'en')).toBe(
     '## A-B\n\n- 1\n- 2\n- 3\n- 4\n- 5\n- It is down.\n  **What to do:** Start it.',
@@ -84,7 +84,7 @@ test('a long section leaves out only messages without a remedy', () => {
   expect(codeSection('A-B', advised, undefined, 'en').match(/What to do/g)).toHaveLength(7);
 });
 
-test('a code gets the entry of a table that it names, not the first one', () => {
+test('an error code gets the message from the table entry that it references, not from the first entry', () => {
   const source = `const said = { a: { en: 'All is well.', zh: '正常' }, b: { en: 'Data is lost.', zh: '丢失' } };
     finding.error('SOME-CODE', { ...said.b });`;
   expect(codesIn('x.ts', source)[0].message.en).toBe('Data is lost.');

@@ -42,7 +42,7 @@ async function serving() {
   };
 }
 
-test('the port serves HTTPS and redirects plain requests, except those that the server sends itself', async () => {
+test('the port serves HTTPS and redirects plain HTTP, except for the server’s own requests', async () => {
   const { secure, plain, port, logged } = await serving();
   const { status, body } = await secure(first);
   expect(status).toBe(200);
@@ -80,11 +80,11 @@ test.each([
     { DECK_TLS_CERT: first.cert, DECK_TLS_KEY: first.key, DECK_URL: 'http://deck.example' },
     'start with https://',
   ],
-])('a setting that cannot work is named before the start: %#', (env, message) => {
+])('an invalid setting is reported before startup: %#', (env, message) => {
   expect(() => serverSettings(env, dir)).toThrow(message);
 });
 
-test('with a certificate the default address is HTTPS, and relative paths start from the caller', () => {
+test('with a certificate the default URL is HTTPS, and relative paths resolve from the caller’s directory', () => {
   expect(
     serverSettings({ DECK_TLS_CERT: 'first.crt', DECK_TLS_KEY: 'first.key', HOST: '::1' }, dir),
   ).toMatchObject({

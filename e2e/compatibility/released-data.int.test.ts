@@ -113,7 +113,7 @@ describe.each(cases)('the data directory of %s on %s', (commit, database) => {
     expect(JSON.stringify(await upgradePage(id))).toContain(upgrade.id);
   });
 
-  test('decrypts every secret, and stores none in the clear', async () => {
+  test('decrypts every secret, and stores none in plain text', async () => {
     expect(await secrets()).toMatchObject({
       logins: expect.stringContaining('sandbox-Root-1'),
       account: { user: 'admin', password: expect.stringMatching(/./) },
@@ -129,7 +129,7 @@ describe.each(cases)('the data directory of %s on %s', (commit, database) => {
     expect(stored.toString('latin1')).not.toContain('Fixture-s3-secret');
   });
 
-  test('accepts the interrupted run and the paused upgrade for resuming, with every stored step', async () => {
+  test('can resume the interrupted run and the paused upgrade, and loads every stored step', async () => {
     expect(await reconcileRuns()).toHaveLength(1);
     const open = await db().run.findMany({
       where: { status: { not: 'succeeded' } },

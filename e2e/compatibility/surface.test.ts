@@ -166,7 +166,7 @@ function spec(at: string, { type, items, properties = {}, required = [], ...rest
   ];
 }
 
-test('nothing that other programs rely on is removed or renamed', async () => {
+test('no published command, route, metric, variable, webhook field or spec field is removed or renamed', async () => {
   const present = new Set([
     ...commandLine(),
     ...(await routes()),

@@ -51,12 +51,12 @@ afterAll(async () => {
   await emptyHosts();
 });
 
-test('a backup goes on', () =>
+test('a backup can be completed after an interruption at each stage', () =>
   walk('Backup of the stopped cluster', () =>
     beginAccepting(backup('manual'), { clusterId: id, mode: 'stop', programs: false, note: '' }, admin),
   ));
 
-test('a replacement of the licence goes on', async () => {
+test('a licence replacement can be completed after an interruption at each stage', async () => {
   const [, ...signature] = licenceFile('enterprise').toString().split('\n');
   const bytes = Buffer.from(
     [`2045.06.30,128,32,60,Deck Sandbox Enterprise,0,-1,,1`, ...signature].join('\n'),
@@ -66,7 +66,7 @@ test('a replacement of the licence goes on', async () => {
   await walk('Replacement of the licence', () => beginAccepting(licence, request, admin));
 });
 
-test('a change of configuration goes on', async () => {
+test('a configuration change can be completed after an interruption at each stage', async () => {
   await walk('Change of configuration, with a rolling restart', async () => {
     const { documents } = await configView(id, { fresh: true });
     const changed = documents
@@ -81,7 +81,7 @@ test('a change of configuration goes on', async () => {
   });
 });
 
-test('a growth goes on', async () => {
+test('adding two hosts can be completed after an interruption at each stage', async () => {
   let spec = await specOf(id);
   const requested: Pick<SetupInput, 'hosts' | 'add'> = { hosts: [], add: [] };
   for (const [at, address] of others.slice(0, 2).entries()) {

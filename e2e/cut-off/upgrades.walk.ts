@@ -73,13 +73,13 @@ afterAll(async () => {
   await emptyHosts();
 });
 
-test('an upgrade of the whole cluster goes on', async () => {
+test('a whole-cluster upgrade can be completed after an interruption at each stage', async () => {
   const packageId = await upload('2.00.11.4');
   await walk('Upgrade', () => begin(packageId, 'own'), asOffered);
   await ended(await beginAccepting(finalize, await newest(), anna));
 });
 
-test('an upgrade host by host goes on', async () => {
+test('a rolling upgrade can be completed after an interruption at each stage', async () => {
   const packageId = await upload('2.00.11.5');
   await walk('Rolling upgrade', () => begin(packageId, 'rolling'), asOffered);
   await ended(await beginAccepting(finalize, await newest(), anna));

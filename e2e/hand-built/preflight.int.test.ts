@@ -58,7 +58,7 @@ async function during(change: string, undo: string) {
   onTestFinished(async () => void (await onHost(second, undo)));
 }
 
-test('without tar, the reviews of a cold backup and an upgrade block them, and so does a run that was planned before', async () => {
+test('a missing tar blocks a cold backup and an upgrade at review, and fails a backup that was planned earlier', async () => {
   const plan = await planOf(backup('manual'), cold());
   await during('mv /usr/bin/tar /root/tar', 'mv /root/tar /usr/bin/tar');
   const before = await processes();
@@ -77,7 +77,7 @@ test('without tar, the reviews of a cold backup and an upgrade block them, and s
   expect(await processes()).toEqual(before);
 });
 
-test('a file that the login cannot read blocks a cold backup, by name', async () => {
+test('a file that the SSH user cannot read blocks a cold backup and is named in the error', async () => {
   await during(`(umask 077; echo x > ${server}/modules/private.dos)`, `rm ${server}/modules/private.dos`);
   const { findings } = await review(backup('manual'), cold());
   expect(findings.filter(forbids)).toMatchObject([
@@ -105,7 +105,7 @@ test('a host that refuses SSH blocks a restart of the cluster', async () => {
   );
 });
 
-test('a node on another host that goes down during a restart fails the run, which is named as the cause', async () => {
+test('a node on another host that dies during a restart fails the run, and its death is attributed to that run', async () => {
   const { data2 } = await processes();
   registerAction({
     ...stopNodesAction,

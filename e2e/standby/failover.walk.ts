@@ -25,7 +25,7 @@ exec /usr/bin/unzip "$@"
 END
 chmod +x /usr/local/bin/unzip`;
 
-test('a rolling upgrade survives a paused, a killed and a cut-off Deck, and an outage of PostgreSQL', async ({
+test('a rolling upgrade survives Deck being paused, killed and disconnected, and a PostgreSQL outage', async ({
   page,
 }) => {
   const dataDir = newDataDir();

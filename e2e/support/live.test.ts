@@ -12,7 +12,7 @@ function Late() {
   return `${useAlertCounts().open} alerts`;
 }
 
-test('a part of the page that the browser takes over late begins with what the server had written there, whatever the stream has told', () => {
+test('a component that hydrates late starts from the server-rendered state, even after a stream update', () => {
   const first = { glances: [], alerts: { open: 2, byCluster: {} } };
   const props = { first } as unknown as ComponentProps<typeof LiveProvider>;
   expect(renderToString(createElement(LiveProvider, props, createElement(Late)))).toBe('2 alerts');

@@ -50,7 +50,7 @@ function scene(calls: Record<string, number> = { work: 4 }, needed: 'needed' | '
 /** A scene never waits for a timer or a file, so all possible progress has been made once the promise queue is empty. */
 const idle = () => new Promise((resolve) => setImmediate(resolve));
 
-test('a stage that is held at its begin has no step that has even looked', async () => {
+test('a breakpoint before a stage pauses it before any step has run its check', async () => {
   const { seen, reached, breakpoints, step } = scene();
   breakpoints.arm([{ stage: 's', moment: 'before' }]);
   const both = Promise.all([step('h1'), step('h2')]);
@@ -62,7 +62,7 @@ test('a stage that is held at its begin has no step that has even looked', async
   expect(seen).toHaveLength(10);
 });
 
-test('a step that is held in its work has made half of its remote calls, on the host that is meant', async () => {
+test('a breakpoint inside a step pauses it halfway through its remote calls, on the specified host only', async () => {
   const { seen, reached, breakpoints, step } = scene();
   breakpoints.arm([{ stage: 's', moment: 'in', host: 'h2' }]);
   const both = Promise.all([step('h1'), step('h2')]);
@@ -75,7 +75,7 @@ test('a step that is held in its work has made half of its remote calls, on the 
   await both;
 });
 
-test('a stage is held at its end once all its steps have done their work', async () => {
+test('a breakpoint after a stage pauses it once all its steps have finished their work', async () => {
   const { seen, reached, breakpoints, step } = scene();
   breakpoints.arm([{ stage: 's', moment: 'after' }]);
   await step('h1');
@@ -88,7 +88,7 @@ test('a stage is held at its end once all its steps have done their work', async
   await last;
 });
 
-test('remote calls are counted, and a stop that was expected among more of them comes at the end of the step', async () => {
+test('remote calls are counted, and a breakpoint fires at the end of a step that makes fewer calls than expected', async () => {
   const { reached, breakpoints, step } = scene({ work: 100 });
   breakpoints.arm([{ stage: 's', moment: 'in', host: 'h1' }]);
   const work = step('h1');
@@ -101,7 +101,7 @@ test('remote calls are counted, and a stop that was expected among more of them 
   expect(counted.breakpoints.calls).toEqual({ work: 4 });
 });
 
-test('a step that has nothing to do is held too', async () => {
+test('a breakpoint also pauses a step that has nothing to do', async () => {
   const { seen, reached, breakpoints, step } = scene({ work: 4 }, 'done');
   breakpoints.arm([{ stage: 's', moment: 'in', host: 'h2' }]);
   await step('h1');

@@ -24,7 +24,7 @@ afterAll(async () => {
   await cleanHosts();
 });
 
-test('an upgrade whose disk fills in the backup, that Deck does not survive in the replacement, and whose host loses its power in the start still ends with the new version and every row', async () => {
+test('an upgrade finishes with every row despite a full disk, a Deck crash and a power loss at different stages', async () => {
   const { deck } = world;
   const chain = new Chain(deck);
   const outcomes: Outcome[] = [];

@@ -13,19 +13,19 @@ const kept: Kept = {
   results: { [keyOf(cell)]: { way: 'retried', code: 'BACKUP-NO-SPACE', seconds: 3 } },
 };
 
-test('a cell without an outcome says that it was not run, and one without a way on stands out', () => {
+test('a cell with no outcome reads "not run", and an unrecoverable outcome is shown in bold', () => {
   expect(describeOutcome(undefined)).toBe('not run');
   expect(describeOutcome({ way: 'no-way-on', code: 'X', at: 'verify', seconds: 1 })).toBe(
     '**NO WAY ON** X in verify',
   );
 });
 
-test('what is missing follows the stages and leaves out what has an outcome', () => {
+test('the list of missing cells follows the stages and omits those that have an outcome', () => {
   const about = { goal: 'finish', fault: 'disk', moment: 'in' } as const;
   expect(missing(kept.stages, kept.results, about).map(({ stage }) => stage)).toEqual(['check']);
 });
 
-test('the tables take the place between the marks and leave the rest of the document alone', () => {
+test('the generated tables replace the text between the markers and leave the rest of the document unchanged', () => {
   const document = 'before\n<!-- generated: begin -->\nold\n<!-- generated: end -->\nafter\n';
   const text = placed(document, tables(kept));
   expect(text).toMatch(/^before\n/);

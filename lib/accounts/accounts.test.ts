@@ -4,7 +4,7 @@ import type { DdbSession } from '@/lib/dolphindb/session';
 import { objectOf } from './right-object';
 import { deeds, tableAccess } from './table-access';
 
-test('rights are read from whatever columns a version has, and what is neither allowed nor denied is left out', () => {
+test('permissions are read from whichever columns a version has, omitting those neither allowed nor denied', () => {
   const row = {
     userId: 'eve',
     isAdmin: false,
@@ -24,7 +24,7 @@ test('rights are read from whatever columns a version has, and what is neither a
   ]);
 });
 
-test('groups come with their members and rights', async () => {
+test('groups are returned with their members and permissions', async () => {
   const columns = ['groupName', 'users', 'DB_READ_allowed'].map((name) => ({ name, type: 'STRING' }));
   const answers = {
     getGroupList: { form: 'vector', items: ['research'] },
@@ -40,7 +40,7 @@ test('groups come with their members and rights', async () => {
   ]);
 });
 
-test('what an account may do with a table follows from its own rights and its groups, and a denial wins', () => {
+test('table access combines an account’s own permissions with those of its groups, and a denial wins', () => {
   const rights = readRights({ ACCESS_READ: 'allow', DB_WRITE_allowed: 'dfs://a' });
   const eve = { name: 'eve', isAdmin: false, groups: ['staff'], rights };
   const groups = [
@@ -62,7 +62,7 @@ test('DB_OWNER that is limited to prefixes is not also shown as unlimited', () =
   ]);
 });
 
-test('revoking one database or prefix names it, so that the others stay', () => {
+test('revoking access to one database or prefix names it, so other grants are kept', () => {
   expect(objectOf({ how: 'revoke', right: 'DB_MANAGE', object: 'dfs://a' })).toBe('dfs://a');
   expect(objectOf({ how: 'revoke', right: 'DB_OWNER', object: 'dfs://a*' })).toBe('dfs://a*');
   expect(objectOf({ how: 'grant', right: 'DB_OWNER', object: '*' })).toBe('');
@@ -71,7 +71,7 @@ test('revoking one database or prefix names it, so that the others stay', () => 
   expect(() => objectOf({ how: 'deny', right: 'DB_OWNER', object: 'dfs://a*' })).toThrow('all databases');
 });
 
-test('catalog and schema rights count for the databases in them, and are not guessed when the catalogs are unknown', () => {
+test('catalog and schema permissions apply to their databases, and are not guessed when the catalogs are unknown', () => {
   const rights = readRights({
     CATALOG_READ_allowed: 'market',
     CATALOG_WRITE_allowed: 'market',

@@ -54,7 +54,7 @@ const told = () =>
   bodies().map(({ alerts }) => alerts.map(({ event, subject }) => `${event} ${subject}`).sort());
 
 describe('delivery', () => {
-  test('alerts of one moment arrive as one message, and nothing arrives twice', async () => {
+  test('simultaneous alerts are delivered as one message, and nothing is delivered twice', async () => {
     await createChannel(webhook(), anna);
     await storeEvents(clusterId, [raise('d1'), raise('d2', 'warning')], at);
     await deliverDue(later(1000));
@@ -67,7 +67,7 @@ describe('delivery', () => {
     expect(told()[1]).toEqual(['cleared d1']);
   });
 
-  test('a channel gets what is at least as grave as it asked for, in its language', async () => {
+  test('a channel receives only alerts at or above its minimum severity, in its own language', async () => {
     await createChannel(webhook({ severity: 'critical', language: 'zh' }), anna);
     await storeEvents(clusterId, [raise('d1'), raise('d2', 'warning')], at);
     await storeEvents(clusterId, [clear('d2')], later(1));
@@ -76,7 +76,7 @@ describe('delivery', () => {
     expect(sink.posted[0]?.body).toContain('d1 未在运行。');
   });
 
-  test('a failing channel is tried again after 1, 5, 15 and 60 minutes, also by a new process, then given up', async () => {
+  test('a failed delivery is retried after 1, 5, 15 and 60 minutes, even across restarts, then abandoned', async () => {
     await createChannel(webhook(), anna);
     sink.answer = (response) => void response.writeHead(500).end('broken');
     await storeEvents(clusterId, [raise('d1')], at);
@@ -103,7 +103,7 @@ describe('delivery', () => {
     expect(sink.posted).toHaveLength(5);
   });
 
-  test('what waits is sent as soon as the channel works again', async () => {
+  test('queued alerts are sent as soon as the channel works again', async () => {
     await createChannel(webhook(), anna);
     sink.answer = (response) => void response.writeHead(503).end();
     await storeEvents(clusterId, [raise('d1')], new Date(0));
@@ -122,7 +122,7 @@ describe('delivery', () => {
     expect(row).not.toHaveProperty('lastError');
   });
 
-  test('"resolved" never overtakes an alert that waits for a retry', async () => {
+  test('a "resolved" message is never sent ahead of its alert while that alert awaits a retry', async () => {
     await createChannel(webhook(), anna);
     sink.answer = (response) => void response.writeHead(503).end();
     await storeEvents(clusterId, [raise('d1')], at);
@@ -135,7 +135,7 @@ describe('delivery', () => {
     expect(JSON.parse(sink.posted[1]!.body).text).toMatch(/^\[resolved\]/);
   });
 
-  test('a chat robot gets one message in five seconds, with all that has gathered', async () => {
+  test('a chat bot receives at most one message every five seconds, batching the queued alerts', async () => {
     await createChannel(webhook({ preset: 'dingtalk' }), anna);
     sink.answer = (response) => void response.end('{"errcode":0}');
     for (let second = 0; second < 8; second++) {
@@ -162,7 +162,7 @@ describe('delivery', () => {
     expect((await listChannels())[0]).toMatchObject({ waiting: 0 });
   });
 
-  test('a channel that was switched off or removed gets nothing any more', async () => {
+  test('a disabled or deleted channel receives no further messages', async () => {
     const id = await createChannel(webhook(), anna);
     await storeEvents(clusterId, [raise('d1')], at);
     await updateChannel(id, webhook({ enabled: false }), anna);
@@ -195,7 +195,7 @@ describe('channels', () => {
   const stored = async () =>
     JSON.stringify([await db().alertChannel.findMany(), await db().auditEntry.findMany()]);
 
-  test('address, keys and passwords are sealed, never listed and in no audit row; left out they stay', async () => {
+  test('URLs, keys and passwords are encrypted, never listed or audited, and kept when an update omits them', async () => {
     const url = `${sink.url}?key=very-secret-token`;
     const id = await createChannel(webhook({ url, secret: 'signing-secret-1' }), anna);
     await createChannel({ ...mail, password: 'mail-secret-1' }, anna);
@@ -212,7 +212,7 @@ describe('channels', () => {
     expect(sink.posted[1]?.headers).not.toHaveProperty('x-deck-signature');
   });
 
-  test('a mail server’s password is not sent to another server that somebody names', async () => {
+  test('changing a channel’s mail server requires a new password, so the stored one is not sent there', async () => {
     const id = await createChannel({ ...mail, password: 'mail-secret-1' }, anna);
     await updateChannel(id, { ...mail, name: 'renamed' }, anna);
     const moved = { ...mail, host: '127.0.0.1' };
@@ -220,7 +220,7 @@ describe('channels', () => {
     await updateChannel(id, { ...moved, password: 'of-the-other-server' }, anna);
   });
 
-  test('names are taken once, and a webhook needs an address', async () => {
+  test('channel names must be unique, and a webhook requires a URL', async () => {
     await createChannel(webhook(), anna);
     await expect(createChannel(webhook(), anna)).rejects.toMatchObject({ code: 'ALERT-CHANNEL-NAME' });
     const { url: _, ...bare } = webhook({ name: 'other' }) as Extract<ChannelInput, { kind: 'webhook' }>;
@@ -228,7 +228,7 @@ describe('channels', () => {
   });
 });
 
-test('an open alert is acknowledged once, with an audit row; one that is over cannot be', async () => {
+test('an open alert is acknowledged and audited only once, and a cleared alert cannot be acknowledged', async () => {
   await storeEvents(clusterId, [raise('d1')], at);
   const [alert] = (await openAlerts()).alerts;
   const id = alert?.id ?? '';
@@ -240,7 +240,7 @@ test('an open alert is acknowledged once, with an audit row; one that is over ca
   await expect(acknowledgeAlert(id, anna)).rejects.toMatchObject({ code: 'NOT-FOUND' });
 });
 
-test('history is paged and narrowed by cluster, rule and severity', async () => {
+test('history is paginated and can be filtered by cluster, rule and severity', async () => {
   const events = Array.from({ length: 60 }, (_, i) => raise(`d${i}`, i % 2 ? 'critical' : 'warning'));
   await storeEvents(clusterId, events, at);
   const first = await alertHistory({});

@@ -59,7 +59,7 @@ async function watch(): Promise<string[]> {
 }
 const failed = 'backup-missing: The last scheduled backup failed. The host is silent.';
 
-test('a failed scheduled backup is told of once, whatever is taken or cancelled meanwhile, until one is good', async () => {
+test('a failed scheduled backup raises one alert, which stays open through later runs until one succeeds', async () => {
   await schedule(true);
   await backup('succeeded');
   expect(await watch()).toEqual([]);
@@ -76,7 +76,7 @@ test('a failed scheduled backup is told of once, whatever is taken or cancelled 
   expect(await watch()).toEqual([]);
 });
 
-test('a schedule without a good backup for twice its interval is told of, and not any more when it is switched off', async () => {
+test('a schedule with no successful backup for twice its interval raises an alert, which clears when it is disabled', async () => {
   await schedule(true);
   now += 11.5 * hour;
   expect(await watch()).toEqual([]);
@@ -88,7 +88,7 @@ test('a schedule without a good backup for twice its interval is told of, and no
   expect(await watch()).toEqual([]);
 });
 
-test('a scheduled backup that cannot begin is told of long before it is overdue', async () => {
+test('a scheduled backup that cannot start raises an alert long before it is overdue', async () => {
   await schedule(true);
   for (let i = 0; i < 2; i++) await takeDueBackups();
   expect(await watch()).toEqual([]);

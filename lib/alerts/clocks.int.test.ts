@@ -29,7 +29,7 @@ beforeAll(async () => {
   await addHost(bad, 'not-the-password', 1);
 });
 
-test('clocks of hosts are compared; a host that refuses the login is left out and not asked again, others are', async () => {
+test('host clock offsets are sampled, and a host that rejects the login is skipped and not retried', async () => {
   await sampleClocks([clusterId]);
   const first = clocksOf(addresses, Date.now());
   expect(Object.keys(first)).toEqual(addresses.slice(0, 1));

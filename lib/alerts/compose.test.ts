@@ -21,7 +21,7 @@ const item = (more: Partial<NoticeItem> = {}): NoticeItem => ({
 const at = new Date('2030-01-15T10:00:02Z');
 const link = 'https://deck.example/alerts';
 
-test('one alert is a message with its cluster, what was seen and what to do, in the language of the channel', () => {
+test('a single alert’s message gives the cluster, the observation and the remedy, in the channel’s language', () => {
   const { subject, text } = composeNotice([item()], 'en', link, at);
   expect(subject).toBe('DolphinDB Deck [critical] market-data · Node down · dnode1');
   for (const part of [
@@ -37,7 +37,7 @@ test('one alert is a message with its cluster, what was seen and what to do, in 
   expect(chinese.text).not.toContain('Observed');
 });
 
-test('alerts of one moment are one message, the gravest first and what is over last', () => {
+test('simultaneous alerts form one message, with the most severe first and resolved ones last', () => {
   const cleared = item({ event: 'cleared', id: 'a3', subject: 'dnode3', clearedAt: at.toISOString() });
   const warning = item({ id: 'a2', severity: 'warning', rule: 'disk-low', subject: 'dnode2' });
   const { subject, text, body } = composeNotice([cleared, warning, item()], 'en', link, at);
@@ -47,7 +47,7 @@ test('alerts of one moment are one message, the gravest first and what is over l
   expect((body.alerts as { id: string }[]).map(({ id }) => id)).toEqual(['a1', 'a2', 'a3']);
 });
 
-test('of very many alerts some are listed and all are counted and in the body', () => {
+test('with many alerts, the text lists 20 and counts the rest, and the JSON body includes them all', () => {
   const many = Array.from({ length: 50 }, (_, i) => item({ id: `a${i}`, subject: `n${i}` }));
   const { text, body } = composeNotice(many, 'en', link, at);
   expect(text.match(/\[critical\]/g)).toHaveLength(20);
@@ -80,11 +80,11 @@ test('the body has the documented fields', () => {
   expect(testNotice('en', link, at).body).toMatchObject({ test: true, alerts: [] });
 });
 
-test('failed messages are tried again after 1, 5, 15 and 60 minutes, then given up', () => {
+test('failed messages are retried after 1, 5, 15 and 60 minutes, then abandoned', () => {
   expect([1, 2, 3, 4, 5].map(retryAfterMs)).toEqual([60_000, 300_000, 900_000, 3_600_000, undefined]);
 });
 
-test('what a server answers shows no secret, neither plain nor as base64', () => {
+test('secrets in a server’s response are masked, both in plain text and in base64', () => {
   expect(hide('535 bad password hunter2!', ['hunter2!'])).toBe('535 bad password ***');
   expect(
     hide(`AUTH ${Buffer.from('hunter2!').toString('base64')}`, ['hunter2!', undefined, '']),
@@ -93,7 +93,7 @@ test('what a server answers shows no secret, neither plain nor as base64', () =>
 
 const services = ['wecom', 'dingtalk', 'feishu', 'slack'] as const;
 
-test.each(services)('every message to %s begins with the keyword that the test message has', (service) => {
+test.each(services)('every message to %s starts with the same keyword as the test message', (service) => {
   const two = [item(), item({ subject: 'dnode2' })];
   for (const locale of ['en', 'zh'] as const)
     for (const notice of [
@@ -104,7 +104,7 @@ test.each(services)('every message to %s begins with the keyword that the test m
       expect(chatText(service, notice)).toMatch(/^DolphinDB Deck/);
 });
 
-test('text from a log or a job cannot mention anybody', () => {
+test('text from a log or a job cannot trigger chat mentions', () => {
   const seen = '<!channel> @here <at user_id="all"></at> <@li> a&b';
   const notice = composeNotice([item({ seen, subject: seen })], 'en', link, at);
   for (const service of ['wecom', 'feishu', 'slack'] as const)
@@ -113,7 +113,7 @@ test('text from a log or a job cannot mention anybody', () => {
   expect(notice.body.text).toContain(seen);
 });
 
-test('a message that is too long loses whole alerts, and keeps their count and the link', () => {
+test('a message that is too long drops whole alerts, but keeps their count and the link', () => {
   const many = Array.from({ length: 30 }, (_, i) => item({ subject: `n${i}` }));
   const text = chatText('wecom', composeNotice(many, 'zh', link, at));
   const shown = text.match(/发生时间/g)!.length;
@@ -124,7 +124,7 @@ test('a message that is too long loses whole alerts, and keeps their count and t
   for (const each of [text, long]) expect(Buffer.byteLength(each)).toBeLessThanOrEqual(2048);
 });
 
-test('of a node that went down again the text shows the open alert, and the JSON every event', () => {
+test('when a node goes down again, the text shows only the open alert and the JSON includes every event', () => {
   const again = item({ id: 'a2', raisedAt: '2030-01-15T10:00:01.000Z' });
   const { text, body } = composeNotice([item(), item({ event: 'cleared' }), again], 'en', link, at);
   expect(text.match(/^\[\w+\]/gm)).toEqual(['[critical]']);

@@ -42,7 +42,7 @@ const each = (count: number, state: Input): [number, Input][] =>
   Array.from({ length: count }, () => [1, state]);
 const types = (events: At[]) => events.map(({ at, event }) => `${at} ${event.type}`);
 
-describe('judge', () => {
+describe('evaluate', () => {
   test('raises once a condition has lasted forS, and clears once it has been over for clearS', () => {
     expect(types(play([...each(30, 'bad'), ...each(30, 'good'), ...each(30, 'bad')]))).toEqual([
       '11 raise',
@@ -51,7 +51,7 @@ describe('judge', () => {
     ]);
   });
 
-  test('keeps what was seen when it was raised', () => {
+  test('records the observation that raised the alert', () => {
     const [first] = play(each(20, 'bad'));
     expect(first?.event).toMatchObject({
       subject: 'd1',
@@ -61,19 +61,19 @@ describe('judge', () => {
     });
   });
 
-  test('alternating input raises nothing and clears nothing', () => {
+  test('flapping input neither raises nor clears an alert', () => {
     const flapping = Array.from({ length: 600 }, (_, i): [number, Input] => [1, i % 2 ? 'bad' : 'good']);
     expect(play(flapping)).toEqual([]);
     expect(types(play([...each(12, 'bad'), ...flapping]))).toEqual(['11 raise']);
   });
 
-  test('better than the limit but not by enough neither raises nor clears', () => {
+  test('a value between the raise and clear thresholds neither raises nor clears an alert', () => {
     expect(play(each(100, 'between'))).toEqual([]);
     expect(types(play([...each(11, 'bad'), ...each(100, 'between')]))).toEqual(['11 raise']);
     expect(play([...each(9, 'bad'), ...each(1, 'between'), ...each(9, 'bad')])).toEqual([]);
   });
 
-  test('missing data neither raises nor clears, and no time passes for it', () => {
+  test('missing data neither raises nor clears an alert, and pauses the timers', () => {
     expect(play([...each(5, 'bad'), ...each(1000, 'missing')])).toEqual([]);
     expect(types(play([...each(5, 'bad'), ...each(1000, 'missing'), ...each(6, 'bad')]))).toEqual([
       '1011 raise',
@@ -83,22 +83,22 @@ describe('judge', () => {
     ]);
   });
 
-  test('a long time without any look is missing data too', () => {
+  test('a long gap between polls counts as missing data', () => {
     expect(play([...each(5, 'bad'), [3600, 'bad']])).toEqual([]);
   });
 
-  test('an alert that was open before a restart stays open while it is bad, and is cleared once it is over', () => {
+  test('an alert that was open before a restart stays open while its condition holds, and clears afterwards', () => {
     const open = memoryOf([{ kind: 'node-down', subject: 'd1' }], 0);
     expect(play(each(100, 'bad'), [rule], open)).toEqual([]);
     expect(types(play(each(100, 'good'), [rule], open))).toEqual(['6 clear']);
   });
 
-  test('switching a rule off clears what is open and raises nothing', () => {
+  test('disabling a rule clears its open alerts and raises no new ones', () => {
     const open = memoryOf([{ kind: 'node-down', subject: 'd1' }], 0);
     expect(types(play(each(100, 'bad'), [{ ...rule, enabled: false }], open))).toEqual(['1 clear']);
   });
 
-  test('subjects are judged each for itself', () => {
+  test('each subject is evaluated independently', () => {
     const both = evaluate(
       [...seen('bad', 'd1'), ...seen('good', 'd 2')],
       [{ ...rule, forS: 0 }],
@@ -132,7 +132,7 @@ describe('judge', () => {
     );
   });
 
-  test('nothing is remembered of what is well', () => {
+  test('no state is kept for a healthy subject', () => {
     fc.assert(
       fc.property(sequences, (sequence) => {
         let memory: Memory = new Map();

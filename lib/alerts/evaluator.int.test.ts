@@ -27,7 +27,7 @@ afterEach(() => db().cluster.deleteMany());
 const at = new Date('2030-01-15T10:00:00Z');
 
 describe('rules', () => {
-  test('a change counts at once, is audited, and is taken back to the default', async () => {
+  test('a rule change applies immediately, is audited and can be reset to the default', async () => {
     const rule = {
       kind: 'disk-low' as const,
       enabled: false,
@@ -103,7 +103,7 @@ describe('evaluation', () => {
     return run.id;
   }
 
-  test('a node stopped through Deck raises nothing, also after a restart, until it has been started again', async () => {
+  test('a node stopped through Deck raises no alert until it is started again, even after Deck restarts', async () => {
     health = { d1: 'running' };
     const evaluated = evaluator();
     const runId = await stopRun('running', 'running');
@@ -127,7 +127,7 @@ describe('evaluation', () => {
     expect(await open()).toEqual(['node-down d1']);
   });
 
-  test('a node that a failed stop left running is watched again', async () => {
+  test('a node that is still running after a failed stop is monitored again', async () => {
     health = { d1: 'running' };
     const evaluated = evaluator();
     await stopRun('failed', 'failed');
@@ -146,7 +146,7 @@ describe('evaluation', () => {
     expect(await open()).toContain('node-down d1');
   });
 
-  test('a rule with another wait and severity counts at once, and switching it off clears', async () => {
+  test('a rule’s new delay and severity apply immediately, and disabling the rule clears its alert', async () => {
     health = { d1: 'stopped' };
     const evaluated = evaluator();
     const rule = {

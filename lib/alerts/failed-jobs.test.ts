@@ -7,7 +7,7 @@ vi.mock('@/lib/accounts/on-leader', () => ({ onLeader }));
 vi.mock('@/lib/work/work', () => ({ workOf }));
 vi.mock('./rules', () => ({ currentRules: async () => [{ kind: 'job-failed', enabled: true }] }));
 
-test('jobs that cannot be read cause one warning for each outage', async () => {
+test('failing to read jobs logs one warning per outage', async () => {
   const warningsAfter = async (missed: object[]) => {
     workOf.mockResolvedValue({ jobs: [], missed });
     await sampleFailedJobs(['c']);

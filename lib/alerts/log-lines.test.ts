@@ -5,7 +5,7 @@ import { firstMatch } from './log-match';
 
 const line = (text: string) => `2024-01-05 00:00:00.123456 <INFO> :${text}\n`;
 
-test('a log is read from its end on, each line once, also when it was replaced meanwhile', async () => {
+test('reads only new log lines, each once, even after the log file is replaced', async () => {
   const log = new MemoryLog(Buffer.from(line('before')));
   const first = await linesSince(log, undefined);
   expect(first.lines).toEqual([]);
@@ -18,7 +18,7 @@ test('a log is read from its end on, each line once, also when it was replaced m
   expect(third.lines.map((text) => text.split(':').at(-1))).toEqual(['new']);
 });
 
-test('texts and expressions are found whatever their case, and one that never ends is ended', () => {
+test('matches text and regular expressions case-insensitively, and times out a runaway expression', () => {
   const lines = ['nothing', 'IO error: no space left on device'];
   expect(firstMatch({ text: 'No Space', isRegex: false }, lines)).toBe(1);
   expect(firstMatch({ text: 'N. space|Quota', isRegex: true }, lines)).toBe(1);

@@ -7,7 +7,7 @@ const sceneWith = (connections: unknown[]) =>
   ({ status: { nodes: [{ alias: 'c1', host: 'h' }] }, facts: { connections } }) as unknown as Scene;
 
 test.each(['login-rejected', 'certificate-changed'] as const)(
-  '%s is raised while it lasts, then cleared',
+  '%s is raised while the problem lasts, then cleared',
   (kind) => {
     const rules = [standardRule('login-rejected'), standardRule('certificate-changed')];
     const problem = { kind, subject: 'c1', message: { en: 'x', zh: 'x' }, seen: '' };

@@ -10,7 +10,7 @@ describe('node down', () => {
   const nodes = (
     ['running', 'starting', 'unresponsive', 'stopped', 'unreachable', 'paused', 'unknown'] as const
   ).map((health) => node(health, { health }));
-  test('a stopped and a silent node are down; of lost, starting and unknown ones nothing is said', () => {
+  test('reports stopped and unresponsive nodes as down, and skips unreachable, starting and unknown ones', () => {
     expect(reports('node-down', scene(status(nodes)))).toEqual([
       'running good',
       'unresponsive bad',
@@ -18,11 +18,11 @@ describe('node down', () => {
       'paused good',
     ]);
   });
-  test('nodes stopped on purpose are no problem, and of those a run works on nothing is said', () => {
+  test('treats deliberately stopped nodes as healthy, and skips nodes that a run is working on', () => {
     const inspect = scene(status(nodes), { stopped: new Set(['stopped']), busy: new Set(['unresponsive']) });
     expect(reports('node-down', inspect)).toEqual(['running good', 'stopped good', 'paused good']);
   });
-  test('the message carries what Deck saw', () => {
+  test('the message includes the evidence that Deck collected', () => {
     const evidence = { en: 'No process.', zh: '没有进程。' };
     const inspect = scene(status([node('d1', { health: 'stopped', evidence })]));
     expect(observe(inspect, [standardRule('node-down')])[0]?.message).toEqual({
@@ -30,12 +30,12 @@ describe('node down', () => {
       zh: 'd1（10.0.0.80:8902）未在运行。没有进程。',
     });
   });
-  test('a rule that is switched off says nothing', () => {
+  test('a disabled rule reports nothing', () => {
     expect(observe(scene(status(nodes)), [{ ...standardRule('node-down'), enabled: false }])).toEqual([]);
   });
 });
 
-test('a host is lost when none of its nodes can be reached, and unknown as long as nothing is known', () => {
+test('a host is unreachable only if all its nodes are, and is skipped while their health is unknown', () => {
   const lost = { health: 'unreachable', host: 'h1' } as const;
   const mixed = [
     node('a', lost),
@@ -60,20 +60,20 @@ describe('leader and quorum', () => {
       (kind) => reports(kind, inspect).join() || '-',
     );
 
-  test('three of three, two of three, one of three', () => {
+  test('quorum is healthy with three of three controllers, at risk with two and lost with one', () => {
     expect(all(of(3))).toEqual([' good', ' good', ' good']);
     expect(all(of(2))).toEqual([' good', ' good', ' bad']);
     expect(all(of(1))).toEqual([' bad', ' bad', '-']);
     expect(all(of(3, {}, false))).toEqual([' bad', ' good', ' good']);
   });
-  test('nothing is said while a run works on a controller', () => {
+  test('reports nothing while a run is working on a controller', () => {
     expect(all(of(1, { busy: new Set(['c2']) }))).toEqual(['-', '-', '-']);
   });
-  test('a cluster that was stopped on purpose lacks nothing, but one controller of three stopped is a risk', () => {
+  test('a deliberately stopped cluster raises no alert, but stopping one of three controllers puts quorum at risk', () => {
     expect(all(of(0, { stopped: new Set(['c1', 'c2', 'c3']) }))).toEqual([' good', ' good', ' good']);
     expect(all(of(2, { stopped: new Set(['c3']) }))).toEqual([' good', ' good', ' bad']);
   });
-  test('a cluster without Raft, or not seen yet, has no such alerts', () => {
+  test('reports nothing for a cluster without Raft or with no status yet', () => {
     expect(all(scene(status(three)))).toEqual(['-', '-', '-']);
     expect(all(scene(status(three, { quorum: { alive: 0, total: 3 }, source: 'none' })))).toEqual([
       '-',
@@ -91,7 +91,7 @@ describe('memory and disk', () => {
       {},
       { hostMemory: { '10.0.0.80': 20 * gb } },
     );
-  test('memory counts against maxMemSize, with a band below the limit, and against the host where it is not set', () => {
+  test('compares memory use with maxMemSize, or with host memory if it is unset, with hysteresis', () => {
     expect(reports('memory-high', memory(9 * gb))).toEqual(['d1 bad']);
     expect(reports('memory-high', memory(String(9.5 * gb)))).toEqual(['d1 bad']);
     expect(reports('memory-high', memory(8.7 * gb))).toEqual(['d1 between']);
@@ -99,17 +99,17 @@ describe('memory and disk', () => {
     expect(reports('memory-high', memory(9 * gb, 0))).toEqual(['d1 good']);
     expect(reports('memory-high', memory(19 * gb, null))).toEqual(['d1 bad']);
   });
-  test('unknown memory says nothing', () => {
+  test('reports nothing when memory use is unknown', () => {
     expect(reports('memory-high', memory(null))).toEqual([]);
   });
   const disk = (figures: NodeStatus['figures']) => scene(status([node('d1', { figures })]));
-  test('free disk space is a share with a band above the limit', () => {
+  test('compares the percentage of free disk space with the threshold, with hysteresis', () => {
     expect(reports('disk-low', disk({ diskCapacity: 100, diskFreeSpace: 9 }))).toEqual(['d1 bad']);
     expect(reports('disk-low', disk({ diskCapacity: 100, diskFreeSpace: 11 }))).toEqual(['d1 between']);
     expect(reports('disk-low', disk({ diskCapacity: 100, diskFreeSpace: 13 }))).toEqual(['d1 good']);
     expect(reports('disk-low', disk({ diskFreeSpaceRatio: 0.05 }))).toEqual(['d1 bad']);
   });
-  test('nothing of nothing is not a full disk', () => {
+  test('does not report a full disk when the capacity is zero or unknown', () => {
     expect(reports('disk-low', disk({ diskCapacity: 0, diskFreeSpace: 0, diskFreeSpaceRatio: 0 }))).toEqual(
       [],
     );
@@ -125,19 +125,19 @@ describe('licence', () => {
     ...reports('licence-expiring', inspect),
     ...reports('licence-expired', inspect),
   ];
-  test('the last day itself is still covered', () => {
+  test('is still valid on its expiry date', () => {
     expect(both(ends('2030-01-15'))).toEqual([' bad', ' good']);
     expect(both(ends('2030-01-14'))).toEqual([' good', ' bad']);
     expect(both(ends('2030-02-14'))).toEqual([' bad', ' good']);
     expect(both(ends('2030-02-15'))).toEqual([' good', ' good']);
   });
-  test('what the servers do not tell is taken from the stored licence, and without both nothing is said', () => {
+  test('falls back to the stored expiry date if the servers report none, and reports nothing without either', () => {
     expect(both(ends(undefined, '2030-01-20'))).toEqual([' bad', ' good']);
     expect(both(ends())).toEqual([]);
   });
 });
 
-test('a clock counts as wrong only beyond what its measurement leaves open', () => {
+test('reports clock skew only beyond the measurement uncertainty', () => {
   const clocks = (offsets: number[], uncertaintyMs = 50) =>
     scene(
       status([]),
@@ -150,7 +150,7 @@ test('a clock counts as wrong only beyond what its measurement leaves open', () 
   expect(reports('clock-skew', clocks([5000]))).toEqual([]);
 });
 
-test('a picture is stale after the limit, whatever it shows', () => {
+test('reports a status snapshot as stale once it exceeds the age limit, allowing for the polling interval', () => {
   const at = (seconds: number, source: ClusterStatus['source'] = 'leader') =>
     scene(status([], { at: now - seconds * 1000, source }));
   expect(reports('status-stale', at(59))).toEqual([' good']);
@@ -160,7 +160,7 @@ test('a picture is stale after the limit, whatever it shows', () => {
   expect(reports('status-stale', rarely)).toEqual([' good']);
 });
 
-test('drift and pending restarts are told once they are known', () => {
+test('reports config drift and pending restarts once the data is available', () => {
   const picture = status([node('d1'), node('d2')]);
   expect(reports('config-drift', scene(picture))).toEqual([]);
   expect(reports('config-drift', scene(picture, {}, { drift: [] }))).toEqual([' good']);
@@ -183,25 +183,25 @@ describe('scheduled backups', () => {
   const failed = { at: now - hour, code: 'SSH-TIMEOUT', text: { en: 'h1 is silent.', zh: 'h1 无响应。' } };
   const refused = { times: 3, code: 'CONFIG-NOT-DEPLOYED' };
 
-  test('are missing when the last one failed, or none was good for twice the interval', () => {
+  test('are reported missing if the last one failed or none succeeded for twice the interval', () => {
     expect(report(backups({ lastGoodAt: now - 11 * hour }))).toBe(' good');
     expect(report(backups({ lastGoodAt: now - 13 * hour }))).toBe(' bad');
     expect(report(backups({ lastGoodAt: now - hour, failed }))).toBe(' bad');
     expect(report(backups({}))).toBe(' bad');
     expect(report({ on: false })).toBe(' good');
   });
-  test('that could not begin once or twice are waited for, and then are missing', () => {
+  test('are reported missing only after the third failure to start', () => {
     expect(report(backups({ lastGoodAt: now - 7 * hour, refused: { ...refused, times: 2 } }))).toBe(
       ' between',
     );
     expect(report(backups({ lastGoodAt: now - 7 * hour, refused }))).toBe(' bad');
   });
-  test('end the alert only by a good one: neither by one under way nor by setting the schedule again', () => {
+  test('do not clear the alert while still running, or when the schedule is saved again', () => {
     expect(report(backups({ lastGoodAt: now - 13 * hour, active: true }))).toBe(' between');
     expect(report(backups({ setAt: now - hour, lastGoodAt: now - 13 * hour }))).toBe(' between');
     expect(report(backups({ setAt: now - hour }))).toBe(' between');
   });
-  test('are told of with their cause', () => {
+  test('include the cause of a failure in the alert', () => {
     const inspect = scene(status([]), {}, { backups: backups({ failed }) });
     expect(observe(inspect, [standardRule('backup-missing')])[0]).toMatchObject({
       message: {
@@ -213,7 +213,7 @@ describe('scheduled backups', () => {
   });
 });
 
-test('an open alert about a node or host that left the cluster comes to its end', () => {
+test('an open alert clears when its node leaves the cluster, and other alerts stay open', () => {
   const inspect = scene(status([node('d1')]));
   const open = (kind: AlertKind, subject: string) =>
     observeGone(inspect, [{ kind, subject }]).map(({ state }) => state);
@@ -223,7 +223,7 @@ test('an open alert about a node or host that left the cluster comes to its end'
   expect(open('no-leader', '')).toEqual([]);
 });
 
-test('a line found in a log is told of with its own severity, until it has not come again for some hours', () => {
+test('a log match alerts with its pattern’s severity, and clears after a day without another match', () => {
   const hit = (pattern: string, hoursAgo: number): LogHit => ({
     ...{ alias: 'dn1', pattern, name: { en: 'Disk full', zh: '磁盘已满' }, severity: 'critical' },
     ...{ line: `2030-01-15 08:00:00.1 <ERROR> :${pattern}`, at: now - hoursAgo * 3_600_000 },
@@ -243,7 +243,7 @@ test('a line found in a log is told of with its own severity, until it has not c
   expect([over(inspect), over(scene(status([node('dn1')])))]).toEqual([1, 0]);
 });
 
-test('a run that failed is told of until another one has ended well, and one that ended well for ten minutes', () => {
+test('a failed run alerts until a later run succeeds, and a successful run is reported for ten minutes', () => {
   const inspect = (state: 'failed' | 'interrupted' | 'succeeded' | 'cancelled', minutes = 1) =>
     scene(
       status([node('d1')]),
@@ -263,7 +263,7 @@ test('a run that failed is told of until another one has ended well, and one tha
   ]);
 });
 
-test('a job that failed is told of once by its name, until it has not failed again for some hours', () => {
+test('a failed job raises one alert per job name, which clears after a day without another failure', () => {
   const hour = 3_600_000;
   const job = (id: string, hoursAgo: number) => ({
     ...{ node: 'd1', text: '', error: 'no such table' },

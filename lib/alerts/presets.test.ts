@@ -9,7 +9,7 @@ const now = 1_700_000_000_123;
 const url = 'https://hooks.example/send?key=abc';
 const hmac = (key: string, data: string) => createHmac('sha256', key).update(data);
 
-test('the signature is the HMAC-SHA256 of time and body', () => {
+test('the signature is the HMAC-SHA256 of the timestamp and body', () => {
   expect(signature('key', '1700000000', '{"a":1}')).toBe(
     `sha256=${hmac('key', '1700000000.{"a":1}').digest('hex')}`,
   );
@@ -19,7 +19,7 @@ test('the signature is the HMAC-SHA256 of time and body', () => {
   expect(webhookRequest('json', { url }, notice, now).headers).not.toHaveProperty('X-Deck-Signature');
 });
 
-test('each service gets its own form, signed in its own way', () => {
+test('each service gets its own payload format and signature scheme', () => {
   const sent = (preset: Parameters<typeof webhookRequest>[0], secret?: string) =>
     webhookRequest(preset, { url, ...(secret ? { secret } : {}) }, notice, now);
   const text = { msgtype: 'text', text: { content: 'dnode1 未在运行' } };
@@ -41,7 +41,7 @@ test('each service gets its own form, signed in its own way', () => {
   expect(JSON.parse(sent('feishu').body)).toEqual({ msg_type: 'text', content: { text: 'dnode1 未在运行' } });
 });
 
-test('a refusal that comes with 200 is a failure', () => {
+test('an error body with HTTP 200 counts as a failure', () => {
   expect(isAccepted('wecom', 200, '{"errcode":0,"errmsg":"ok"}')).toBe(true);
   expect(isAccepted('wecom', 200, '{"errcode":93000,"errmsg":"invalid webhook url"}')).toBe(false);
   expect(isAccepted('dingtalk', 200, '{"errcode":310000}')).toBe(false);
@@ -58,7 +58,7 @@ test('a refusal that comes with 200 is a failure', () => {
   ]);
 });
 
-test('a text is cut by bytes, never inside a character', () => {
+test('truncates text to a byte limit without splitting a character', () => {
   expect(cutText('短', 10)).toBe('短');
   for (let most = 10; most < 40; most++) {
     const cut = cutText('告警'.repeat(20), most);
@@ -67,7 +67,7 @@ test('a text is cut by bytes, never inside a character', () => {
   }
 });
 
-test('only http and https addresses without user and password are taken', () => {
+test('accepts only HTTP and HTTPS URLs without embedded credentials', () => {
   const channel = {
     name: 'n',
     enabled: true,

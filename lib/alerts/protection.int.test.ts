@@ -112,7 +112,7 @@ test('a failed backup is reported once, until a backup succeeds or the policy is
   expect(await alertsAfter()).toEqual([]);
 });
 
-test('drills alert when they fail or are overdue, until one passes', async () => {
+test('a failed or overdue restore drill raises an alert until a drill passes', async () => {
   const policyId = await policy({ drillCron: '0 4 1 * *' });
   const drill = (status: string) =>
     db().restoreDrill.create({

@@ -24,7 +24,7 @@ afterEach(async () => {
 const post = (secret?: string, timeoutMs = 5000) =>
   sendWebhook('json', { url: sink.url, ...(secret ? { secret } : {}) }, notice, timeoutMs);
 
-test('a webhook gets the JSON, signed with the secret and the time of day', async () => {
+test('a webhook receives the JSON payload, signed with the secret and the current timestamp', async () => {
   const before = Math.floor(Date.now() / 1000);
   expect(await post('s3cret-key')).toMatchObject({ ok: true, answer: 'HTTP 200 OK · ok' });
   const [{ body, headers }] = sink.posted as [HttpSink['posted'][number]];
@@ -36,7 +36,7 @@ test('a webhook gets the JSON, signed with the secret and the time of day', asyn
   );
 });
 
-test('of the answer only status and first line are kept, without secrets', async () => {
+test('keeps only the status and first line of the response, with secrets masked', async () => {
   sink.answer = (response) => {
     response.writeHead(403).end(`bad key s3cret-key\nsecond line ${'x'.repeat(100_000)}`);
   };
@@ -51,19 +51,19 @@ test('a redirect is not followed', async () => {
   await other.close();
 });
 
-test('a server that does not answer, or never ends its answer, is given up', async () => {
+test('times out if the server does not respond or never finishes its response', async () => {
   sink.answer = () => undefined;
   expect(await post(undefined, 300)).toMatchObject({ ok: false, answer: 'no response within 0.3 s' });
   sink.answer = (response) => void response.writeHead(200).write('a');
   expect(await post(undefined, 300)).toMatchObject({ ok: false });
 });
 
-test('a refused connection is told as such', async () => {
+test('reports a refused connection as ECONNREFUSED', async () => {
   await sink.close();
   expect((await post()).answer).toContain('ECONNREFUSED');
 });
 
-test('a webhook goes through the proxy of the environment, unless NO_PROXY exempts it', async () => {
+test('a webhook uses the proxy set in the environment, unless NO_PROXY exempts it', async () => {
   const target = new URL(sink.url);
   const tunnels: string[] = [];
   const proxy = createServer().on('connect', ({ url, headers }, client) => {
@@ -92,7 +92,7 @@ const config = (more: Partial<EmailConfig> = {}): EmailConfig => ({
   ...more,
 });
 
-test('a mail arrives with subject and text in both scripts, for every recipient', async () => {
+test('sends an email with mixed English and Chinese text to every recipient', async () => {
   const outcome = await sendEmail(config(), undefined, notice, 5000);
   expect(outcome).toMatchObject({ ok: true, answer: '250 2.0.0 queued as 1' });
   const [mail] = smtp.mails;
@@ -101,7 +101,7 @@ test('a mail arrives with subject and text in both scripts, for every recipient'
   expect(mail?.data).toContain('\r\n..\r\nend');
 });
 
-test('the mail account is used, and its password is in no outcome', async () => {
+test('authenticates with the SMTP account and keeps the password out of the error', async () => {
   smtp.account = { user: 'deck', password: 'right-Password-1' };
   const login = config({ user: 'deck' });
   expect(await sendEmail(login, 'right-Password-1', notice, 5000)).toMatchObject({ ok: true });
@@ -111,18 +111,18 @@ test('the mail account is used, and its password is in no outcome', async () => 
   expect(wrong.answer).not.toContain(Buffer.from('\0deck\0wrong-Password-1').toString('base64'));
 });
 
-test('a server without STARTTLS gets no mail when encryption is asked for', async () => {
+test('sends no email if encryption is required and the server does not support TLS', async () => {
   for (const tls of ['starttls', 'tls'] as const)
     expect(await sendEmail(config({ tls }), undefined, notice, 1500), tls).toMatchObject({ ok: false });
   expect(smtp.mails).toEqual([]);
 });
 
-test('a mail server that says nothing is given up', async () => {
+test('times out if the mail server does not respond', async () => {
   smtp.silent = true;
   expect(await sendEmail(config(), undefined, notice, 300)).toMatchObject({ ok: false });
 });
 
-test('a relay may take longer in all than the limit for one reply', async () => {
+test('the SMTP timeout applies to each reply, not to the whole delivery', async () => {
   smtp.delayMs = 200;
   expect(await sendEmail(config(), undefined, notice, 1200)).toMatchObject({ ok: true });
 });

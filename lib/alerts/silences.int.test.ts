@@ -71,7 +71,7 @@ test('an alert that was sent before a silence is still reported as resolved', as
   expect(await sentAt(2)).toEqual(['cleared d1']);
 });
 
-test('ending a silence needs its cluster, releases its alerts and is audited', async () => {
+test('ending a silence requires its cluster ID, sends the withheld alerts and is audited', async () => {
   const id = await silence({ clusterId }, 60);
   await storeEvents(clusterId, [raise('d1')], minute(1));
   await expect(endSilence({ id }, anna, minute(2))).rejects.toThrow('NOT-FOUND');
@@ -88,7 +88,7 @@ test.each([-1, 91 * 1440])('a silence cannot end in %i minutes', async (until) =
   await expect(silence({}, until)).rejects.toThrow('ALERT-SILENCE-END');
 });
 
-test('a scope matches on cluster, rule and whole subject', () => {
+test('a silence’s scope matches by cluster, rule and subject, but not by part of a name', () => {
   const all = { clusterId: null, rule: null, subject: null };
   const alert = { clusterId: 'a', rule: 'log-line', subject: 'd1 disk full' };
   const scopes = [{}, { subject: 'd1' }, { subject: 'd' }, { clusterId: 'b' }, { rule: 'disk-low' }];

@@ -49,7 +49,7 @@ async function failedRun(): Promise<string> {
 
 const attempts = async (id: string) => (await db().run.findUniqueOrThrow({ where: { id } })).attempt;
 
-test('a token is stored only as a hash, and stops working when it or its owner ends', async () => {
+test('a token is stored only as a hash, and fails once revoked or expired, or if its owner is disabled or deleted', async () => {
   const endings: [RegExp, (id: string) => Promise<unknown>][] = [
     [/revoked/, (id) => revokeToken({ id }, owner)],
     [/expired/, (id) => db().apiToken.update({ where: { id }, data: { expiresAt: new Date() } })],
@@ -69,7 +69,7 @@ test('a token is stored only as a hash, and stops working when it or its owner e
   }
 });
 
-test('a token has no more than its own role and clusters, and no more than its owner has now', async () => {
+test('a token is limited to its own role and clusters, and to its owner’s current permissions', async () => {
   const [other, runId] = [await newCluster(), await failedRun()];
   await expect(newToken('administrator')).rejects.toMatchObject({ code: 'AUTH-FORBIDDEN' });
   const [viewer, elsewhere, all] = [
@@ -107,7 +107,7 @@ test('only the owner and administrators see and revoke a token', async () => {
   expect((await call(secret, 'GET /token')).status).toBe(401);
 });
 
-test('pages neither skip nor repeat rows that share a time, while rows are added', async () => {
+test('pagination neither skips nor repeats rows with the same timestamp while rows are being added', async () => {
   const { secret } = await newToken();
   const at = new Date();
   const add = async () => {
@@ -132,7 +132,7 @@ test('pages neither skip nor repeat rows that share a time, while rows are added
   }
 });
 
-test('bad requests get errors of one shape that name the cause', async () => {
+test('bad requests return errors in a consistent format that names the cause', async () => {
   const { secret } = await newToken();
   const stop = `POST /clusters/${clusterId}/operations/stop/start`;
   const cases: [string, unknown, number, string, string?][] = [
@@ -156,7 +156,7 @@ test('bad requests get errors of one shape that name the cause', async () => {
   }
 });
 
-test('a key starts one run for concurrent retries and after a restart, and the audit names the token', async () => {
+test('an idempotency key starts one run across concurrent retries and a restart, and the audit log names the token', async () => {
   const [{ secret }, runId] = [await newToken(), await failedRun()];
   const resume = (body = {}) => call(secret, `POST /runs/${runId}/resume`, body, 'key-1');
   const started = { status: 202, state: 'started', runId };
@@ -176,7 +176,7 @@ test('a key starts one run for concurrent retries and after a restart, and the a
   expect(items).toMatchObject([{ userName: `${owner.userName} (API token ci)` }]);
 });
 
-test('a freeze and a second approval hold for a token, and a refusal does not use up the key', async () => {
+test('freezes and approvals apply to tokens, and a rejected request does not consume the idempotency key', async () => {
   const [{ secret }, second, runId] = [
     await newToken(),
     await newToken('operator', null, 'b'),
@@ -220,7 +220,7 @@ test('restore points are listed with their sizes, and pinned only through their 
   expect(items).toMatchObject([{ id: 'point-1', databases: [{ tables: [{ rows: 5e9 }] }] }]);
 });
 
-test('off-site copies of other clusters are hidden from a limited token', async () => {
+test('a token limited to one cluster cannot see the off-site copies of other clusters', async () => {
   const target = { id: 'vault', name: 'vault', location: {} };
   const { id: targetId } = await db().offsiteTarget.create({ data: target });
   const copy = { targetId, policyId: 'p', policyName: 'daily', sourceName: 'a', serverVersion: '3.00.2' };

@@ -8,7 +8,7 @@ const response = await handleApi(new Request('http://deck/api/v1/openapi.json'))
 const text = await response.text();
 const document = JSON.parse(text);
 
-test('the document needs no token and lists every route under an id of its own', () => {
+test('the OpenAPI document needs no token and gives every route a unique operationId', () => {
   expect(response.status).toBe(200);
   const ids = apiRoutes.map(({ path, method }) => document.paths[path][method.toLowerCase()].operationId);
   expect(new Set(ids).size).toBe(apiRoutes.length);
@@ -27,7 +27,7 @@ test('every reference in the document resolves', () => {
 });
 
 test.each(Object.entries(operations))(
-  '%s has its whole input schema in all three calls',
+  '%s has its full input schema in the review, dry-run and start endpoints',
   (kind, { input }) => {
     const { clusterId: _, ...fields } = z.toJSONSchema(input, { io: 'input' }).properties ?? {};
     for (const verb of ['review', 'dry-run', 'start']) {

@@ -3,7 +3,7 @@ import { noFormula } from '@/lib/format/csv';
 import { dayBegins, zoned } from '@/lib/format/zones';
 import { auditPairs, auditSentence } from './sentences';
 
-test('a row says in the reader’s language what happened, and the rest in pairs of words', () => {
+test('formats an audit entry as a localised sentence, with its other details as label-value pairs', () => {
   const row = {
     action: 'run.create',
     objectName: 'prod',
@@ -16,7 +16,7 @@ test('a row says in the reader’s language what happened, and the rest in pairs
   expect(auditPairs({ action: 'x', details: { newThing: true } }, 'zh')).toEqual([['New thing', '是']]);
 });
 
-test('times in files have their zone, days begin by the reader’s clock, and no text is a formula', () => {
+test('exported times include the UTC offset, days start in the user’s time zone, and formulas are escaped', () => {
   const at = Date.parse('2026-03-29T00:30:00Z');
   expect(zoned(at, 'Asia/Kolkata')).toBe('2026-03-29 06:00:00 +05:30');
   expect(zoned(at, 'America/New_York')).toBe('2026-03-28 20:30:00 -04:00');

@@ -7,7 +7,7 @@ import { writeAudit } from './write';
 
 withDatabase();
 
-test('an export has exactly the filtered rows of all pages, and leaves a row of its own', async () => {
+test('an export contains exactly the filtered rows from all pages, and is itself audited', async () => {
   await db().$transaction(async (tx) => {
     for (let i = 0; i < 230; i++)
       await writeAudit(

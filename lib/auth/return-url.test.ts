@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { wayBack } from './return-url';
 
-test('the sign-in leads back to a page of Deck', () => {
+test('accepts a Deck page as the return URL after sign-in', () => {
   for (const page of ['/runs/r1', '/clusters/c1/logs?nodes=a,b&follow=1', '/clusters?a=//b'])
     expect(wayBack(page)).toBe(page);
   expect(wayBack('/clusters\n')).toBe('/clusters');
 });
 
-test('and to no other site, whatever the address says', () => {
+test('falls back to /clusters for an external, malformed or sign-in return URL', () => {
   const others = [
     'https://elsewhere.example/',
     '//elsewhere.example',

@@ -51,11 +51,11 @@ const code = (username: string, given = password) =>
     (error) => error.code as string,
   );
 
-test('whoever may be created may sign in', async () => {
+test('created users can sign in, and the username is case-insensitive', async () => {
   for (const name of ['Deck-Admin', 'deck-admin', 'otto']) expect(await code(name)).toBe('in');
 });
 
-test('an unknown name and a wrong password are told apart by nobody, and both are noted', async () => {
+test('an unknown username and a wrong password return the same error, and both are audited', async () => {
   const told = (username: string) =>
     signIn({ username, password: 'a-wrong-one' }).catch(({ code, text }) => ({ code, text }));
   expect(await told('otto')).toEqual(await told('nobody'));
@@ -73,21 +73,21 @@ async function begin(username: string): Promise<void> {
   request.headers = new Headers({ cookie: cookie.join('; ') });
 }
 
-test('a session ends by itself after its time', async () => {
+test('a session is no longer valid after it expires', async () => {
   await begin('otto');
   expect(await currentUser()).toMatchObject({ name: 'otto' });
   await db().session.updateMany({ data: { expiresAt: new Date(Date.now() - 1) } });
   expect(await currentUser()).toBeUndefined();
 });
 
-test('the last administrator can be neither demoted, disabled nor deleted', async () => {
+test('the last administrator cannot be demoted, disabled or deleted', async () => {
   const { id } = await db().user.findFirstOrThrow({ where: { role: 'administrator' } });
   for (const change of [{ role: 'viewer' as const }, { disabled: true }])
     await expect(updateUser({ id, ...change }, admin)).rejects.toMatchObject({ code: 'USER-LAST-ADMIN' });
   await expect(deleteUser(id, admin)).rejects.toMatchObject({ code: 'USER-LAST-ADMIN' });
 });
 
-test('a deleted user is signed out and cannot come back, and nobody deletes the own account', async () => {
+test('a deleted user is signed out and cannot sign in again, and users cannot delete their own account', async () => {
   const id = await createUser({ username: 'gone', password, role: 'viewer' }, admin);
   await begin('gone');
   await expect(deleteUser(id, { ...admin, userId: id })).rejects.toMatchObject({ code: 'USER-SELF' });
@@ -97,7 +97,7 @@ test('a deleted user is signed out and cannot come back, and nobody deletes the 
   expect(await code('gone')).toBe('SIGN-IN-REFUSED');
 });
 
-test('the own password is changed with the present one only, and all sessions end with it', async () => {
+test('changing your own password requires the current one and signs you out', async () => {
   const id = await createUser({ username: 'vera', password, role: 'viewer' }, admin);
   await begin('vera');
   const change = (current: string) => changeOwnPassword(id, { current, next: 'another-good-one' }, admin);
@@ -108,7 +108,7 @@ test('the own password is changed with the present one only, and all sessions en
   expect([await code('vera'), await code('vera', 'another-good-one')]).toEqual(['SIGN-IN-REFUSED', 'in']);
 });
 
-test('of thirty sign-ins at once from one address five are looked at, one after the other', async () => {
+test('checks only five of thirty concurrent sign-ins from one address, one at a time', async () => {
   const guesses = Array.from({ length: 28 }, (_, at) => `guess-${at}`);
   const told = await Promise.all(['otto', 'deck-admin', ...guesses].map((name) => code(name, 'a-wrong-one')));
   expect(told.filter((each) => each === 'SIGN-IN-REFUSED')).toHaveLength(5);
@@ -116,7 +116,7 @@ test('of thirty sign-ins at once from one address five are looked at, one after 
   expect(hashing.most).toBe(1);
 });
 
-test('a new password from an administrator ends the wait after wrong ones', async () => {
+test('a password reset by an administrator lifts the lockout after failed sign-ins', async () => {
   for (let n = 0; n < 5; n++) await code('otto', 'wrong-password');
   request.headers = new Headers({ 'x-forwarded-for': '10.1.1.2' });
   expect(await code('otto')).toBe('SIGN-IN-WAIT');
@@ -125,7 +125,7 @@ test('a new password from an administrator ends the wait after wrong ones', asyn
   expect(await code('otto')).toBe('in');
 });
 
-test('a disabled account costs the same work as a wrong password', async () => {
+test('signing in to a disabled account is rejected but still verifies the password hash', async () => {
   const { id } = await db().user.findUniqueOrThrow({ where: { username: 'otto' } });
   await updateUser({ id, disabled: true }, admin);
   expect(await code('otto')).toBe('SIGN-IN-REFUSED');

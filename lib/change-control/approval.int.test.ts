@@ -40,7 +40,7 @@ async function approvedForLater() {
   return which;
 }
 
-test('a request made in a freeze is approved for later and starts once, after the window', async () => {
+test('a request made during a freeze can be approved for later, and starts once when the freeze ends', async () => {
   await setRules({ ...tradingHours, approval: true });
   await db().alertChannel.create({ data: { name: 'desk', kind: 'webhook', config: {} } });
   const which = await request(scene.olga, { note: 'CHG-17' });
@@ -67,7 +67,7 @@ test('a request made in a freeze is approved for later and starts once, after th
   ]);
 });
 
-test('nothing starts without a second person: not an administrator, a token or code that skips the request', async () => {
+test('a second user must approve, even for an administrator, a token or code that bypasses the request', async () => {
   await setRules({ ...tradingHours, approval: true });
   const token = (await olgasToken()).actor;
   const later = { startAt: monday('16:00') };
@@ -88,7 +88,7 @@ test('nothing starts without a second person: not an administrator, a token or c
   expect(await audit()).toContain('ada change.override ok');
 });
 
-test('an override is good for one freeze only', async () => {
+test('an override is valid for one freeze only', async () => {
   await setRules({ ...tradingHours, approval: true });
   const which = await request(scene.ada, { overrideReason: 'Outage' });
   vi.setSystemTime(monday('10:00', 1));
@@ -161,7 +161,7 @@ test.each([
 test.each([
   ['olga', { role: 'viewer' }],
   ['otto', { disabledAt: new Date() }],
-] as const)('the run is blocked if %s has lost the right by its start time', async (who, data) => {
+] as const)('the run is blocked if %s has lost permission by its start time', async (who, data) => {
   const which = await approvedForLater();
   await db().user.update({ where: { id: scene[who].userId }, data });
   await tickAt('16:00');
@@ -179,7 +179,7 @@ test('a scheduled run is blocked if its token was revoked, or if approval became
   expect(await stateOf(unapproved)).toBe('blocked CHANGE-APPROVAL-NEEDED');
 });
 
-test('a request expires, and an approved run does not start hours late', async () => {
+test('a pending request expires, and an approved run that misses its start time does not start late', async () => {
   const approved = await approvedForLater();
   const pending = await request(scene.olga);
   await tickAt('16:16');

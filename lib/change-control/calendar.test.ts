@@ -12,7 +12,7 @@ function at(time: string, rules: Partial<ChangeRules>) {
   return freeze && [iso(freeze.from), iso(freeze.to)];
 }
 
-test('a window follows its own time zone, includes its start and excludes its end', () => {
+test('a window uses its own time zone, includes its start and excludes its end', () => {
   const rules = { timeZone: 'Asia/Shanghai', windows: [{ days: weekdays, from: '07:00', to: '15:00' }] };
   // Sunday in UTC, Monday in Shanghai.
   expect(at('2027-01-03T23:00', rules)).toEqual(['2027-01-03T23:00', '2027-01-04T07:00']);
@@ -21,7 +21,7 @@ test('a window follows its own time zone, includes its start and excludes its en
   expect(at('2027-01-08T23:30', rules)).toBeUndefined();
 });
 
-test('a window across midnight belongs to the day on which it begins', () => {
+test('a window that spans midnight belongs to the day on which it starts', () => {
   const windows = [{ days: [5], from: '21:00', to: '02:30' }];
   const night = ['2027-01-08T21:00', '2027-01-09T02:30'];
   const open = (day: string) => [{ kind: 'open' as const, from: day, to: day, note: '' }];
@@ -84,7 +84,7 @@ test.each([
   expect(at(begins, { timeZone, windows: [{ days: [7], from, to }] })).toEqual([begins, ends]);
 });
 
-test('frozen days win over open ones, and periods that touch end together', () => {
+test('frozen days override open days, and adjacent freezes are merged', () => {
   const days = { from: '2026-12-28', to: '2026-12-31', note: '' };
   const exceptions = [
     { kind: 'frozen' as const, ...days },
@@ -94,7 +94,7 @@ test('frozen days win over open ones, and periods that touch end together', () =
   expect(at('2026-12-28T12:00', { windows, exceptions })).toEqual(['2026-12-28T00:00', '2027-01-01T09:00']);
 });
 
-test('a freeze without an end in sight reports none', () => {
+test('a permanent freeze has no end time', () => {
   const windows = [{ days: [...weekdays, 6, 7], from: '00:00', to: '00:00' }];
   expect(at('2027-01-04T12:00', { windows })?.[1]).toBeNull();
 });

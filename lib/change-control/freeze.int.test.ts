@@ -34,7 +34,7 @@ test('a freeze blocks users, administrators and Deck’s own jobs until it ends'
   expect((await lastRun()).status).toBe('succeeded');
 });
 
-test('only an administrator can override, and the reason is audited and announced', async () => {
+test('only an administrator can override a freeze, and the reason is audited and announced', async () => {
   await setRules(tradingHours);
   await db().alertChannel.create({ data: { name: 'desk', kind: 'webhook', config: {} } });
   expect(await outcome(restart(scene.olga, { overrideReason: 'please' }))).toBe('CHANGE-OVERRIDE-FORBIDDEN');
@@ -49,7 +49,7 @@ test('only an administrator can override, and the reason is audited and announce
   ]);
 });
 
-test('the review warns of a freeze that the run would reach', async () => {
+test('the review warns if the run would overlap an upcoming freeze', async () => {
   await setRules(tradingHours);
   const rules = async (startAt?: string) =>
     (await reviewOperation({ ...intent(), startAt }, scene.olga)).findings.map(({ rule }) => rule);
@@ -63,7 +63,7 @@ test('the review warns of a freeze that the run would reach', async () => {
   expect(await rules(monday('08:00', 1))).toEqual(['CHANGE-FREEZE-AHEAD']);
 });
 
-test('a run that failed before a freeze can be resumed in it only with an override', async () => {
+test('a run that failed before a freeze can be resumed during it only with an override', async () => {
   scene.world.behaviours.set('two', () => Promise.reject(new Error('disk full')));
   await restart(scene.olga);
   const { id: runId } = await lastRun();

@@ -64,7 +64,7 @@ test.each<[string, () => string]>([
   expect(err).toContain(reason);
 });
 
-test('an unreadable file does not hide what the others show', async () => {
+test('still reports results for the other files when one is unreadable', async () => {
   expect(await explain(dir, write('good.log', LOG))).toMatchObject({ code: 2, rows: { length: 2 } });
 });
 

@@ -36,7 +36,7 @@ async function call(command: typeof lint, argument: string, out?: string) {
 
 afterEach(() => vi.restoreAllMocks());
 
-test('GBK comments change nothing for parse and lint', async () => {
+test('GBK comments do not affect the output of parse or lint', async () => {
   const commented = Object.entries(CLEAN).map(([name, text]) => [
     name,
     iconv.encode(`${text}# 生产环境\n`, 'gbk'),
@@ -73,7 +73,7 @@ test('parse names the file and line that it cannot read, and exits with 1', asyn
 test.each([
   ['a packed file', gzipSync(NODES), /cluster\.nodes: not a text file/],
   ['too many nodes', NODES + '10.7.0.4:1:n,datanode\n'.repeat(20_000), /cluster\.nodes:20002: .*20000 nodes/],
-])('%s is rejected by name', async (_, content, message) => {
+])('%s is rejected with an error that names the file', async (_, content, message) => {
   const dir = directory({ ...CLEAN, 'cluster.nodes': content });
   for (const command of [parse, lint])
     await expect(call(command, dir)).rejects.toMatchObject({

@@ -62,7 +62,7 @@ describe('deck', () => {
     expect(Object.keys(parsed)).toEqual(['controllers', 'agents', 'datanodes', 'computenodes', 'ha']);
   });
 
-  it('reports errors with exit code 1, rule, file, line and a message in the language asked for', () => {
+  it('exits with 1 on errors and reports the rule, file, line and a message in the requested language', () => {
     write('bad/P1/config/agent.cfg', 'mode=agent\r\nlocalSite=10.0.0.80:8801:agent1\r\nworkNum=4\r\n');
     const json = deck('lint', path.join(work, 'bad'), '--json', '--lang', 'zh');
     expect(json.code).toBe(1);
@@ -81,7 +81,7 @@ describe('deck', () => {
     expect(text.out.trimEnd().split('\n').at(-1)).toMatch(/^\d+ errors?, \d+ warnings?, \d+ info$/);
   });
 
-  it('takes controllers and agents from numbered files side by side', () => {
+  it('reads controllers and agents from numbered config files in one directory', () => {
     const nodes = 'localSite,mode\n10.5.0.6:8905:d1,datanode\n';
     write('side/cfg/cluster.nodes', nodes);
     for (const n of [1, 2, 3])
@@ -99,7 +99,7 @@ describe('deck', () => {
     });
   });
 
-  it('leaves the data of an installation and saved copies alone', () => {
+  it('ignores an installation’s data directory and backup copies of its config', () => {
     write(
       'tree/server/clusterDemo/config/controller.cfg',
       'mode=controller\nlocalSite=10.0.0.1:8800:c1\nmaxMemSize=1\n',
@@ -120,7 +120,7 @@ describe('deck', () => {
     ['render without --out', ['render', 'package.json']],
     ['a directory of the system', ['render', 'package.json', '--runtime', 'compose', '--dir', '/etc']],
     ['a spec that is not there', ['render', '/nonexistent.json', '--out', '/tmp/x']],
-  ])('ends with 2 and one line on %s', (_, args) => {
+  ])('exits with 2 and prints a one-line error for %s', (_, args) => {
     const { code, err, out } = deck(...args);
     expect({ code, out }).toEqual({ code: 2, out: '' });
     expect(err.trimEnd().split('\n')).toHaveLength(1);
@@ -131,7 +131,7 @@ describe('deck', () => {
     ['an equals sign in an alias', { alias: 'a=b' }, 'nodes.0.alias: '],
     ['a text as port', { port: '8800' }, 'nodes.0.port: '],
     ['an unknown key', { prot: 1 }, 'nodes.0: '],
-  ])('refuses a spec with %s, naming the place, and writes nothing', (name, change, location) => {
+  ])('rejects a spec with %s, names the field and writes nothing', (name, change, location) => {
     const node = { alias: 'c1', role: 'controller', host: '10.0.0.80', port: 8800, ...change };
     const spec = write('hostile.json', JSON.stringify({ ha: false, hosts, nodes: [node] }));
     const out = path.join(work, `never-${name.replaceAll(' ', '-')}`);
@@ -141,7 +141,7 @@ describe('deck', () => {
     expect(() => lstatSync(out)).toThrow();
   });
 
-  it('refuses host names that lead elsewhere and does not write through links', () => {
+  it('rejects path traversal in host names and does not write through symlinks', () => {
     const climbing = write(
       'climb.json',
       JSON.stringify({ hosts: [{ name: '../../x', address: '10.0.0.1' }] }),
@@ -166,7 +166,7 @@ describe('deck', () => {
     expect(readFileSync(file, 'utf8')).toBe('keep');
   });
 
-  it('names what logs tell, once, with its line, and what to do; healthy ones and orderly ends tell nothing', () => {
+  it('explains each log problem once with its line and remedy, and prints nothing for a healthy log', () => {
     const at = '2025-03-04 10:11:12.345678';
     const healthy = write(
       'healthy.log',

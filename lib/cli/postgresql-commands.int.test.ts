@@ -44,7 +44,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.remove());
 
-test('copy-database verifies the copy, leaves the source as it was and refuses to overwrite', async () => {
+test('copy-database verifies the copy, leaves the source unchanged and does not overwrite existing data', async () => {
   const before = files();
   expect(deck('copy-database --data data', '')).toEqual(ends(1, 'Set DECK_DATABASE_URL'));
   expect(deck('copy-database --data data', 'mysql://u:Secret@h/d')).toEqual(ends(1, 'must look like'));
@@ -55,7 +55,7 @@ test('copy-database verifies the copy, leaves the source as it was and refuses t
   expect(JSON.stringify(await sql('SELECT * FROM "ConfigRevision"'))).not.toContain('Fixture-s3-secret');
 });
 
-test('a backup from a Deck that never had the package restores into SQLite and into PostgreSQL', async () => {
+test('a backup from a Deck with no local copy of the package restores into both SQLite and PostgreSQL', async () => {
   mkdirSync(`${work}/standby`);
   writeFileSync(`${work}/standby/key`, readFileSync(`${work}/data/key`));
   expect(deck('backup b.zip --data standby')).toEqual(ends(0, 'includes the key'));

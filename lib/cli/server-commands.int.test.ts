@@ -61,7 +61,7 @@ beforeEach(() => {
 });
 
 describe('backup and restore', () => {
-  test('a backup of a running Deck holds what is committed, the key and the packages', async () => {
+  test('a backup of a running Deck contains the committed data, the key and the packages', async () => {
     const upload = `packages/${'a'.repeat(64)}.zip`;
     mkdirSync(`${data}/packages`, { recursive: true });
     writeFileSync(`${data}/${upload}`, 'package');
@@ -78,7 +78,7 @@ describe('backup and restore', () => {
     expect([keyOf(other), readFileSync(`${other}/${upload}`, 'utf8')]).toEqual([keyOf(data), 'package']);
   });
 
-  test('a damaged backup, a missing key or a missing --force changes nothing; a replaced database is kept', () => {
+  test('restore changes nothing with a damaged backup, no key or no --force, and keeps the database it replaces', () => {
     deck('backup b.zip --data data');
     deck('backup keyless.zip --data data --no-key');
     const bytes = readFileSync(`${work}/b.zip`);
@@ -100,7 +100,7 @@ describe('backup and restore', () => {
     expect(readFileSync(`${data}/${aside}/deck.db`, 'utf8')).toBe('a damaged database');
   });
 
-  test('a migration is preceded by a backup of the old database, and does not happen without one', () => {
+  test('backs up the old database before a migration, and stops if the backup fails', () => {
     const old = unpackRelease('dfec42a', `${work}/old`);
     const migrations = (dir: string) => query(dir, 'SELECT migration_name FROM _prisma_migrations');
     writeFileSync(`${work}/file`, '');
@@ -114,7 +114,7 @@ describe('backup and restore', () => {
 });
 
 describe('rotate-key', () => {
-  test('leaves no value under the old key in the file, and keeps an external key for older backups', () => {
+  test('leaves no value encrypted with the old key in the database, and keeps the old external key for older backups', () => {
     const env = { DECK_KEY_FILE: `${work}/key` };
     renameSync(`${data}/key`, env.DECK_KEY_FILE);
     const old = readFileSync(`${data}/deck.db`, 'latin1').match(/v1\.[\w+/]{16}\./g) ?? [];
@@ -127,7 +127,7 @@ describe('rotate-key', () => {
     expect(deck('backup --data data', { env })).toEqual(ends(0, 'does not include the key'));
   });
 
-  test('stops at a value that it cannot decrypt, in whichever column, and changes nothing', () => {
+  test('stops without changes if a value in any column cannot be decrypted', () => {
     const value = encrypt(Buffer.from(keyOf(data), 'base64'), 'secret', 'a context of a later version');
     query(data, `UPDATE Host SET name = name || ' ${value}' RETURNING id`);
     expect(deck('rotate-key --data data')).toEqual(ends(1, 'Host.name'));
@@ -135,7 +135,7 @@ describe('rotate-key', () => {
     expect(deck('rotate-key --data data --force')).toEqual(ends(0, 'Host.name'));
   });
 
-  test('recovers when it was interrupted between the commit and the new key file', () => {
+  test('recovers from an interruption between the commit and replacing the key file', () => {
     deck('rotate-key --data data');
     renameSync(`${data}/key`, `${data}/key.next`);
     writeFileSync(`${data}/key`, keyOf(template));
@@ -143,7 +143,7 @@ describe('rotate-key', () => {
     expect(existsSync(`${data}/key.next`)).toBe(false);
   });
 
-  test.skipIf(process.getuid?.() !== 0)('run as root, leaves the files to the service user', () => {
+  test.skipIf(process.getuid?.() !== 0)('keeps the files owned by the service user when run as root', () => {
     chownSync(data, 1234, 1234);
     expect(deck('rotate-key --data data').status).toBe(0);
     const owners = readdirSync(data, { recursive: true }).map((name) => statSync(`${data}/${name}`).uid);
@@ -162,7 +162,7 @@ test('reset-password sets the password from standard input', async () => {
   expect(await verifyPassword({ hash: row?.password ?? '', password: '新的密码-long-enough' })).toBe(true);
 });
 
-test('service prints a unit with the settings of the call, quoted for systemd', () => {
+test('service prints a systemd unit with the given settings correctly quoted', () => {
   const { output } = deck('service --port 443', {
     env: { DECK_BACKUP_DIR: 'my 100% "safe"', DECK_NEW_KEY: '1' },
   });
@@ -177,7 +177,7 @@ test('service prints a unit with the settings of the call, quoted for systemd', 
   expect(output).not.toContain('DECK_NEW_KEY');
 });
 
-test('mistakes in a call are named, and create nothing', () => {
+test('reports usage errors and creates no files', () => {
   expect(deck('--version')).toEqual({ status: 0, output: `${version}\n` });
   expect(deck('backup --dir data')).toEqual(ends(2, 'does not take --dir'));
   expect(deck('backup --data elsewhere')).toEqual(ends(2, 'no Deck database'));

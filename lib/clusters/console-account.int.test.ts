@@ -70,7 +70,7 @@ const ask = (clusterId: string, alias: string) =>
     ),
   );
 
-test('an operator who changes a draft’s addresses does not get the stored password sent there', async () => {
+test('the stored password is not sent to addresses that an operator adds to a draft', async () => {
   const id = await draft('moved');
   const alias = await moveTo(id, otto);
   expect(await ask(id, alias)).toBe('CLUSTER-ACCOUNT-ADDRESS');
@@ -88,7 +88,7 @@ test('an operator who changes a draft’s addresses does not get the stored pass
   expect(entry.details).toEqual({ account: 'admin', passwordFor: '10.0.0.80, 127.0.0.1' });
 });
 
-test('a plan from before the change does not bring the password to the addresses it names', async () => {
+test('the stored password is withheld if a plan names an unconfirmed address', async () => {
   const id = await draft('resumed');
   expect(await outcome(consoleAccount(id, [{ address: '10.0.0.80' }]))).toBe('done');
   expect(await outcome(consoleAccount(id, [{ address: '10.0.0.80' }, { address: '127.0.0.1' }]))).toBe(
@@ -96,7 +96,7 @@ test('a plan from before the change does not bring the password to the addresses
   );
 });
 
-test('who types the password, and an administrator who adds the addresses, lets it go there', async () => {
+test('addresses are confirmed when a user re-enters the password or an administrator adds them', async () => {
   const id = await draft('typed');
   const alias = await moveTo(id, otto);
   const { revision } = await getCluster(id);
@@ -107,13 +107,13 @@ test('who types the password, and an administrator who adds the addresses, lets 
   expect((await getCluster(other)).unconfirmed).toEqual([]);
 });
 
-test('the vendor’s published password is no secret, and asks for nothing', async () => {
+test('DolphinDB’s default password needs no address confirmation', async () => {
   const id = await createDraft({ name: 'new', hostIds: hosts.slice(0, 1) }, otto);
   await moveTo(id, otto);
   expect((await getCluster(id)).unconfirmed).toEqual([]);
 });
 
-test('nodes that join a cluster on new hosts need an administrator or the password', async () => {
+test('adding nodes on new hosts requires an administrator to confirm their addresses', async () => {
   const id = await draft('grows');
   const cluster = await resolveCluster(id);
   const account = () => consoleAccount(id, [{ address: '10.0.0.81' }]);

@@ -22,7 +22,7 @@ const lines = (all: StoredInstallation[]) =>
   all.map((at) => [at.hostId, at.dir, at.controller, at.agent].filter(Boolean).join(' '));
 
 describe('a layout', () => {
-  test('gives each controller of a host a directory of its own, and the agent the first', () => {
+  test('gives each controller on a host its own directory, and puts the agent in the first one', () => {
     expect(lines(layOut(withNodes(base.nodes), hosts))).toEqual([
       'P1 /opt/ddb controller1 agent1',
       'P2 /opt/ddb controller2 agent2',
@@ -36,7 +36,7 @@ describe('a layout', () => {
     ]);
   });
 
-  test('leaves what is there where it is, whoever comes, goes or gets another name', () => {
+  test('keeps existing directories when nodes are added, removed or renamed', () => {
     const known = [
       { hostId: 'P1', number: 1, dir: '/srv/a', controller: 'controller1' },
       { hostId: 'P1', number: 4, dir: '/srv/b', agent: 'old' },
@@ -54,7 +54,7 @@ describe('a layout', () => {
   });
 });
 
-test('each node knows where its programs lie and how it is started, wherever that is', () => {
+test('resolves each node’s installation paths and start method, including custom ones', () => {
   const places = {
     programs: '/srv/bin',
     work: '/srv',

@@ -22,7 +22,7 @@ test.each<Record<string, string>>([
   expect(new Set(made).size).toBe(made.length);
 });
 
-test('the strictest controller decides', () => {
+test('uses the strictest password rule among the controllers', () => {
   const settings = { passwordMinDigital: '4' };
   const nodes = [{ alias: 'c2', role: 'controller' as const, host: 'h', port: 1, settings }];
   expect(passwordRules({ controllerSettings: { passwordMinDigital: '2' }, nodes }).digits).toBe(4);

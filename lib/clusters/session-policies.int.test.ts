@@ -110,7 +110,7 @@ test.each([
   ['does not say so', { reports: false, servesPlain: true }],
   ['refuses plain connections', { reports: false, servesPlain: false }],
 ])(
-  'a node that serves HTTPS without the setting in its files, and %s, gets its password over TLS',
+  'a node that serves HTTPS without the setting in its config, and %s, receives the password over TLS',
   async (_, how) => {
     const node = Object.assign(await fakeNode(), how, { keys: makeCertificate('db.test') });
     expect(await node.login()).toBe('ok');
@@ -124,7 +124,7 @@ test.each([
   },
 );
 
-test('a changed certificate gets no password, even after a restart, until an administrator accepts that very one', async () => {
+test('a changed certificate blocks login, even after a restart, until an administrator accepts that fingerprint', async () => {
   const node = Object.assign(await fakeNode(), { keys: makeCertificate('db.test') });
   await node.store(true);
   await node.login();
@@ -143,7 +143,7 @@ test('a changed certificate gets no password, even after a restart, until an adm
   expect(await connectionProblems(node.id)).toEqual([]);
 });
 
-test('a node that is configured for HTTPS gets a plain login only while it awaits the restart, or once HTTPS is turned off', async () => {
+test('a node configured for HTTPS allows a plaintext login only while a restart is pending or after HTTPS is disabled', async () => {
   const node = await fakeNode();
   expect(await withFoundCluster(node.specWith(true), node.login)).toBe('DDB-UNENCRYPTED');
   await node.store(true);
@@ -163,7 +163,7 @@ test('a node that is configured for HTTPS gets a plain login only while it await
   expect(await listCertificates(node.id)).toEqual([]);
 });
 
-test('TLS and its pin hold inside an SSH tunnel', async () => {
+test('TLS and certificate pinning work inside an SSH tunnel', async () => {
   const node = Object.assign(await fakeNode(), { keys: makeCertificate('db.test') });
   const jump = await forwardingServer(host);
   setTunnel(({ host: address, port }, timeoutMs) =>
@@ -181,7 +181,7 @@ test('TLS and its pin hold inside an SSH tunnel', async () => {
 });
 
 test.each(['The user name or password is incorrect.', 'The user admin is locked.'])(
-  'logins to a cluster go one at a time, and “%s” stops them across a restart until a user acts',
+  'logins to a cluster run one at a time, and “%s” blocks them, even after a restart, until a user allows a retry',
   async (refusal) => {
     const node = await fakeNode();
     await node.store(false);
@@ -202,7 +202,7 @@ test.each(['The user name or password is incorrect.', 'The user admin is locked.
   },
 );
 
-test('a node that is not ready has not rejected the password', async () => {
+test('a not-ready error from a node does not count as a rejected password', async () => {
   const node = Object.assign(await fakeNode(), { refusal: '<ControllerNotAvail>No leader.' });
   await node.store(false);
   expect([await node.login(), await node.login()]).toEqual(['DDB-NOT-READY', 'DDB-NOT-READY']);

@@ -28,14 +28,14 @@ describe('files', () => {
   const file = path.join(root, 'a file');
   const options = { file, temporary: path.join(root, '.a file.tmp'), sha256: sha256(content), mode: 0o640 };
 
-  test('a received file has its content and mode, and its temporary name is gone', () => {
+  test('a received file has the right content and mode, and the temporary file is removed', () => {
     expect(sh(receiveFile(options), content).status).toBe(0);
     expect(readFileSync(file).equals(content)).toBe(true);
     expect(statSync(file).mode & 0o777).toBe(0o640);
     expect(readdirSync(root).filter((name) => name.includes('a file'))).toEqual(['a file']);
   });
 
-  test('other content than announced is told and not put in place', () => {
+  test('reports a checksum mismatch and leaves the existing file unchanged', () => {
     const result = sh(receiveFile(options), Buffer.from('other'));
     expect(result.status).toBe(76);
     expect(result.stdout).toBe(`deck-hash ${sha256(Buffer.from('other'))}\n`);
@@ -43,7 +43,7 @@ describe('files', () => {
     expect(readdirSync(root).filter((name) => name.includes('a file'))).toEqual(['a file']);
   });
 
-  test('an upload that is ended leaves no temporary file, however many signals end it', async () => {
+  test('an interrupted upload leaves no temporary file, even after repeated signals', async () => {
     const folder = mkdtempSync(path.join(root, 'ended-'));
     const command = receiveUpload({
       file: path.join(folder, 'zip'),
@@ -67,7 +67,7 @@ describe('files', () => {
     }
   });
 
-  test('an upload says when it is ready and refuses what does not fit', () => {
+  test('an upload reports when it is ready, and rejects a file larger than the free disk space', () => {
     expect(sh(receiveUpload({ ...options, sizeBytes: content.length }), content)).toMatchObject({
       status: 0,
       stdout: 'deck-ready\n',
@@ -77,7 +77,7 @@ describe('files', () => {
     expect(huge.stdout).toMatch(/^deck-space \d+\n$/);
   });
 
-  test('what is read back agrees with the file', () => {
+  test('reads a file as base64, and reports an oversized or missing file', () => {
     expect(sh(readAsBase64(file, 100)).stdout).toBe(`data\n${content.toString('base64')}\n`);
     expect(sh(readAsBase64(file, 3)).stdout).toBe('large\n');
     expect(sh(readAsBase64(`${file}x`, 3)).stdout).toBe('none\n');
@@ -85,7 +85,7 @@ describe('files', () => {
 });
 
 describe('directories', () => {
-  test('a directory, its parents and what is in it are described', () => {
+  test('describes a directory, its contents and the nearest existing parent of a missing path', () => {
     const deep = path.join(root, 'x', 'y z');
     mkdirSync(deep, { recursive: true });
     writeFileSync(path.join(deep, 'one'), '');
@@ -118,7 +118,7 @@ describe('directories', () => {
 });
 
 describe('processes', () => {
-  test('a server process is found by its executable with installation, mode and site, and ends when told; others are left alone', async () => {
+  test('finds a server process by its executable, reads its installation, mode and site, and terminates only that one', async () => {
     const installDir = path.join(root, 'inst');
     const demo = path.join(installDir, 'server', 'clusterDemo');
     mkdirSync(demo, { recursive: true });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parsePorts } from './ports';
 
-test('ss of Debian 12 is read, with owners', () => {
+test('parses ss output from Debian 12, including the owning processes', () => {
   const text = `State  Recv-Q Send-Q Local Address:Port Peer Address:PortProcess
 LISTEN 0      128          0.0.0.0:22        0.0.0.0:*    users:(("sshd",pid=71,fd=3))
 LISTEN 0      128             [::]:22           [::]:*    users:(("sshd",pid=71,fd=4))
@@ -16,7 +16,7 @@ LISTEN 0      64                 *:8800             *:*    users:(("dolphindb",p
   ]);
 });
 
-test('ss of CentOS 7 is read', () => {
+test('parses ss output from CentOS 7', () => {
   const text = `State      Recv-Q Send-Q Local Address:Port               Peer Address:Port
 LISTEN     0      100    127.0.0.1:25                       *:*                   users:(("master",pid=1201,fd=13))
 LISTEN     0      128          *:22                       *:*                   users:(("sshd",pid=1034,fd=3))
@@ -28,7 +28,7 @@ LISTEN     0      128       [::]:22                    [::]:*                   
   ]);
 });
 
-test('/proc is read where there is no ss: IPv4, IPv6, mapped addresses and owners', () => {
+test('parses the /proc fallback for hosts without ss: IPv4, IPv6, mapped addresses and owning processes', () => {
   const text = `hex 0100007F:1F90 4242
 hex 5000000A:2260 4243
 hex 00000000000000000000000000000000:0016 4244
@@ -45,7 +45,7 @@ comm 71 sshd`;
   ]);
 });
 
-test('nothing and nonsense give no ports', () => {
+test('returns no ports for empty or malformed input', () => {
   expect(parsePorts('')).toEqual([]);
   expect(parsePorts('LISTEN\n\0\nhex\nhex :\n')).toEqual([]);
 });

@@ -17,14 +17,14 @@ const argument = hostile.filter((text) => !text.includes('\0') && Buffer.from(te
 const list = fc.array(argument, { minLength: 1, maxLength: 30 });
 const lines = (texts: string[]) => texts.map((text) => `${text}\n`).join('');
 
-test('any arguments come through sh unchanged and as many as they were', () => {
+test('arbitrary arguments pass through sh without being changed, split or merged', () => {
   fc.assert(
     fc.property(list, (texts) => printed(quoteAll(texts)) === lines(texts)),
     { numRuns: 30 },
   );
 });
 
-test('a quoted command inside a quoted command is still the same', () => {
+test('nested quoting preserves a command’s arguments', () => {
   fc.assert(
     fc.property(list, (texts) => {
       const command = `printf '%s\\n' ${quoteAll(texts)}; printf x`;
@@ -34,13 +34,13 @@ test('a quoted command inside a quoted command is still the same', () => {
   );
 });
 
-test('an argument never reads as an assignment or an option of the shell', () => {
+test('prevents command substitution and tilde expansion, and quotes an empty argument', () => {
   expect(quote('A=b')).toBe('A=b');
   expect(printed(`a ${quote('A=$(id)')}`)).toBe('a\nA=$(id)\n');
   expect(quote('')).toBe("''");
   expect(quote('~root')).toBe("'~root'");
 });
 
-test('NUL is refused', () => {
+test('rejects a NUL character', () => {
   expect(() => quote('a\0b')).toThrow(expect.objectContaining({ code: 'COMMAND-NUL' }));
 });

@@ -33,7 +33,7 @@ beforeAll(async () => {
   await giveProgram(id, packageOf('2.00.6'));
 });
 
-test('an old HA cluster is deployed and then checked, and all that it lacks is expected of its version', async () => {
+test('an old HA cluster deploys, and the check finds only the gaps expected for its version', async () => {
   await checkAfterRun((await db().run.findFirstOrThrow({ where: { clusterId: id } })).id);
   const report = await storedReport(id);
   expect(report?.nodes).toMatchObject([
@@ -90,7 +90,7 @@ test('a removed function or a renamed column disables its features, and a functi
   });
 });
 
-test('an operation is refused with the reason before it starts, and allowed again once the server is back to normal', async () => {
+test('an operation is blocked with a reason before it starts, and allowed again once the server is compatible', async () => {
   await differ({ rename: { 'getRecoveryTaskStatus.Status': 'Phase' } });
   await checkCompatibility(id);
   const refused = await review(rolling, { clusterId: id });
@@ -112,7 +112,7 @@ test('the downloaded report has column names, but no addresses, accounts or valu
     expect(file).not.toContain(secret);
 });
 
-test('the old cluster is upgraded with a warning, and the new version has all that Deck needs', async () => {
+test('an old cluster upgrades with a warning, and the new version supports every feature', async () => {
   buildPackage('3.00.5');
   const { id: packageId, fileName, version, sha256 = null } = packageOf('3.00.5');
   await db().package.create({

@@ -34,11 +34,11 @@ test.each([
   ['3.00.1', true],
   ['1.30.23', false],
   ['4.00.0', true],
-])('what arrived in 2.00.13 and 3.00.1 is in %s: %s', (version, has) => {
+])('a feature added in 2.00.13 and 3.00.1 is available in %s: %s', (version, has) => {
   expect(hasArrived(version, ['2.00.13', '3.00.1'])).toBe(has);
 });
 
-test('argument counts, column types and other spellings are compared', () => {
+test('compares argument counts and column types, and accepts alternative column names', () => {
   expect(argumentDifferences(capabilities.grant, { min: 3, max: 3 })).toMatchObject([{ count: 2 }]);
   const found = Object.entries({
     jobId: 'STRING',
@@ -60,7 +60,7 @@ test('argument counts, column types and other spellings are compared', () => {
   ]);
 });
 
-test('a function with a fallback limits its feature, and one without disables it', () => {
+test('a missing function limits its feature if there is a fallback, and disables it otherwise', () => {
   expect(featureState(report({ removeNode: missing }), 'removeNodes').state).toBe('limited');
   expect(featureState(report({ saveClusterNodes: missing }), 'removeNodes').state).toBe('disabled');
   expect(featureState(undefined, 'removeNodes').state).toBe('unchecked');
@@ -74,14 +74,14 @@ test('a disabled feature blocks the plans that need it, but never a start or a r
     expect(rules(found, plan(kind, 'start-nodes'))).toEqual([]);
 });
 
-test('a compute group is refused where addNode does not take one', () => {
+test('rejects a compute group if the server’s addNode does not support one', () => {
   const add = (node: object) => plan('setup', 'add-nodes', { nodes: [{ alias: 'cn9', ...node }] });
   const found = report({ addNode: { maxArguments: 5 } });
   expect(rules(found, add({ computeGroup: 'cn' }))).toEqual(['COMPAT-DISABLED']);
   expect(rules(found, add({}))).toEqual([]);
 });
 
-test('an old version gets a warning and is not refused', () => {
+test('an old version gets a warning but is not blocked', () => {
   const warning = [{ rule: 'COMPAT-OLD-VERSION', severity: 'warning' }];
   expect(planFindings(undefined, plan('deploy', 'verify-cluster', { version: '2.00.9.4' }))).toMatchObject(
     warning,
@@ -92,7 +92,7 @@ test('an old version gets a warning and is not refused', () => {
   expect(oldVersionFindings(['2.00.6 2022.05.09', '2.00.6', '2.00.10', ''])).toMatchObject(warning);
 });
 
-test('features name only actions that exist', () => {
+test('features refer only to actions that exist', () => {
   const named = featureNames.flatMap((name) => features[name].actions ?? []);
   expect(named.filter((name) => !allActions.some((action) => action.name === name))).toEqual([]);
 });

@@ -12,7 +12,7 @@ import { classify } from './tree';
 import { checkValue } from './value-check';
 
 describe('parseCfg and parseNodes', () => {
-  it('give every text back byte for byte', () => {
+  it('round-trip any text byte for byte', () => {
     const text = fc
       .array(
         fc.oneof(
@@ -89,7 +89,7 @@ describe('expandForNode', () => {
   const values = (alias: string) =>
     Object.fromEntries([...expandForNode(settings, alias)].map(([name, { value }]) => [name, value]));
 
-  it('puts the alias in, prefers the closer qualifier and the later line', () => {
+  it('substitutes the alias, and prefers the more specific qualifier and the later line', () => {
     expect(values('P1-datanode')).toMatchObject({
       volumes: '/VOL1/P1-datanode,/VOL2/P1-datanode',
       maxMemSize: '16',
@@ -99,7 +99,7 @@ describe('expandForNode', () => {
     expect(values('P2')).toMatchObject({ maxMemSize: '4' });
   });
 
-  it('leaves the macro alone under an explicit alias, where servers refuse it', () => {
+  it('does not expand <ALIAS> under an explicit alias, where servers reject the macro', () => {
     expect(values('P1-datanode').persistenceDir).toBe('/s/<ALIAS>');
   });
 
@@ -116,7 +116,7 @@ describe('expandForNode', () => {
     expect(matchesAlias(pattern, alias)).toBe(matches),
   );
 
-  it('matches as the slow definition does', () => {
+  it('matches aliases the same way as a naive reference implementation', () => {
     const slow = (pattern: string, alias: string): boolean => {
       if (pattern === '') return alias === '';
       if (pattern[0] === '%')
@@ -140,7 +140,7 @@ describe('expandForNode', () => {
 });
 
 describe('the catalogue', () => {
-  it('has 281 parameters, knows old names and every key of the tutorial', () => {
+  it('has 281 parameters, resolves legacy names and includes the tutorial’s cluster.cfg keys', () => {
     expect(new Set(knownNames().map((name) => parameter(name)?.name)).size).toBe(281);
     expect(parameter('chunkCacheEngineMemSize')?.name).toBe('OLAPCacheEngineSize');
     expect(parameter('maxmemsize')).toBeUndefined();
@@ -149,7 +149,7 @@ describe('the catalogue', () => {
     }
   });
 
-  it('has both languages for every parameter', () => {
+  it('describes every parameter in both languages', () => {
     const bare = knownNames()
       .map((name) => parameter(name))
       .filter((item) => !item?.description_en || !item.description_zh);
@@ -173,12 +173,12 @@ describe('the catalogue', () => {
     ['dataSync', '2', true],
     ['volumes', '', false],
     ['volumes', '/a b/$(id)', undefined],
-  ])('judges %s=%s', (name, value, certain) => {
+  ])('validates %s=%s', (name, value, certain) => {
     const item = parameter(name);
     expect(item && checkValue(item, value)?.certain).toBe(certain);
   });
 
-  it('finds the name that was meant and none for nonsense', () => {
+  it('suggests the closest name for a typo, and nothing for an unrelated name', () => {
     expect(nearestName('workNum')).toBe('workerNum');
     expect(nearestName('MAXMEMSIZE')).toBe('maxMemSize');
     expect(nearestName('completelyOther')).toBeUndefined();
@@ -192,7 +192,7 @@ describe('classify', () => {
     ['cfg/agent1_2.cfg', 'agent', '1_2'],
     ['cluster.nodes', 'nodes', ''],
     ['a/dolphindb.cfg', 'single', ''],
-  ])('knows %s', (path, kind, number) => expect(classify(path)).toMatchObject({ kind, number }));
+  ])('recognises %s', (path, kind, number) => expect(classify(path)).toMatchObject({ kind, number }));
   it.each([
     'controllers.cfg',
     'agent.nodes',
@@ -200,11 +200,11 @@ describe('classify', () => {
     'Controller.cfg',
     'xcontroller.cfg',
     'cluster.cfg~',
-  ])('leaves %s alone', (path) => expect(classify(path)).toBeUndefined());
+  ])('ignores %s', (path) => expect(classify(path)).toBeUndefined());
 });
 
 describe('show', () => {
-  it('cuts long values and makes control and direction characters visible', () => {
+  it('truncates long values and escapes control and bidirectional characters', () => {
     expect(show('a\n\x1b[31m\u202E')).toBe('a\\u{a}\\u{1b}[31m\\u{202e}');
     expect(show('x'.repeat(1000)).length).toBeLessThan(160);
   });

@@ -24,8 +24,8 @@ const document: CurrentDocument = {
   hash: 'h1',
 };
 
-describe('a session of edits', () => {
-  test('an entry changed and changed back leaves no edit, byte for byte', () => {
+describe('an edit session', () => {
+  test('changing an entry and changing it back leaves no pending edit', () => {
     const set = withEntry(document.key, text, text, 'workerNum', '8');
     expect(set).toBe('# common\nmaxMemSize=8\r\n\nworkerNum = 8\nmyOwn=1');
     const edited = withText(emptySession, document, set);
@@ -34,7 +34,7 @@ describe('a session of edits', () => {
     expect(back.drafts).toEqual({});
   });
 
-  test('an entry that was removed returns to its own line, with other edits kept', () => {
+  test('restoring a removed entry puts it on its original line and keeps other edits', () => {
     const removed = withEntry(document.key, text, text, 'maxMemSize', undefined);
     const other = withEntry(document.key, text, removed, 'workerNum', '8');
     expect(withEntry(document.key, text, other, 'maxMemSize', '8')).toBe(
@@ -42,12 +42,12 @@ describe('a session of edits', () => {
     );
   });
 
-  test('a comment edited in the text is not lost when an entry comes back', () => {
+  test('restoring an entry keeps a comment that was edited in the text', () => {
     const typed = '# other words\nworkerNum = 4\nmyOwn=1';
     expect(withEntry(document.key, text, typed, 'maxMemSize', '8')).toContain('# other words');
   });
 
-  test('the hash that the edit began with is kept when the cluster moves on', () => {
+  test('an edit keeps its original base hash when the cluster’s file changes', () => {
     const edited = withText(emptySession, document, `${text}\nx=1`);
     const later = withText(edited, { ...document, text: 'theirs', hash: 'h2' }, `${text}\nx=2`);
     expect(changeOf('id', later).documents).toEqual([
@@ -55,20 +55,20 @@ describe('a session of edits', () => {
     ]);
   });
 
-  test('a merged text starts from what the other side has', () => {
+  test('a merge rebases the edit onto the other side’s version', () => {
     const edited = withText(emptySession, document, `${text}\nx=1`);
     const merged = rebased(edited, document.key, { text: 'a=1\n', hash: 'h2' }, 'a=1\nx=1\n');
     expect(merged.drafts[document.key]).toEqual({ base: 'a=1\n', baseHash: 'h2', text: 'a=1\nx=1\n' });
     expect(rebased(edited, document.key, { text: 'a=1\n', hash: 'h2' }, 'a=1\n').drafts).toEqual({});
   });
 
-  test('an edit that the cluster has by now is over; one of a document that cannot be read is not', () => {
+  test('drops an edit that the cluster already has, but keeps it if the live file cannot be read', () => {
     const edited = withText(emptySession, document, 'new=1\n');
     expect(settled(edited, [{ ...document, text: 'new=1\n' }]).drafts).toEqual({});
     expect(settled(edited, [{ ...document, text: 'new=1\n', source: 'stored' }])).toBe(edited);
   });
 
-  test('a change takes the place of what was edited when it was asked for, never of what was typed since', () => {
+  test('loading a change replaces the pending edits, unless they were modified after it was requested', () => {
     const change = {
       clusterId: 'id',
       documents: [{ key: document.key, text: 'old=1\n', baseHash: 'h1' }],
@@ -85,7 +85,7 @@ describe('a session of edits', () => {
     expect(replaced(settled(asked, applied), asked, change, applied)).toEqual(sessionOf(change, applied));
   });
 
-  test('a revert is forgotten with its last edit', () => {
+  test('discarding the last edit of a revert clears the revert marker', () => {
     const session = sessionOf(
       {
         clusterId: 'id',
@@ -101,7 +101,7 @@ describe('a session of edits', () => {
     expect(without(session, document.key).revertOf).toBeUndefined();
   });
 
-  test('setting and taking out entries in any order never touches another line', () => {
+  test('setting and removing entries in any order never changes another line', () => {
     const names = fc.constantFrom('maxMemSize', 'workerNum', 'myOwn', 'added');
     const steps = fc.array(
       fc.tuple(names, fc.option(fc.integer({ min: 0, max: 9 }).map(String), { nil: undefined })),

@@ -34,8 +34,8 @@ const rest = (kind: DocumentKind, text: string, at: number) =>
     .filter((_, index) => index !== at - 1)
     .join('\n') + entriesIn(kind, text).length;
 
-describe('editing a document', () => {
-  test('leaves it byte for byte when every entry is set to the value that it has', () => {
+describe('editing a config file', () => {
+  test('changes no bytes when every entry is set to its current value', () => {
     fc.assert(
       fc.property(anyDocument, ([kind, text]) => {
         const all = entriesIn(kind, text);
@@ -46,7 +46,7 @@ describe('editing a document', () => {
     );
   });
 
-  test('by setting one entry changes that line alone, and the entry says the new value', () => {
+  test('changes only the line of the entry that is set, which then has the new value', () => {
     fc.assert(
       fc.property(anyDocument, fc.nat(), value, ([kind, text], pick, wanted) => {
         const all = entriesIn(kind, text);
@@ -62,7 +62,7 @@ describe('editing a document', () => {
     );
   });
 
-  test('by adding an entry keeps every byte before it and the missing line end at the end', () => {
+  test('appends an entry without changing existing entries or whether the file ends in a newline', () => {
     fc.assert(
       fc.property(anyDocument, value, ([kind, text], wanted) => {
         const edited = addEntry(kind, text, 'quiteNew', wanted);
@@ -77,26 +77,26 @@ describe('editing a document', () => {
     );
   });
 
-  test('by renaming an entry keeps value, place and all other lines', () => {
+  test('renames an entry without changing its value, its position or any other line', () => {
     const text = '# memory\r\nmaxMemSize = 8\r\ndn1.workerNum=4';
     expect(renameEntry('cluster.cfg', text, 'maxMemSize', 'dn%.maxMemSize')).toBe(
       '# memory\r\ndn%.maxMemSize = 8\r\ndn1.workerNum=4',
     );
   });
 
-  test('sets the entry that counts when a key stands twice, or the line that is named', () => {
+  test('sets the last occurrence of a duplicate key, unless a line is specified', () => {
     const text = 'a=1\nb=2\na=3\n';
     expect(setEntry('cluster.cfg', text, 'a', '9')).toBe('a=1\nb=2\na=9\n');
     expect(setEntry('cluster.cfg', text, 'a', '9', 1)).toBe('a=9\nb=2\na=3\n');
     expect(removeEntry('cluster.cfg', text, 'a')).toBe('b=2\n');
   });
 
-  test('cannot break out of its line', () => {
+  test('replaces newlines in a value, so it cannot inject another line', () => {
     expect(setEntry('controller.cfg', 'a=1\n', 'a', '2\nmode=agent')).toBe('a=2 mode=agent\n');
     expect(addEntry('controller.cfg', 'a=1\n', 'b', 'x\r\ny')).toBe('a=1\nb=x y\n');
   });
 
-  test('never leaves a file without a first line', () => {
+  test('leaves a placeholder comment when removing the last entry would empty the file', () => {
     expect(removeEntry('agent.cfg', 'a=1\n', 'a')).toBe('# no settings\n');
   });
 });
@@ -128,7 +128,7 @@ describe('merging two changes', () => {
   const asMap = (kind: DocumentKind, from: string, to: string) =>
     new Map(entryChanges(kind, from, to).map(({ name, after }) => [name, after]));
 
-  test('takes every entry that either side changed, and says which both changed', () => {
+  test('includes the changes from both sides, and reports entries that conflict', () => {
     fc.assert(
       fc.property(cases, ([kind, base, left, right]) => {
         const [mine, theirs] = [left(base), right(base)];
@@ -149,7 +149,7 @@ describe('merging two changes', () => {
     );
   });
 
-  test('is the changed text itself, byte for byte, when only one side changed', () => {
+  test('returns the changed text byte for byte when only one side changed', () => {
     fc.assert(
       fc.property(cases, ([kind, base, left]) => {
         const mine = left(base);
@@ -160,7 +160,7 @@ describe('merging two changes', () => {
     );
   });
 
-  test('with a choice for every entry gives a text with the chosen values', () => {
+  test('resolves a conflict with the chosen side’s value', () => {
     const base = '# k\na=1\nb=2\n';
     const [mine, theirs] = ['# k\na=5\nb=3\n', '# k\na=6\nb=2\nc=4\n'];
     expect(mergeTexts('cluster.cfg', base, mine, theirs)).toEqual({
@@ -172,7 +172,7 @@ describe('merging two changes', () => {
     );
   });
 
-  test('keeps the comments of both sides or asks', () => {
+  test('keeps a comment added on one side, and reports a conflict if both sides changed comments', () => {
     const base = 'a=1\nb=2\n';
     expect(mergeTexts('cluster.cfg', base, '# why\na=1\nb=2\n', 'a=1\nb=3\nc=1\n').merged).toBe(
       '# why\na=1\nb=3\nc=1\n',
@@ -181,7 +181,7 @@ describe('merging two changes', () => {
     expect(both).toEqual({ entries: [{ name: '#', base: '', mine: '# mine', theirs: '# theirs' }] });
   });
 
-  test('asks when one side removed a node that the other changed', () => {
+  test('reports a conflict when one side removed a node that the other changed', () => {
     const base = 'localSite,mode\nh:1:a,agent\nh:2:d,datanode\n';
     const merge = mergeTexts(
       'cluster.nodes',

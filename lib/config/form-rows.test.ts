@@ -10,8 +10,8 @@ const file = (alias: string, text: string, present = text): FormDocument => ({
 const row = (documents: FormDocument[], name: string) =>
   formRows('controller.cfg', documents).find((each) => each.name === name);
 
-describe('the form of controller.cfg', () => {
-  test('one value for all is told from values that differ', () => {
+describe('the controller.cfg form', () => {
+  test('distinguishes a value shared by all controllers from values that differ', () => {
     const documents = [file('c1', 'maxConnections=512\nworkerNum=4\n'), file('c2', 'maxConnections=512\n')];
     expect(row(documents, 'maxConnections')).toMatchObject({ value: '512', differs: false, set: true });
     expect(row(documents, 'workerNum')).toMatchObject({
@@ -22,12 +22,12 @@ describe('the form of controller.cfg', () => {
     expect(row(documents, 'workerNum')).not.toHaveProperty('value');
   });
 
-  test('a name that no catalogue knows has a row, also when the edit takes it out', () => {
+  test('a parameter that is not in the catalogue has a row, even after an edit removes it', () => {
     expect(row([file('c1', 'myOwn=1\n')], 'myOwn')).toMatchObject({ category: otherCategory, value: '1' });
     expect(row([file('c1', '', 'myOwn=1\n')], 'myOwn')).toMatchObject({ set: false, changed: true });
   });
 
-  test('rows are found by name and by either description, and unknown ones come last', () => {
+  test('rows can be searched by name or description, and unknown parameters come last', () => {
     const rows = formRows('controller.cfg', [file('c1', 'myOwn=1\nmaxConnections=512\n')]);
     const asked = (words: string, setOnly = false) =>
       rows
@@ -39,7 +39,7 @@ describe('the form of controller.cfg', () => {
     expect(byCategory(rows).at(-1)?.[0]).toBe(otherCategory);
   });
 
-  test('what follows from the topology is fixed', () => {
+  test('parameters derived from the topology are read-only', () => {
     expect(isFixed('controller.cfg', 'localSite')).toBe(true);
     expect(isFixed('controller.cfg', 'maxMemSize')).toBe(false);
   });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { knownNames, parameter } from './catalogue';
 import { hideSecrets, isSecret, maskedKeys, secretsIn, withHidden } from './secret-values';
 
-test('passwords, keys and tokens are secret by the catalogue, and in unknown parameters by their name', () => {
+test('identifies passwords, keys and tokens as secret from the catalogue, or by name for unknown parameters', () => {
   const secret = [
     ...['metricsToken', 's3AccessKeyId', 's3SecretAccessKey', 'oauthClientSecret', 'pwd'],
     ...['clusterReplicationExecutionPassword', 'asyncReplicationRemotePassword'],
@@ -20,7 +20,7 @@ test('passwords, keys and tokens are secret by the catalogue, and in unknown par
   expect(open.filter(isSecret)).toEqual([]);
 });
 
-test('every secret parameter is found in a text, under its name and beside it, also commented out and for one node; all else stays', () => {
+test('masks every secret parameter in text and objects, even if commented out or per node, and nothing else', () => {
   const names = knownNames().filter((name) => parameter(name)?.sensitive);
   expect(names.length).toBeGreaterThan(5);
   for (const name of names) {
@@ -49,7 +49,7 @@ test('every secret parameter is found in a text, under its name and beside it, a
   }
 });
 
-test('an edit of a text with hidden secrets keeps them, and takes those that were changed', () => {
+test('editing masked text keeps unchanged secrets and applies changed ones', () => {
   const now = 'workerNum=4\nmetricsToken = Kept\ndn1.s3SecretAccessKey=Old\n';
   const edited = hideSecrets(now).replace('workerNum=4', 'workerNum=8').replace('Key=***', 'Key=New');
   expect(withHidden('cluster.cfg', edited, now)).toBe(
@@ -57,12 +57,12 @@ test('an edit of a text with hidden secrets keeps them, and takes those that wer
   );
 });
 
-test('masked comments, repeated keys and secrets inside a value get their own values back', () => {
+test('restores the original values of masked comments, duplicate keys and secrets inside a value', () => {
   const now = '#metricsToken=Retired\r\nmyPassword=One\r\nmyPassword=Two\r\ndsn=host=a password=Three\r\n';
   expect(withHidden('cluster.cfg', `workerNum=8\r\n${hideSecrets(now)}`, now)).toBe(`workerNum=8\r\n${now}`);
 });
 
-test('a mask that stands for no stored value is reported', () => {
+test('reports a mask that has no matching stored value', () => {
   const now = 'metricsToken=Kept\ndsn=host=a password=Three\n';
   const edited =
     'metricsToken=***\ndn2.s3SecretAccessKey=***\ndsn=host=b password=***\n#oldToken=***\nbanner=***\n';

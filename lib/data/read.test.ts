@@ -7,7 +7,7 @@ const sum = (folder: string, table: string, bytes: number, example: string) => (
   partitions: 1,
 });
 
-test('sizes of all nodes are added up, and those of tables that cannot be told apart are left out', () => {
+test('sums table sizes across nodes, and omits the size of tables that cannot be distinguished', () => {
   const tree = [
     { path: 'dfs://a', tables: ['t', 'empty'] },
     { path: 'dfs://x/one', tables: ['same', 'own'] },
@@ -41,7 +41,7 @@ test('sizes of all nodes are added up, and those of tables that cannot be told a
   ]);
 });
 
-test('a copy is damaged, away, behind or as it should be, in the old form of the list and in the new one', () => {
+test('classifies replicas as healthy, behind, damaged or offline in both the old and new list formats', () => {
   const replicas = 'd1:3:0,d2:2:0:false:17:0,d3:3:1,d4:3:0:false:0:0';
   const row = { file: '/a/b/20240105/8', state: 'COMPLETE', version: 3, replicas };
   const partition = readPartition(row, { database: 'dfs://a/b', mark: '8' }, new Set(['d1', 'd2', 'd3']));

@@ -34,7 +34,7 @@ const put = (key: string) =>
     );
 
 test.skipIf(!isMounted)(
-  'a full disk is told by /healthz, by every change and by the next start, until there is room',
+  '/healthz, writes and the next start all report a full disk until space is freed',
   async () => {
     expect([await put('before'), (await healthz()).database]).toEqual(['written', true]);
     const filler = path.join(dir, 'filler');

@@ -24,7 +24,7 @@ async function migrateAgain(): Promise<void> {
   execFileSync(process.execPath, ['prisma/engine/migrate.mjs', file]);
 }
 
-test('databases of before get the places that Deck stores itself, and know which clusters are deployed', async () => {
+test('migrating an old database backfills installation directories and marks deployed clusters', async () => {
   const world = await upgradeWorld();
   await addUpgrade(world, 'u1', 'failed', (stage) => stage !== 'verify');
   const plan = { version: 1, kind: 'deploy', title: { en: '', zh: '' }, stages: [], complete: true };

@@ -36,7 +36,7 @@ async function storeInClear(): Promise<void> {
     .$executeRaw`INSERT INTO Run (id, kind, clusterId, plan, requestedBy) VALUES ('run', 'deploy', 'old', ${JSON.stringify(plan)}, 'anna')`;
 }
 
-test('what earlier versions stored in clear is sealed at the next start, also in the free pages of the file, and reads as before', async () => {
+test('plaintext from earlier versions is encrypted at startup, leaves no trace on disk and reads back unchanged', async () => {
   await storeInClear();
   expect(leaked()).toEqual(keys);
   await sealStored();
@@ -48,7 +48,7 @@ test('what earlier versions stored in clear is sealed at the next start, also in
   expect(cluster).toMatchObject({ spec, revisions: [{ documents }], runs: [{ plan }] });
 });
 
-test('configuration is sealed however it is written, and reads as it was written', async () => {
+test('configuration is encrypted by create, createMany, upsert and update, and reads back unchanged', async () => {
   const { id } = await db().$transaction(async (tx) => {
     const made = await tx.cluster.create({ data: { name: 'new', spec: json(spec), createdBy: 'anna' } });
     await tx.run.createMany({
@@ -78,7 +78,7 @@ test('configuration is sealed however it is written, and reads as it was written
   });
 });
 
-test('rows written along with another one keep their relations, and their configuration is sealed too', async () => {
+test('nested writes keep their relations and also encrypt their configuration', async () => {
   const credential = await db().credential.create({
     data: { name: 'root', username: 'root', kind: 'password' },
   });
@@ -97,7 +97,7 @@ test('rows written along with another one keep their relations, and their config
   expect(made).toMatchObject({ spec, runs: [{ plan }], hosts: [{ host }] });
 });
 
-test('no relation has the name of a column, by which configuration is found in what is written', () => {
+test('no relation shares a name with a column, because encryption finds configuration by field name', () => {
   const models = readFileSync('prisma/schema.prisma', 'utf8').matchAll(/^model (\w+) \{\n(.*?)^\}/gms);
   const fields = [...models].flatMap(([, , body = '']) => [...body.matchAll(/^ {2}(\w+) +(\w+)/gm)]);
   const kinds = new Map<string, Set<boolean>>();

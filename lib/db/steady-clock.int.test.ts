@@ -65,7 +65,7 @@ async function marksAfterLook(): Promise<string[]> {
   return (await restartMarks(clusterId)).map(({ alias }) => alias);
 }
 
-test('a clock that jumps ahead makes no old process a new one, also for the next process of Deck; a real restart counts', async () => {
+test('a forward clock jump is not mistaken for a node restart, even after Deck restarts, but a real one is detected', async () => {
   await keepSteadyTime();
   const end = await startNode();
   await aged(steadyNow());

@@ -6,7 +6,7 @@ const folder = 'prisma/migrations';
 const migrations = readdirSync(folder).filter((name) => /^\d/.test(name));
 const sqlOf = (name: string) => readFileSync(`${folder}/${name}/migration.sql`, 'utf8');
 
-test('a database from before secrets were tied sends them where it has sent them, and nowhere else', async () => {
+test('migrating an old database limits each secret’s allowed addresses to those it was already used for', async () => {
   const at = migrations.indexOf('0006_secrets_stay');
   const client = createClient({ url: ':memory:' });
   for (const name of migrations.slice(0, at)) await client.executeMultiple(sqlOf(name));

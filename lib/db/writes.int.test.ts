@@ -84,7 +84,7 @@ test('no acknowledged write is lost while an interactive transaction rolls back,
   expect(lost).toEqual([]);
 });
 
-test('a failing array transaction leaves nothing behind and takes no other write with it, in 30 rounds', async () => {
+test('a failing array transaction rolls back fully without losing a concurrent write, in 30 rounds', async () => {
   for (let round = 0; round < 30; round++) {
     const twice = db().$transaction([put(`a-${round}`), put(`a-${round}`)]);
     await Promise.all([put(`b-${round}`), expect(twice).rejects.toThrow()]);
@@ -92,13 +92,13 @@ test('a failing array transaction leaves nothing behind and takes no other write
   }
 });
 
-test('a read is answered while a transaction is open', async () => {
+test('a read completes while a transaction is open', async () => {
   const rollBack = await openTransaction('unseen');
   expect(await exists('unseen')).toBe(false);
   await rollBack();
 });
 
-test('a transaction whose end fails leaves the way free for the next', async () => {
+test('a failed commit does not block the next write', async () => {
   const orphan = db().$transaction(async (tx) => {
     await tx.$executeRawUnsafe('PRAGMA defer_foreign_keys=ON');
     await tx.clusterHost.create({ data: { clusterId: 'none', hostId: 'none', position: 0 } });
@@ -108,11 +108,11 @@ test('a transaction whose end fails leaves the way free for the next', async () 
   expect(onDisk('after-failed-end')).toEqual(['after-failed-end']);
 });
 
-test('inside a transaction, the client outside it is refused instead of waited for', async () => {
+test('using the outer client inside a transaction throws instead of deadlocking', async () => {
   await expect(db().$transaction(() => put('past'))).rejects.toThrow('use its own client');
 });
 
-test('transactions leave no file open', async () => {
+test('transactions do not leak file descriptors', async () => {
   const open = () =>
     readdirSync('/proc/self/fd').filter((fd) => {
       try {
@@ -134,7 +134,7 @@ test('a write waits for the lock of another process', async () => {
   expect(onDisk('waited')).toEqual(['waited']);
 });
 
-test('after a write was refused because of a foreign lock, what is acknowledged is on disk', async () => {
+test('acknowledged writes reach the disk after an earlier write failed on another process’s lock', async () => {
   const impatient = new PrismaClient({ adapter: oneWriter(file, 0) });
   const release = await foreignLock();
   for (const refused of [put('refused', impatient), impatient.$transaction((tx) => tx.setting.count())])
@@ -146,7 +146,7 @@ test('after a write was refused because of a foreign lock, what is acknowledged 
   await impatient.$disconnect();
 });
 
-test('the database is opened with write-ahead logging and foreign keys, and for its owner alone', async () => {
+test('the database uses write-ahead logging and foreign keys, and only its owner can access the files', async () => {
   expect(await db().$queryRawUnsafe('PRAGMA journal_mode')).toEqual([{ journal_mode: 'wal' }]);
   expect(
     Number(Object.values((await db().$queryRawUnsafe<object[]>('PRAGMA foreign_keys'))[0] ?? {})[0]),

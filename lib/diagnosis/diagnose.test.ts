@@ -128,13 +128,13 @@ const lines: [string, string][] = [
   ['START-STOPPED', `${at} <INFO> :Received signal 15`],
 ];
 
-describe('the table of start failures', () => {
-  test.each(lines)('%s is told from its line', (code, line) => {
+describe('start failure signatures', () => {
+  test.each(lines)('detects %s from its log line', (code, line) => {
     const noise = `${at} <INFO> :volumes = /ssd/<ALIAS>\n${at} <WARNING> :something else`;
     expect(diagnose(`${noise}\n${line}\n`)).toMatchObject({ code, line });
   });
 
-  test('every signature is tried above, and has cause and remedy in both languages', () => {
+  test('every start signature is tested above, and all have a cause and remedy in both languages', () => {
     const tried = new Set(lines.map(([code]) => code));
     for (const { code, cause, remedy } of signatures) {
       if (code.startsWith('START-')) expect(tried).toContain(code);
@@ -145,28 +145,28 @@ describe('the table of start failures', () => {
     }
   });
 
-  test('the port and the file of the line are named', () => {
+  test('the cause includes the port or file from the log line', () => {
     expect(diagnose(lines[0]?.[1] ?? '')?.cause.zh).toBe('主机上的端口 8800 已被占用。');
     expect(diagnose(lines[1]?.[1] ?? '')?.cause.en).toContain('/config/cluster.nodes');
   });
 
-  test('the cause wins over the shutdown that follows it', () => {
+  test('reports the cause rather than the shutdown that follows it', () => {
     const log = `${at} <ERROR> :Failed to bind the socket on port 8800 with error code 98\n${at} <INFO> :MainServer shutdown.`;
     expect(diagnose(log)?.code).toBe('START-PORT-TAKEN');
   });
 
-  test('a fatal cause wins over errors that the node could have survived', () => {
+  test('prefers a fatal cause over non-fatal errors', () => {
     const log = `${at} <ERROR> :No space left on device\n${at} <ERROR> :The license has expired.`;
     expect(diagnose(log)?.code).toBe('START-LICENCE-EXPIRED');
   });
 
-  test('what a node writes while it waits for others is no cause', () => {
+  test('ignores messages that a node logs while waiting for other nodes', () => {
     expect(
       diagnose(`${at} <WARNING> :<ControllerNotAvail>\n${at} <ERROR> :No link. RefId: S00019`),
     ).toBeUndefined();
   });
 
-  test('a sentence that only carries a reason gives it, and advises to move nothing on disk', () => {
+  test('a generic failure quotes DolphinDB’s reason and does not advise moving or deleting files', () => {
     const log = (reason: string) =>
       `${at} <ERROR> :The ChunkNode failed to initialize with exception [${reason}].`;
     const found = diagnose(log('no quorum of shards'));
@@ -176,7 +176,7 @@ describe('the table of start failures', () => {
     expect(found?.remedy.en).not.toMatch(/aside|elsewhere|delete|(?<!not )\bmove\b/i);
   });
 
-  test('the words of a host’s own programs are understood in its language', () => {
+  test('recognises errors from system commands on a host with a Chinese locale', () => {
     const output = "nohup: 无法运行命令 './../dolphindb': 权限不够";
     expect(diagnose(output)).toMatchObject({ code: 'START-NOT-EXECUTABLE', line: output });
     expect(diagnose('nohup: 无法运行命令 “./../dolphindb”: 没有那个文件或目录')?.code).toBe(
@@ -185,20 +185,20 @@ describe('the table of start failures', () => {
     expect(diagnose('./dolphindb: libx.so: 无法打开共享对象文件: 没有那个文件或目录')).toBeUndefined();
   });
 
-  test('what healthy nodes write too is no cause', () => {
+  test('ignores errors that healthy nodes also log', () => {
     const web = `${at} <ERROR> :The web path is empty. It's possible that webRoot is not specified or the web dir does not exist under home, working or executable dir.`;
     expect(
       diagnose(`${web}\n${at} <ERROR> :Requested http file type [/favicon.ico] is unsupported.`),
     ).toBeUndefined();
   });
 
-  test('ordinary lines and unknown errors tell nothing', () => {
+  test('returns no diagnosis for ordinary lines and unknown errors', () => {
     expect(
       diagnose(`${at} <INFO> :maxNodeNum(license) = 3, limit\n${at} <ERROR> :The socket server ended.`),
     ).toBeUndefined();
   });
 
-  test('a long line without line ends is read to its end, without trying every way to match it', () => {
+  test('handles very long lines without catastrophic regex backtracking', () => {
     expect(diagnose(`${'agent '.repeat(40_000)}\n${'number of nodes '.repeat(10_000)}`)).toBeUndefined();
   });
 });

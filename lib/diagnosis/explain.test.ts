@@ -7,7 +7,7 @@ const at = '2024-01-05 09:30:00.123456';
 const error = (message: string) => `${at} <ERROR> :${message}`;
 
 describe('error codes', () => {
-  test('each has its own explanation in both languages, whatever the text around it says', () => {
+  test('each has its own explanation in both languages, regardless of the surrounding text', () => {
     const causes = new Set<string>();
     for (const refId of Object.keys(table)) {
       const found = explainEntry(error(`workerNum must be an integer. Segmentation fault.RefId:${refId}`));
@@ -35,11 +35,11 @@ describe('error codes', () => {
     expect(`${cause.en} ${remedy.en}`).toMatch(meaning);
   });
 
-  test('a code at the end of a long message counts', () => {
+  test('a code at the end of a long message is detected', () => {
     expect(explainEntry(error(`${'path/'.repeat(5000)} RefId: S01029`))?.refId).toBe('S01029');
   });
 
-  test('a script error says nothing, unless it has stopped the start', () => {
+  test('a script error is ignored unless it prevented startup', () => {
     expect(explainEntry(error('Out of memory is no column. RefId: S02005'))).toBeUndefined();
     expect(explainEntry(error('maxMemSize must be a number. RefId: S04006'))).toBeUndefined();
     expect(explainEntry(error('Failed to unmarshall the job [a]. RefId: S06004'))?.code).toBe(
@@ -47,7 +47,7 @@ describe('error codes', () => {
     );
   });
 
-  test('an unknown code leaves the text to decide', () => {
+  test('an unknown code falls back to matching the message text', () => {
     expect(explainEntry(error('No space left on device RefId: S01999'))?.code).toBe('START-DISK-FULL');
   });
 });
@@ -75,13 +75,13 @@ describe('messages without a code', () => {
     ['LOG-S01007', 'Failed to incrementally recover chunk 5f'],
   ];
 
-  test.each(messages)('%s is a problem that the node survives: %s', (code, message) => {
+  test.each(messages)('%s is a non-fatal problem: %s', (code, message) => {
     const found = explainEntry(error(message), true);
     expect(found).toMatchObject({ code, impact: expect.stringMatching(/obstacle|runtime/) });
     expect(`${found?.cause.en} ${found?.remedy.en}`).not.toMatch(/\$1|Lower maxMemSize|exited|killed/);
   });
 
-  test('every such signature is tried above', () => {
+  test('every LOG- signature is tested above', () => {
     const tried = messages.map(([code]) => code);
     expect(signatures.filter(({ code }) => code.startsWith('LOG-') && !tried.includes(code))).toEqual([]);
   });
@@ -102,11 +102,11 @@ describe('messages without a code', () => {
     "mkdir: cannot create directory '/opt/dolphindb': Permission denied",
     '[88.1] Out of memory: Killed process 12 (java) total-vm:9kB',
     '[88.1] nginx[12]: segfault at 0 ip 0',
-  ])('says nothing about %j', (line) => {
+  ])('returns no explanation for %j', (line) => {
     expect(explainEntry(line)).toBeUndefined();
   });
 
-  test('a value from the line is quoted as it is', () => {
+  test('a value from the log line is quoted verbatim', () => {
     expect(explainEntry(error("Node $&$' has gone offline."))?.cause.en).toContain("$&$'");
   });
 });

@@ -11,7 +11,7 @@ function scan(...lines: string[]) {
 
 const started = '<INFO> :Job scheduler initialization completed.';
 
-test('a healthy life from start to shutdown gives no diagnosis', () => {
+test('a healthy log from startup to shutdown produces no diagnosis', () => {
   expect(
     scan(
       '<INFO> :maxNodeNum(license) = 3',
@@ -31,7 +31,7 @@ test('a healthy life from start to shutdown gives no diagnosis', () => {
   ).toEqual([]);
 });
 
-test('words that are a script error on a running node count again during the next start', () => {
+test('a message ignored as a script error on a running node is diagnosed during the next startup', () => {
   const missing = "<ERROR> :Can't recognize function: mysql::load";
   expect(scan(started, '<INFO> :MainServer shutdown.', missing)).toEqual(['START-PLUGIN-MISSING:3']);
   expect(scan(started, '<INFO> :Job scheduler start to initialize.', missing)).toEqual([
@@ -39,13 +39,13 @@ test('words that are a script error on a running node count again during the nex
   ]);
 });
 
-test('a wrapped message is one entry with the level of its first line', () => {
+test('a multi-line message is one entry with the log level of its first line', () => {
   expect(
     scan('<INFO> :script', '  print "Out of memory"', '<ERROR> :', '    The license has expired.'),
   ).toEqual(['START-LICENCE-EXPIRED:3']);
 });
 
-test('the general messages that follow a known cause add no conflicting advice', () => {
+test('generic messages that follow a known cause add no conflicting advice', () => {
   expect(
     scan(
       '<ERROR> :VectorUnmarshall::start Invalid data form 0 type 0',
@@ -56,7 +56,7 @@ test('the general messages that follow a known cause add no conflicting advice',
   ).toEqual(['START-REDO-DAMAGED:1', 'START-SHARED-TABLE:3']);
 });
 
-test('a lost node is reported until the controller itself restarts', () => {
+test('an offline node is reported until the controller itself restarts', () => {
   const lost = [started, '<WARNING> :Liveness checking: data node dn1 has gone offline. RefId:S01009'];
   expect(scan(...lost)).toEqual(['LOG-NODE-OFFLINE:2']);
   expect(scan(...lost, '<INFO> :Initializing AclManager with Raft enabled', started)).toEqual([]);

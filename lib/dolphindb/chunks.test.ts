@@ -55,8 +55,8 @@ function leaderWith(chunks: string[][], states: string[] = []): DdbSession {
 
 const many = Array.from({ length: 30 }, (_, at) => `datanode${at + 1}`);
 
-describe('chunks that cannot be read while nodes restart one after the other', () => {
-  test('are those with one online replica only, asked at once for any number of nodes', async () => {
+describe('chunks that are unavailable during a rolling restart', () => {
+  test('are those with only one online replica, found in two queries for any number of nodes', async () => {
     const pairs = many.map((alias, at) => [alias, many[(at + 1) % many.length] as string]);
     const session = leaderWith([...pairs, ['datanode7'], ['datanode25']]);
     expect(await loneOneByOne(session, many, many)).toEqual({ count: 2, examples: ['/db/30', '/db/31'] });
@@ -64,7 +64,7 @@ describe('chunks that cannot be read while nodes restart one after the other', (
     expect(await loneOneByOne(leaderWith(pairs), many, many)).toEqual({ count: 0, examples: [] });
   });
 
-  test('are the same as those of each node asked by itself, also with nodes that are down', async () => {
+  test('match the results of querying each node separately, even when nodes are down', async () => {
     const nodes = ['a', 'a1', 'b'];
     const sets = [1, 2, 3, 4, 5, 6, 7].map((bits) => nodes.filter((_, at) => bits & (1 << at)));
     for (const online of [...sets, []])
@@ -80,13 +80,13 @@ describe('chunks that cannot be read while nodes restart one after the other', (
       }
   });
 
-  test('are none where there is no chunk or no node', async () => {
+  test('are not reported when there are no chunks or no nodes to restart', async () => {
     expect((await loneOneByOne(leaderWith([]), many, many)).count).toBe(0);
     expect((await loneOneByOne(leaderWith([['a']]), [], ['a'])).count).toBe(0);
   });
 });
 
-describe('a replica counts as a copy', () => {
+describe('whether a replica counts as a usable copy', () => {
   const placement = { copies: 1, groups: [[{ alias: 'b.1' }]] };
   test.each([
     ['b.1:3:0:false:0:0', 'COMPLETE', true],
@@ -113,29 +113,29 @@ describe('a replica counts as a copy', () => {
     expect((await shortChunks(session, ['a'], placement)).count).toBe(lone);
   });
 
-  test('on a node that is offline, even if it is stale, when asked what waiting can repair', async () => {
+  test('a stale replica on an offline node counts, because it can catch up later', async () => {
     const session = leaderWith([['a', 'b:1:0']]);
     expect((await loneChunks(session, ['a'], ['a', 'b'], { offline: ['b'] })).count).toBe(0);
   });
 
-  test('and is a source only if it is good', async () => {
+  test('only a healthy replica can be the source for a copy', async () => {
     const { chunks } = await shortChunks(leaderWith([['a:3:1', 'c'], ['a:3:1']]), ['a', 'c'], placement);
     expect(chunks).toEqual([{ id: 'id0', path: '/db/0', holders: ['a', 'c'], current: ['c'] }]);
   });
 });
 
-test('a data node may leave with a bad replica, but not while another one is bad or recovering', async () => {
+test('a bad replica does not block removing its node, unless the chunk is recovering or has no other healthy replica', async () => {
   const chunks = [['a', 'b'], ['a', 'b:2:0'], ['a:3:1'], ['a:3:1', 'b'], ['dead', 'b:2:0'], ['a', 'b']];
   const states = ['RECOVERING', 'COMPLETE', 'COMPLETE', 'COMPLETE', 'RECOVERING', 'CONSTRUCTING'];
   const { examples } = await damagedChunks(leaderWith(chunks, states), ['a'], ['b']);
   expect(examples).toEqual(['/db/0', '/db/1', '/db/2']);
 });
 
-test('a chunk that is being written is not damaged', async () => {
+test('a chunk that is being written does not count as damaged', async () => {
   const session = leaderWith([['a'], ['a'], ['a']], ['CONSTRUCTING', 'RECOVERING']);
   expect(await chunkState(session)).toEqual({ chunks: 3, incomplete: 1, recovering: 0 });
 });
 
-test('failed recovery tasks are found under the status of old and new servers', async () => {
+test('finds failed recovery tasks by the status names of both old and new servers', async () => {
   expect(await recoveryFailures(leaderWith([]))).toEqual(['a: old', 'b: new']);
 });

@@ -33,7 +33,7 @@ const leaderSite = async () => {
   return `${leader?.host}:${leader?.port}`;
 };
 
-describe('an HA cluster of stand-ins', () => {
+describe('a simulated HA cluster', () => {
   let sandbox: Sandbox;
 
   beforeAll(async () => {
@@ -53,7 +53,7 @@ describe('an HA cluster of stand-ins', () => {
     expect(view.nodes).toHaveLength(12);
   });
 
-  it('starts and stops nodes through the leader, seen in the leader’s table', async () => {
+  it('starts and stops nodes through the leader, and the leader’s node table reflects it', async () => {
     await onLeader((session) => startNodes(session, workers));
     const online = async () =>
       (await onLeader((session) => clusterPerf(session)))
@@ -68,7 +68,7 @@ describe('an HA cluster of stand-ins', () => {
     await expect.poll(online, { interval: 200 }).not.toContain('datanode3');
   });
 
-  it('refuses orders on a follower with the leader’s site, and a guest’s order', async () => {
+  it('rejects a command on a follower with the leader’s address, and rejects a command from a guest', async () => {
     const leader = await leaderSite();
     const follower = HOSTS.map((host) => `${host}:8800`).find((site) => site !== leader) ?? '';
     const refused = on(follower, (session) => startNodes(session, ['datanode3']));
@@ -82,7 +82,7 @@ describe('an HA cluster of stand-ins', () => {
     expect(guest.code).toBe('DDB-NO-PRIVILEGE');
   });
 
-  it('says a node’s version and its licence', async () => {
+  it('reports a node’s version and licence', async () => {
     await on(dataNodeSite(1), async (session) => {
       expect((await version(session)).number).toBe('2.00.11.3');
       expect(await loadedLicence(session)).toMatchObject({
@@ -153,7 +153,7 @@ describe('an HA cluster of stand-ins', () => {
     }
   });
 
-  it('rejects a wrong password without repeating it, and a function that this version lacks', async () => {
+  it('rejects a wrong password without echoing it, and rejects an unknown function', async () => {
     await on(
       dataNodeSite(1),
       async (session) => {
@@ -167,7 +167,7 @@ describe('an HA cluster of stand-ins', () => {
     );
   });
 
-  it('meets its deadline on a frozen node, and carries on after the leader’s death', async () => {
+  it('times out on a frozen node, and finds the new leader after the old one is killed', async () => {
     sandbox.kill(/-mode computenode/, 'SIGSTOP');
     const frozen = await openSession({ host: HOSTS[0] ?? '', port: 8803, timeoutMs: 500 }).catch(
       (error) => error,

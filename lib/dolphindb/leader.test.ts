@@ -52,18 +52,18 @@ const reports = (from: number, claimed: number | null): ControllerAnswer => ({
 });
 
 describe('decideLeader', () => {
-  it('follows the majority and wants the claimed controller to agree', () => {
+  it('follows the majority and requires the named controller to confirm that it is the leader', () => {
     expect(decideLeader([reports(0, 1), reports(1, 1), reports(2, 1)])?.site).toEqual(site(1));
     expect(decideLeader([reports(0, 1), { site: site(1) }, reports(2, 1)])).toBeUndefined();
     expect(decideLeader([reports(0, 1), reports(1, null), reports(2, 1)])).toBeUndefined();
   });
 
-  it('does not believe an old leader that was cut off from its followers', () => {
+  it('ignores a former leader that is partitioned from its followers', () => {
     expect(decideLeader([reports(0, 0), reports(1, 1), reports(2, 1)])?.site).toEqual(site(1));
     expect(decideLeader([reports(0, 0), reports(1, 1)])).toBeUndefined();
   });
 
-  it('takes the one controller of a cluster without HA', () => {
+  it('returns the only controller of a non-HA cluster', () => {
     const only = { ...reports(0, null), nodes: reports(0, null).nodes?.slice(0, 1) };
     expect(decideLeader([only])?.site).toEqual(site(0));
     expect(decideLeader([reports(0, null)])).toBeUndefined();
@@ -72,7 +72,7 @@ describe('decideLeader', () => {
 });
 
 describe('clusterPerf', () => {
-  it('reads columns by name, tolerates missing ones, and hides the number that stands for no data', async () => {
+  it('reads columns by name, tolerates missing ones, and maps the no-data sentinel to null', async () => {
     const opened = await testSession(() =>
       tableAnswer([
         ['cumMsgLatency', DdbType.long, [-9_223_372_036_854_775_807n]],
@@ -101,7 +101,7 @@ describe('clusterPerf', () => {
 });
 
 describe('findLeader', () => {
-  it('finds the leader and says who is reachable, in the time of one deadline', async () => {
+  it('finds the leader and reports which controllers are reachable', async () => {
     const { peers } = await cluster(3, { index: 2 });
     peers[0]?.close();
     const view = await findLeader(peers, { timeoutMs: 2000 });
@@ -116,7 +116,7 @@ describe('findLeader', () => {
     expect(view.quorum).toBe(true);
   });
 
-  it('names no leader while there is none, and no quorum when the majority is silent', async () => {
+  it('reports no leader if none is elected, and no quorum if the majority is unreachable', async () => {
     const { peers } = await cluster(3, { index: null });
     expect((await findLeader(peers)).leader).toBeNull();
     peers[0]?.close();
@@ -124,7 +124,7 @@ describe('findLeader', () => {
     expect(await findLeader(peers)).toMatchObject({ leader: null, quorum: false });
   });
 
-  it('asks a leader that is not in the list', async () => {
+  it('queries a leader that is not in the given list', async () => {
     const { peers } = await cluster(3, { index: 2 });
     const view = await findLeader(peers.slice(0, 2));
     expect(view.leader?.port).toBe(peers[2]?.port);
@@ -134,14 +134,14 @@ describe('findLeader', () => {
 describe('withLeader', () => {
   const order = (calls: string[]) => calls.filter((call) => !call.endsWith('getClusterPerf'));
 
-  it('carries out the work once, on the leader', async () => {
+  it('runs the callback once, on the leader', async () => {
     const { peers, calls } = await cluster(3, { index: 1 });
     const result = await withLeader(peers, undefined, (session) => session.call('x'));
     expect(result).toMatchObject({ value: 'done by 1' });
     expect(order(calls)).toEqual(['1:x']);
   });
 
-  it('follows a leader that changed between the question and the work', async () => {
+  it('retries on the new leader if leadership changes between the lookup and the call', async () => {
     const leader = { index: 0 };
     const { peers, calls } = await cluster(3, leader);
     const result = await withLeader(peers, undefined, (session) => {
@@ -152,7 +152,7 @@ describe('withLeader', () => {
     expect(order(calls)).toEqual(['0:x', '2:x']);
   });
 
-  it('follows the site in the refusal, even while the tables still name the old leader', async () => {
+  it('follows the address in a NotLeader error, even while getClusterPerf still names the old leader', async () => {
     const peers: { host: string; port: number }[] = [];
     for (let i = 0; i < 3; i++) {
       peers.push(
@@ -169,7 +169,7 @@ describe('withLeader', () => {
     ).toMatchObject({ value: 'done by 2' });
   });
 
-  it('waits until an election is over, and gives up at its deadline', async () => {
+  it('waits for an election to finish, and fails if it outlasts the timeout', async () => {
     const leader: { index: number | null } = { index: null };
     const { peers, calls } = await cluster(3, leader);
     const work = withLeader(peers, undefined, (session) => session.call('x'), { electionMs: 10_000 });
@@ -182,7 +182,7 @@ describe('withLeader', () => {
     ).rejects.toMatchObject({ code: 'DDB-NOT-LEADER' });
   });
 
-  it('does not repeat work that failed otherwise', async () => {
+  it('does not retry a callback that failed for another reason', async () => {
     const { peers } = await cluster(3, { index: 1 });
     let runs = 0;
     const work = withLeader(peers, undefined, async () => {
@@ -195,7 +195,7 @@ describe('withLeader', () => {
 });
 
 describe('controllers of one cluster', () => {
-  it('never get two getClusterPerf calls at once, and a silent one does not hide the others', async () => {
+  it('never receive concurrent getClusterPerf calls, and an unresponsive one does not block finding the leader', async () => {
     const peers: { host: string; port: number }[] = [];
     const calls = { now: 0, most: 0 };
     let silent = -1;

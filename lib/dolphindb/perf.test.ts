@@ -10,7 +10,7 @@ const identity: Column[] = [
   ['mode', T.INT, [0]],
 ];
 
-describe('the table of a cluster’s nodes', () => {
+describe('the cluster’s node table', () => {
   it('keeps every digit of a LONG beyond 2^53', async () => {
     const [node] = await perfOf([
       ...identity,
@@ -25,7 +25,7 @@ describe('the table of a cluster’s nodes', () => {
     });
   });
 
-  it('gives null for NULL, NaN and the smallest numbers that stand for no data', async () => {
+  it('returns null for NULL, NaN and no-data sentinel values', async () => {
     const [node] = await perfOf([
       ...identity,
       ['lastMsgLatency', T.LONG, [null]],
@@ -35,7 +35,7 @@ describe('the table of a cluster’s nodes', () => {
     expect(node).toMatchObject({ lastMsgLatency: null, cumMsgLatency: null, cpuUsage: null });
   });
 
-  it('leaves out what the server’s version does not have, and reads the address from the site', async () => {
+  it('omits columns that the server version lacks, and reads the address from the site column', async () => {
     const [node] = await perfOf([...identity, ['state', T.INT, [2]]]);
     expect(node).toMatchObject({ alias: 'd1', host: '10.0.0.80', port: 8802, role: 'datanode', state: 2 });
     expect(node).toMatchObject({ online: false, isLeader: null, zone: '', publicNames: [] });

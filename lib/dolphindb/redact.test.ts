@@ -18,17 +18,17 @@ describe('redact', () => {
     expect(redact(text)).toBe(clean);
   });
 
-  it('hides this session’s passwords wherever they stand, also escaped, longest first', () => {
+  it('masks the session’s passwords anywhere in the text, even when escaped, longest first', () => {
     expect(redact('pw is tiger, tigerlily or a\\"bcd', ['tiger', 'tigerlily', 'a"bcd'])).toBe(
       'pw is ***, *** or ***',
     );
   });
 
-  it('hides a very short password only as a literal, so that the text stays readable', () => {
+  it('masks a very short password only in a string literal, so that the text stays readable', () => {
     expect(redact('f("a") => a bad value', ['a'])).toBe('f(***) => a bad value');
   });
 
-  it('no password survives in a login call, whatever it holds', () => {
+  it('masks a password in a login call, whatever characters it contains', () => {
     const passwords = fc
       .string({ minLength: 6, maxLength: 20, unit: 'grapheme' })
       .filter((text) => !/[\r\n]/.test(text) && !'login(***) => incorrect admin'.includes(text));
@@ -39,7 +39,7 @@ describe('redact', () => {
     );
   });
 
-  it('cuts a very long text', () => {
+  it('truncates very long text', () => {
     expect(redact('x'.repeat(10_000)).length).toBeLessThan(5000);
   });
 });

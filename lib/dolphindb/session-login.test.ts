@@ -3,7 +3,7 @@ import { fakePeer } from '@/lib/testing/dolphindb/fake-peer';
 import { outcome } from '@/lib/testing/outcome';
 import { openSession } from './session';
 
-it('sees the rejection of a password that arrives after the caller’s deadline', async () => {
+it('reports a rejected password even if the response arrives after the caller’s timeout', async () => {
   const peer = await fakePeer(async () => {
     await new Promise((resolve) => setTimeout(resolve, 200));
     return { error: 'The user name or password is incorrect.' };

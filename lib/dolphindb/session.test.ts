@@ -28,7 +28,7 @@ async function tcp(onSocket: (socket: net.Socket) => void) {
 }
 
 describe('opening a session', () => {
-  it('says unreachable when the port is closed', async () => {
+  it('reports unreachable when the port is closed', async () => {
     const { port, host, close } = await fakePeer(() => undefined);
     close();
     const error = await openSession({ host, port }).catch((e) => e);
@@ -36,14 +36,14 @@ describe('opening a session', () => {
     expect(error.detail.seen).toContain('ECONNREFUSED');
   });
 
-  it('says unreachable for a name that does not resolve and for a nonsense address', async () => {
+  it('reports unreachable for an unresolvable name or a malformed address', async () => {
     expect(
       await outcome(openSession({ host: `${'x'.repeat(64)}.invalid`, port: 1, timeoutMs: 60_000 })),
     ).toBe('DDB-UNREACHABLE');
     expect(await outcome(openSession({ host: 'a b', port: 1 }))).toBe('DDB-UNREACHABLE');
   });
 
-  it('says that a web server or another protocol is not DolphinDB', async () => {
+  it('reports unreachable when the port serves HTTP or another protocol', async () => {
     const web = http.createServer((_request, response) => response.writeHead(404).end());
     web.listen(0, '127.0.0.1');
     await once(web, 'listening');
@@ -55,7 +55,7 @@ describe('opening a session', () => {
     expect(await outcome(openSession(ssh))).toBe('DDB-UNREACHABLE');
   });
 
-  it('tells a silent host from a node that accepts and says nothing', () => {
+  it('distinguishes an unreachable host from a node that accepts the connection but never responds', () => {
     const dial = { id: '0', aborted: false, connected: false };
     expect(connectTimeout({ site: 'h:1', dial }, 3000).code).toBe('DDB-UNREACHABLE');
     expect(connectTimeout({ site: 'h:1', dial: { ...dial, connected: true } }, 3000).code).toBe(
@@ -63,14 +63,14 @@ describe('opening a session', () => {
     );
   });
 
-  it('gives up at its deadline when TCP is accepted and nothing answers, and leaves no socket behind', async () => {
+  it('times out without leaking a socket when TCP connects but nothing responds', async () => {
     const hole = await tcp(() => {});
     const before = openSockets();
     expect(await outcome(openSession({ ...hole, timeoutMs: 200 }))).toBe('DDB-TIMEOUT');
     expect(openSockets()).toBe(before);
   });
 
-  it('gives up at its deadline when the upgrade succeeds and the greeting never comes', async () => {
+  it('times out when the WebSocket upgrade succeeds but the handshake never completes', async () => {
     const server = await testPeer(
       () => undefined,
       () => {},
@@ -82,7 +82,7 @@ describe('opening a session', () => {
   it.each([
     ['binary', Buffer.from('hello')],
     ['text', '{"hello":1}'],
-  ])('survives a peer that speaks first (%s)', async (_kind, greeting) => {
+  ])('rejects a peer that sends data first as not being DolphinDB (%s)', async (_kind, greeting) => {
     const server = await testPeer(
       () => undefined,
       (socket) => socket.send(greeting),
@@ -92,7 +92,7 @@ describe('opening a session', () => {
     expect(error.message).toContain('not a DolphinDB node');
   });
 
-  it('does not take the greeting of another protocol for an answer', async () => {
+  it('does not mistake another protocol’s greeting for a response', async () => {
     const server = await testPeer(
       () => undefined,
       (socket) => socket.on('message', () => socket.send(Buffer.from('220 ready\n'))),
@@ -101,7 +101,7 @@ describe('opening a session', () => {
     expect(await outcome(openSession({ ...server, timeoutMs: 60_000 }))).toBe('DDB-UNREACHABLE');
   });
 
-  it('is silent on the console and leaves JSON of errors and bigints as the language has it', async () => {
+  it('logs nothing to the console and does not patch JSON serialisation of errors or bigints', async () => {
     const spies = (['log', 'warn', 'error', 'info'] as const).map((name) => vi.spyOn(console, name));
     const opened = await testSession((_request, socket) => {
       socket.send(printed('hello\0there'));
@@ -117,7 +117,7 @@ describe('opening a session', () => {
 });
 
 describe('calls', () => {
-  it('answers with plain values and passes typed arguments', async () => {
+  it('returns plain values and passes typed arguments', async () => {
     const seen: unknown[] = [];
     const opened = await testSession(({ text, args }) => {
       seen.push([text, args]);
@@ -128,7 +128,7 @@ describe('calls', () => {
     expect(value).toEqual({ form: 'vector', type: 'STRING', items: ['a', 'b'], offset: 0, total: 2 });
   });
 
-  it('hands over printed text in order before the result', async () => {
+  it('delivers printed output in order, before the result', async () => {
     const opened = await testSession((_request, socket) => {
       socket.send(printed('one'));
       socket.send(printed('二'));
@@ -166,7 +166,7 @@ describe('calls', () => {
     expect(await running).toBe('DDB-CLOSED');
   });
 
-  it('ends the connection at a sent call’s deadline, and every queued call settles', async () => {
+  it('closes the connection when a sent call times out, and rejects the queued calls', async () => {
     const opened = await testSession(() => undefined);
     const codes = await Promise.all([
       outcome(opened.call('slow', [], { timeoutMs: 150 })),
@@ -176,7 +176,7 @@ describe('calls', () => {
     expect(opened.open).toBe(false);
   });
 
-  it('a call whose deadline passes in the queue does not disturb the running one', async () => {
+  it('a call that times out in the queue does not affect the running one', async () => {
     let finish: (value: DdbInt) => void = () => {};
     const names: string[] = [];
     const opened = await testSession(({ text }) => {
@@ -197,7 +197,7 @@ describe('calls', () => {
     expect(names).toEqual(['slow', 'after']);
   });
 
-  it('is cancelled by a signal', async () => {
+  it('can be cancelled with an abort signal', async () => {
     const opened = await testSession(() => undefined);
     const stop = new AbortController();
     const running = outcome(opened.run('x', { timeoutMs: 60_000, signal: stop.signal }));
@@ -220,7 +220,7 @@ describe('calls', () => {
     expect(await opened.call('x')).toMatchObject({ value: 'fine' });
   });
 
-  it('never takes an extra answer for the answer of a later call', async () => {
+  it('never mistakes an extra response for the response to a later call', async () => {
     const opened = await testSession(({ number }, socket) => {
       if (number === 2) socket.send(ok(new DdbString('first').pack()));
       return new DdbString(number === 2 ? 'extra' : 'second');
@@ -230,7 +230,7 @@ describe('calls', () => {
     expect(await outcome(opened.call('b'))).toBe('DDB-CLOSED');
   });
 
-  it('says so when an answer is larger than the limit', async () => {
+  it('reports a response that exceeds the size limit', async () => {
     const opened = await testSession(() => Buffer.alloc(65 * 2 ** 20));
     expect(await outcome(opened.call('big'))).toBe('DDB-TOO-LARGE');
   });
@@ -252,11 +252,11 @@ describe('errors', () => {
     ['<DataNodeNotReady>wait', 'DDB-NOT-READY'],
     ['<NotLeader>', 'DDB-NOT-LEADER'],
     ['Syntax Error: [line #1] Cannot recognize the token foo', 'DDB-ERROR'],
-  ])('%s is %s', async (text, code) => {
+  ])('%s maps to %s', async (text, code) => {
     expect((await refusal(text)).code).toBe(code);
   });
 
-  it('carries the leader that a follower names, and none during an election', async () => {
+  it('include the leader named by a follower, and no leader during an election', async () => {
     expect((await refusal('startDataNode("a") => <NotLeader>10.0.0.81:8810:controller2')).leader).toEqual({
       host: '10.0.0.81',
       port: 8810,
@@ -265,7 +265,7 @@ describe('errors', () => {
     expect((await refusal('<NotLeader>')).leader).toBeUndefined();
   });
 
-  it('holds no argument and no password, in any property, message or stack', async () => {
+  it('never expose a password in any property, message or stack trace', async () => {
     const opened = await testSession(({ text, args }) => ({
       error: `${text}("${args.join('", "')}") => script: 'login("root", "Other#9")' The user name or password is incorrect.`,
     }));

@@ -26,7 +26,7 @@ async function shellOn(handler: FakeHandler, owner = 'ann') {
 }
 
 describe('a script', () => {
-  it('gives prints, result and duration, and bounds the prints', async () => {
+  it('returns printed output, result and duration, and caps the printed output', async () => {
     const { id } = await shellOn((_request, socket) => {
       for (let i = 0; i < 1005; i++) socket.send(printed(i === 0 ? 'x'.repeat(30_000) : String(i)));
       return new DdbInt(1);
@@ -40,7 +40,7 @@ describe('a script', () => {
 });
 
 describe('shells', () => {
-  it('gives the first page of a result and the others without asking the server again', async () => {
+  it('returns the first page of a result, and serves later pages without querying the server again', async () => {
     let asked = 0;
     const { id } = await shellOn(() => {
       asked += 1;
@@ -58,7 +58,7 @@ describe('shells', () => {
     expect(asked).toBe(1);
   });
 
-  it('pages a variable on the server and takes nothing but a name for it', async () => {
+  it('pages a variable on the server and accepts only a plain variable name', async () => {
     const scripts: string[] = [];
     const { id } = await shellOn(({ text }) => {
       scripts.push(text);
@@ -75,7 +75,7 @@ describe('shells', () => {
     ).rejects.toMatchObject({ code: 'DDB-ERROR' });
   });
 
-  it('belongs to one person, and is gone when its connection is', async () => {
+  it('a shell is available only to its owner, and ends when its connection closes', async () => {
     const { id } = await shellOn(({ text }, socket) => {
       if (text === 'die') socket.terminate();
       return new DdbInt(1);
@@ -85,7 +85,7 @@ describe('shells', () => {
     await expect(runInShell(id, 'ann', '1')).rejects.toMatchObject({ code: 'SHELL-GONE' });
   });
 
-  it('sends a script once, also when the connection breaks while it runs; the next one gets a new shell', async () => {
+  it('never resends a script if the connection drops while it runs, and opens a new shell for the next one', async () => {
     const sent: string[] = [];
     const { id, connect } = await shellOn(({ text }, socket) => {
       sent.push(text);
@@ -106,7 +106,7 @@ describe('shells', () => {
     expect(sent).toEqual(['create', 'append', 'count']);
   });
 
-  it('cancels through a second session, and the shell goes on', async () => {
+  it('cancels a script through a second session, and the shell stays usable', async () => {
     let fail: (answer: { error: string }) => void = () => {};
     const { id } = await shellOn(({ text }) => {
       if (text === 'slow')
@@ -129,7 +129,7 @@ describe('shells', () => {
     expect((await runInShell(id, 'ann', 'x')).result).toMatchObject({ value: 2 });
   });
 
-  it('ends with what it runs when its owner may not go on, and nobody else’s does', async () => {
+  it('ending a user’s shells cancels their running script and leaves other users’ shells open', async () => {
     let fail: (answer: { error: string }) => void = () => {};
     const handler: FakeHandler = ({ text }) => {
       if (text.includes('cancelConsoleJob')) fail({ error: 'cancelled' });
@@ -147,7 +147,7 @@ describe('shells', () => {
     expect((await runInShell(other.id, 'ann', 'x')).result).toMatchObject({ value: 1 });
   });
 
-  it('gives way when a person has too many: the longest idle one ends, and none that runs', async () => {
+  it('at the per-user limit, closes the longest-idle shell and never a busy one', async () => {
     const handler: FakeHandler = ({ text }) => (text === 'slow' ? undefined : new DdbInt(1));
     const ids: string[] = [];
     for (let i = 0; i < 4; i++) ids.push((await shellOn(handler, 'eve')).id);

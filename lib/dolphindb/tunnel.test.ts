@@ -23,7 +23,7 @@ function go(via: ForwardingServer, target: SshTarget = { ...host.target, via: vi
 const open = () => openSession({ ...peer, timeoutMs: 60_000 });
 const nobody = () => expect.poll(() => [jump.signedIn(), host.signedIn()]).toEqual([0, 0]);
 
-test('a node is asked through its host, and that one through a jump host, which carry all at once and end together', async () => {
+test('sessions through a host and a jump host share one SSH connection per hop, and close together if it drops', async () => {
   go(jump);
   const [first, second] = await Promise.all([open(), open()]);
   expect(await first.call('x')).toMatchObject({ value: 7 });
@@ -47,7 +47,7 @@ test('a node is asked through its host, and that one through a jump host, which 
   vi.useRealTimers();
 });
 
-test('an error names the host at which the way ends, and what to do there', async () => {
+test('a tunnel error names the host where the route fails and suggests a fix', async () => {
   go(closed);
   expect(await open().catch((error) => error)).toMatchObject({
     code: 'DDB-UNREACHABLE',

@@ -36,7 +36,7 @@ async function controller() {
   return { seen, call, sessions };
 }
 
-test('of many who ask a controller for its nodes at once, one reaches it', async () => {
+test('concurrent getClusterPerf requests to a controller share one call', async () => {
   const peer = await controller();
   const answers = Promise.all((await peer.sessions(20)).map((session) => clusterPerf(session)));
   (await peer.call())();
@@ -44,7 +44,7 @@ test('of many who ask a controller for its nodes at once, one reaches it', async
   expect(peer.seen).toMatchObject({ calls: 1 });
 });
 
-test('who comes while it answers waits, and gets an answer that is younger than the question', async () => {
+test('requests made during a call wait for it, then share a new call to get fresh data', async () => {
   const peer = await controller();
   const [first, ...others] = await peer.sessions(10);
   const early = clusterPerf(first as never);
@@ -57,7 +57,7 @@ test('who comes while it answers waits, and gets an answer that is younger than 
   expect(peer.seen).toMatchObject({ calls: 2, most: 1 });
 });
 
-test('when the session that asked for all is closed, another one asks', async () => {
+test('another session retries when the session making the shared call is closed', async () => {
   const peer = await controller();
   const [first, second] = await peer.sessions(2);
   const gone = clusterPerf(first as never).catch(({ code }) => code);
@@ -71,7 +71,7 @@ test('when the session that asked for all is closed, another one asks', async ()
   expect(await other).toHaveLength(1);
 });
 
-test('who cannot wait any longer is told, and keeps the session', async () => {
+test('a request that times out while waiting is rejected, and its session stays open', async () => {
   const peer = await controller();
   const [first, second] = await peer.sessions(2);
   const early = clusterPerf(first as never);

@@ -53,7 +53,7 @@ describe('toValue', () => {
     expect(items(toValue(vector(type, value, value.length)))).toEqual(expected);
   });
 
-  it('does not shift a wall-clock time that falls into a gap of the process’s summer time', () => {
+  it('does not shift a wall-clock time that falls in a daylight saving gap of the process’s time zone', () => {
     const before = process.env.TZ;
     process.env.TZ = 'America/New_York';
     try {
@@ -67,7 +67,7 @@ describe('toValue', () => {
     }
   });
 
-  it('keeps a LONG exact: a number within 2^53, decimal text beyond', () => {
+  it('keeps a LONG exact, as a number up to 2^53 and as a decimal string beyond', () => {
     const value = toValue(vector(DdbType.long, long(9_007_199_254_740_991n, 9_007_199_254_740_993n, -5n), 4));
     expect(items(value)).toEqual([9_007_199_254_740_991, '9007199254740993', -5, null]);
   });
@@ -85,7 +85,7 @@ describe('toValue', () => {
     expect(items(value)).toEqual([1.5, 'NaN', '-Infinity', null]);
   });
 
-  it('reads symbols with a base, and does not use another server’s base', () => {
+  it('decodes symbols with their symbol base, and does not reuse another server’s base', () => {
     const withBase = hex('91 01 02000000 01000000 07000000 02000000 00 616100 01000000 00000000');
     expect(items(toValue(parseObject(withBase, true)))).toEqual(['aa', '']);
     const withoutBase = hex('91 01 01000000 01000000 07000000 00000000 01000000');
@@ -124,7 +124,7 @@ describe('toValue', () => {
     });
   });
 
-  it('pages: the middle, the end, and beyond', () => {
+  it('returns pages from the middle and the end, and an empty page beyond the end', () => {
     const value = vector(
       DdbType.int,
       Int32Array.from({ length: 10 }, (_, i) => i),
@@ -136,7 +136,7 @@ describe('toValue', () => {
     expect(toValue(value, { offset: -4, limit: -1 })).toMatchObject({ items: [], offset: 0 });
   });
 
-  it('survives JSON unchanged', () => {
+  it('round-trips through JSON unchanged', () => {
     const value = toValue(vector(DdbType.long, long(2n ** 60n, 5n), 3));
     expect(JSON.parse(JSON.stringify(value))).toEqual(value);
   });

@@ -45,7 +45,7 @@ describe.each([
     sandbox?.destroy();
   });
 
-  test('lists its nodes on a data node only if it is a newer version', async () => {
+  test('supports getClusterPerf on a data node only in newer versions', async () => {
     const listed = await clusterPerf(dataNode).then(
       ({ length }) => length,
       ({ code }) => code,
@@ -57,7 +57,7 @@ describe.each([
     expect(await restartInterval(controller)).toBe(3600);
   });
 
-  test('reads back every setting that it can change online', async () => {
+  test('reads back every setting that can be changed online', async () => {
     const special: Record<string, string | number | boolean> = {
       logLevel: 'WARNING',
       enableComputeNodePrefetchData: false,
@@ -84,7 +84,7 @@ describe.each([
     expect(unable).toEqual(modern ? [] : newer);
   });
 
-  test('lists a running job behind 250 newer ones', async () => {
+  test('lists a running job even after 250 newer jobs are submitted', async () => {
     await dataNode.run(
       'submitJob("long", "long", sleep, 600000)\nfor (i in 1..250) { submitJob("short", "short", sleep, 0) }',
     );
@@ -95,7 +95,7 @@ describe.each([
       .toEqual(['long']);
   });
 
-  test('says whether it could remove a compute node at once', async () => {
+  test('removes a compute node online only in newer versions', async () => {
     await controller.call('stopDataNode', [['cnode1']]);
     await until('cnode1 is down', async () =>
       (await clusterPerf(controller)).some(({ alias, online }) => alias === 'cnode1' && !online),
@@ -104,7 +104,7 @@ describe.each([
   });
 });
 
-test('the leader of an HA cluster without the column isLeader is found, with all controllers listed', async ({
+test('finds the leader and lists all controllers of an HA cluster that has no isLeader column', async ({
   onTestFinished,
 }) => {
   const sandbox = new Sandbox('2.00.6');

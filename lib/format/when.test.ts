@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { ago, moment, span } from './when';
 
-describe('times', () => {
-  it('says how long ago in the largest unit that fits', () => {
+describe('time formatting', () => {
+  it('formats elapsed time in the largest unit that fits', () => {
     expect(ago(-50).en).toBe('just now');
     expect(ago(4_900)).toEqual({ en: 'just now', zh: '刚刚' });
     expect(ago(9_900)).toEqual({ en: '9 s ago', zh: '9 秒前' });
@@ -10,7 +10,7 @@ describe('times', () => {
     expect(span(3 * 3_600_000)).toEqual({ en: '3 h', zh: '3 小时' });
     expect(span(50 * 3_600_000).en).toBe('2 days');
   });
-  it('leaves out the date of a moment less than a day old', () => {
+  it('omits the date from a timestamp less than a day old', () => {
     const now = Date.parse('2025-11-21T10:00:00Z');
     expect(moment(now - 1000, now, 'en', 'UTC')).toMatch(/^\d\d:\d\d:\d\d$/);
     expect(moment(now - 90_000_000, now, 'zh', 'UTC')).toMatch(/2025/);

@@ -39,7 +39,7 @@ async function reach(id: string): Promise<void> {
 const addOwn = (credentialId: string) =>
   addHosts({ addresses: '127.0.0.1', port: server.port, credentialId }, otto);
 
-test('an administrator’s password reaches no host of an operator’s own, whichever way its credential gets there', async () => {
+test('an administrator’s password is never sent to an operator’s own host, however the credential is assigned', async () => {
   const added = addOwn(shared);
   await added.then(([id = '']) => reach(id)).catch(() => undefined);
   expect(server.attempts).toEqual([]);
@@ -62,7 +62,7 @@ test('an administrator’s password reaches no host of an operator’s own, whic
   await db().host.delete({ where: { id } });
 });
 
-test('a host that moves to another address does not take the secret along', async () => {
+test('the secret is not sent after a host’s address changes to one that is not allowed', async () => {
   const [id = ''] = await addHosts({ addresses: '10.0.0.82', port: 22, credentialId: shared }, otto);
   await db().host.update({ where: { id }, data: { address: '127.0.0.1', port: server.port } });
   const before = server.attempts.length;
@@ -71,7 +71,7 @@ test('a host that moves to another address does not take the secret along', asyn
   await db().host.delete({ where: { id } });
 });
 
-test('an administrator ties a credential by adding hosts; the audit names it, and operators follow', async () => {
+test('when an administrator adds a host, its address is allowed for the credential, audited and usable by operators', async () => {
   const [first = ''] = await addHosts({ addresses: '10.0.1.7', port: 2222, credentialId: shared }, anna);
   const tie = await db().auditEntry.findFirstOrThrow({
     where: { action: 'credential.tie' },
@@ -92,7 +92,7 @@ test('an administrator ties a credential by adding hosts; the audit names it, an
   );
 });
 
-test('what an operator typed is for that operator and administrators, until an administrator types it again', async () => {
+test('an operator’s credential is private to them and administrators until an administrator re-enters the secret', async () => {
   const id = await createCredential(typed('of olga', 'of-olga'), olga);
   const [host = ''] = await addHosts({ addresses: '10.0.2.1', port: 22, credentialId: id }, olga);
   await db().host.delete({ where: { id: host } });

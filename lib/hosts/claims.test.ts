@@ -23,8 +23,8 @@ const cluster = (id: string, day: number, more: Partial<KnownCluster> = {}): Kno
 const ownerFor = (asking: string | undefined, clusters: KnownCluster[], port = 8800, hosts = [host()]) =>
   portOwners(claimsOf(asking, clusters, hosts))({ host: address, port });
 
-describe('who has a port', () => {
-  it('is another cluster, never the one that asks', () => {
+describe('port ownership', () => {
+  it('reports another cluster as the owner, never the requesting cluster', () => {
     expect(ownerFor('a', [cluster('a', 1)])).toBeUndefined();
     expect(ownerFor(undefined, [cluster('a', 1)])).toMatchObject({ kind: 'draft', name: 'a' });
     expect(ownerFor('b', [cluster('a', 1, { begun: true }), cluster('b', 2)])).toEqual({
@@ -34,7 +34,7 @@ describe('who has a port', () => {
     });
   });
 
-  it('is of two drafts the older, and before any draft a cluster whose deployment has begun', () => {
+  it('gives priority to the older of two drafts, and to a cluster whose deployment has started over any draft', () => {
     const drafts = [cluster('old', 1), cluster('new', 2)];
     expect(ownerFor('new', drafts)?.yields).toBeUndefined();
     expect(ownerFor('old', drafts)?.yields).toBe(true);
@@ -43,7 +43,7 @@ describe('who has a port', () => {
     expect(ownerFor('old', begun)?.yields).toBeUndefined();
   });
 
-  it('is both for two clusters that are on the hosts: neither may take the other’s', () => {
+  it('gives neither of two deployed clusters priority over the other', () => {
     const both = [cluster('a', 1, { begun: true }), cluster('b', 2, { begun: true })];
     expect([ownerFor('a', both), ownerFor('b', both)].map((owner) => owner?.yields)).toEqual([
       undefined,
@@ -51,7 +51,7 @@ describe('who has a port', () => {
     ]);
   });
 
-  it('counts ports of subscriptions and nodes on their way', () => {
+  it('includes subscription ports and the ports of nodes that are being added', () => {
     const nodeSettings = [{ qualifier: 'datanode%', name: 'subPort', value: '8900' }];
     const other = cluster('a', 1, {
       spec: { ...spec, nodeSettings },
@@ -61,7 +61,7 @@ describe('who has a port', () => {
     expect(ownerFor(undefined, [other], 8804)?.alias).toBe('datanode2');
   });
 
-  it('has the data directories of its nodes as well, each with its alias in the path', () => {
+  it('also claims the nodes’ data directories, with <ALIAS> expanded', () => {
     const nodeSettings = [{ name: 'volumes', value: '/ssd/<ALIAS>,relative' }];
     const controllerSettings = { dfsMetaDir: '/meta/' };
     const other = cluster('a', 1, { spec: { ...spec, nodeSettings, controllerSettings } });
@@ -71,7 +71,7 @@ describe('who has a port', () => {
     ]);
   });
 
-  it('is a program that was seen there, but not the cluster’s own node', () => {
+  it('reports a listening process as the owner, unless it is the cluster’s own node', () => {
     const seen = host({
       listening: [
         { address: '0.0.0.0', port: 9000, pid: 7, process: 'python3' },
@@ -96,20 +96,20 @@ describe('who has a port', () => {
   });
 });
 
-describe('one server', () => {
+describe('server identity', () => {
   const same = (one: KnownHost, other: KnownHost) => {
     const servers = { servers: serversOf([one, other]) };
     return serverOf(servers, one.address) === serverOf(servers, other.address.toUpperCase());
   };
 
-  it('is known by every address and name under which it was added', () => {
+  it('recognises one server under each address or name it was added with', () => {
     const unseen = { address, hostKey: null, facts: null };
     expect(same(host({}, 'db1.example'), unseen)).toBe(true);
     expect(same(unseen, host({ addresses: ['192.168.1.80', address] }, '192.168.1.80'))).toBe(true);
     expect(same(host({}, 'db1'), host({}, 'db1.example'))).toBe(true);
   });
 
-  it('is not another one that was copied from the same image, with the same bridge of containers', () => {
+  it('distinguishes servers cloned from one image that share a container bridge address', () => {
     const bridge = '172.17.0.1';
     expect(
       same(host({ addresses: [address, bridge] }), host({ addresses: ['10.0.0.81', bridge] }, '10.0.0.81')),

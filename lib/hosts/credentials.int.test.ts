@@ -31,7 +31,7 @@ test('an entered name is kept, and rejected if it is taken', async () => {
   });
 });
 
-test('a credential that is replaced without a name does not collide with itself', async () => {
+test('updating a credential without a name does not conflict with its own generated name', async () => {
   const id = await createCredential(login('deploy'), anna);
   await updateCredential(id, login('deploy'), anna);
   expect(await nameOf(id)).toBe('deploy');

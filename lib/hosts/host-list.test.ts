@@ -25,7 +25,7 @@ test.each([
   ['Port,Host,Role\n2200,ddb1,server\n22,ddb2,data node', 'ddb1:2200 ddb2'],
   ['name  ip  port\nddb1  172.16.4.1  2200', '172.16.4.1:2200'],
   ['ddb1\tddb2\tddb3', 'ddb1 ddb2 ddb3'],
-])('%j is %s', (text, hosts) => {
+])('%j parses as %s', (text, hosts) => {
   expect(list(text)).toBe(hosts);
 });
 
@@ -55,11 +55,11 @@ test.each([
   expect(() => list(text)).toThrow(cause);
 });
 
-test('a pasted password column is neither taken for a host nor repeated', () => {
+test('a pasted password column is neither parsed as a host nor echoed in the error', () => {
   expect(() => list('172.16.4.1\t22\troot\tS3cret!')).toThrow(/^(?!.*S3cret).*which column/);
 });
 
-test('a credential’s allowed addresses follow the same rule', () => {
+test('a credential’s allowed addresses use the same syntax as host lists', () => {
   const allowed = addressList('172.16.4.9-11, 172.16.5.1 - 172.16.5.2:2200');
   expect(outside(allowed, ['172.16.4.10', '172.16.5.2:2200', '172.16.4.12'])).toEqual(['172.16.4.12']);
   expect(() => addressList('172.16.4.256')).toThrow('greater than 255');

@@ -26,7 +26,7 @@ beforeAll(async () => {
 const move = (at: number, nodeAddress: string) =>
   updateHost({ id: ids[at] as string, name: `server${at + 1}`, credentialId, nodeAddress }, actor);
 
-test('clusters know hosts by the address of their nodes, and SSH goes on to its own', async () => {
+test('clusters use a host’s node address, while SSH keeps using its SSH address', async () => {
   for (const at of ids.keys()) await move(at, `10.30.0.1${at + 1}`);
   const id = await createDraft({ name: 'two networks', hostIds: ids }, actor);
   const { installations: resolved } = await resolveCluster(id);
@@ -42,7 +42,7 @@ test('clusters know hosts by the address of their nodes, and SSH goes on to its 
   expect(await outcome(move(0, '10.30.0.11'))).toBe('done');
 });
 
-test('two hosts never have one address for their nodes', async () => {
+test('two hosts cannot share a node address', async () => {
   const [id = ''] = await addHosts({ addresses: '172.20.0.20', credentialId }, actor);
   const change = (nodeAddress: string) =>
     updateHost({ id, name: 'another', credentialId, nodeAddress }, actor);
@@ -52,7 +52,7 @@ test('two hosts never have one address for their nodes', async () => {
   expect(await db().host.findUnique({ where: { id } })).toMatchObject({ nodeAddress: null });
 });
 
-test('nodes that call themselves localhost are reached through their host, which only administrators may say', async () => {
+test('only administrators can set the node address to localhost, and those nodes are reached through SSH', async () => {
   const [id = ''] = await addHosts({ addresses: '172.20.0.40', credentialId }, actor);
   const change = { id, name: 'alone', credentialId, nodeAddress: 'localhost' };
   expect(await outcome(updateHost(change, { ...actor, role: 'operator' }))).toBe('HOST-WAY');
@@ -60,7 +60,7 @@ test('nodes that call themselves localhost are reached through their host, which
   expect(await hostsThroughSsh()).toEqual(new Map([['localhost', id]]));
 });
 
-test('administrators say through which hosts others are reached, never in a circle, and none of these leaves', async () => {
+test('only administrators can set jump hosts, cycles are rejected, and a jump host in use cannot be deleted', async () => {
   const add = (addresses: string, viaId: string | null, who: Actor = actor) =>
     addHosts({ addresses, credentialId, way: { viaId, nodePorts: 'ssh' } }, who);
   const [jump = ''] = await addHosts({ addresses: '172.20.0.30', credentialId }, actor);

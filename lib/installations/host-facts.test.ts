@@ -4,7 +4,7 @@ import { string } from '@/e2e/sandbox/standin/script/values';
 import { fakePeer, ok } from '@/lib/testing/dolphindb/fake-peer';
 import { portTaken } from './host-facts';
 
-test('a port that another cluster’s node holds is not called that of a process to end', async () => {
+test('a port conflict with another DolphinDB node advises stopping that node, not just its process', async () => {
   const peer = await fakePeer(() => ok(encode(string('other'))));
   const node = { alias: 'controller1', role: 'controller', hostId: 'h1', dir: '/opt/ours' } as const;
   const owner = { port: peer.port, uid: '0', inode: '1', pid: 7, command: './../dolphindb' };

@@ -4,7 +4,7 @@ import { patienceOf, poll } from './wait';
 
 afterEach(() => vi.useRealTimers());
 
-test('an action goes on waiting when somebody sets the clock two hours ahead', async () => {
+test('an action keeps waiting when the system clock jumps two hours ahead', async () => {
   const ctx = { signal: new AbortController().signal, step: { timeoutMs: 60_000 } } as ActionContext;
   const until = patienceOf(ctx);
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 2 * 3_600_000 });

@@ -68,11 +68,11 @@ describe('parseLicence', () => {
     ['LICENCE-TRUNCATED', file('2042.01.01,8,2,3,A,0,-1,,1', '')],
     ['LICENCE-TRUNCATED', file('2042.01.01,8,2,3,A,0,-1,,1', `\n${signature.slice(0, 200)}`)],
     ['LICENCE-TRUNCATED', file('2042.01.01,8,2,3,A,0,-1,,1', `\n${signature.slice(0, -1)}`)],
-  ])('refuses with %s', (code, bytes) => {
+  ])('rejects an invalid file with %s', (code, bytes) => {
     expect(codeOf(bytes)).toBe(code);
   });
 
-  it('gives a refusal in both languages with a remedy, never another error, for any bytes', () => {
+  it('rejects arbitrary bytes only with a translated error that includes a remedy', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         try {

@@ -9,18 +9,18 @@ const value = (list: ReturnType<typeof advice>, name: string) =>
   list.find((item) => item.name === name)?.value;
 
 describe('advice', () => {
-  it('shares the memory that controllers and agents leave, times 0.85', () => {
+  it('splits the memory left by controllers and agents among the other nodes, times 0.85', () => {
     // (64 - 8 - 4) / 2 nodes * 0.85 = 22.1
     expect(value(advice(spec, facts), 'maxMemSize')).toBe('22');
   });
 
-  it('stays below the licence in memory and cores', () => {
+  it('stays within the licence’s memory and core limits', () => {
     const list = advice(spec, facts, { maxMemoryPerNodeGb: 8, maxCoresPerNode: 2 });
     expect(value(list, 'maxMemSize')).toBe('6');
     expect(value(list, 'workerNum')).toBe('2');
   });
 
-  it('follows to another layout, but for what somebody has set', () => {
+  it('is recalculated for a new layout, except for values that the user set', () => {
     const small = [{ address: '10.0.0.1', cores: 4, memoryGb: 24 }];
     const single = defaultHaSpec(hosts.slice(0, 1));
     const own = { file: 'cluster.cfg', name: 'workerNum', value: '3' } as const;
@@ -31,7 +31,7 @@ describe('advice', () => {
     expect(list.filter(({ file, name }) => file === own.file && name === own.name)).toEqual([]);
   });
 
-  it('takes the tightest host', () => {
+  it('is based on the host with the fewest resources', () => {
     const small = [{ address: '10.0.0.1', cores: 4, memoryGb: 20 }, ...facts.slice(1)];
     const list = advice(spec, small);
     expect(value(list, 'maxMemSize')).toBe('3.4');
@@ -40,7 +40,7 @@ describe('advice', () => {
     expect(value(list, 'TSDBCacheEngineSize')).toBe('1');
   });
 
-  it('leaves half of a server to data nodes, where it has all controllers', () => {
+  it('reserves at most half of the memory for controllers when they all run on one server', () => {
     const one = defaultHaSpec(hosts.slice(0, 1), { ha: true });
     const list = advice(one, [{ address: '10.0.0.1', cores: 4, memoryGb: 24 }]);
     // 24 / 2 / 3 controllers; (24 - 12 - 4) / 3 data nodes * 0.85
@@ -53,7 +53,7 @@ describe('advice', () => {
     expect(left.some(({ file, name }) => file === 'controller.cfg' && name === 'maxMemSize')).toBe(false);
   });
 
-  it('gives no figure that has no fact behind it', () => {
+  it('suggests no host-dependent values when there are no host facts', () => {
     expect(advice(spec, []).map((item) => item.name)).toEqual(['remoteExecutors']);
   });
 });

@@ -81,7 +81,7 @@ describe('lintCluster with facts', () => {
       },
       ['V-PTH-11'],
     ],
-  ])('judges %s', (_, input, expected) => {
+  ])('returns the expected findings for %s', (_, input, expected) => {
     expect(rules(input)).toEqual(expected);
   });
 
@@ -90,7 +90,7 @@ describe('lintCluster with facts', () => {
     expect(found.find(({ rule }) => rule === 'V-RES-02')?.file).toBe('P1/cluster.cfg');
   });
 
-  describe('of other clusters', () => {
+  describe('about other clusters', () => {
     const server = '10.0.0.80';
     const prod = { kind: 'cluster', name: 'prod' } as const;
     const port = (number: number, owner: Owner = prod): Claims => ({
@@ -107,7 +107,7 @@ describe('lintCluster with facts', () => {
         .filter(({ severity }) => severity === 'error')
         .map(({ rule, alias, message }) => `${rule} ${alias ?? ''} ${message.en}`);
 
-    it('refuses their ports, also for subscriptions, and their directories', () => {
+    it('rejects ports and directories that they use, including a conflicting subPort', () => {
       expect(errors(port(8802))).toEqual(['V-TOP-22 datanode1 The cluster prod already uses 10.0.0.80:8802']);
       const nodeSettings = [...spec.nodeSettings, { qualifier: 'datanode1', name: 'subPort', value: '8900' }];
       expect(errors(port(8900), { nodeSettings })).toHaveLength(1);
@@ -116,7 +116,7 @@ describe('lintCluster with facts', () => {
       ]);
     });
 
-    it('refuses the data directory of a node of theirs that has the same alias', () => {
+    it('rejects a data directory used by their node with the same alias', () => {
       const claims = { ...noClaims, data: [{ server, dir: '/ssd/datanode1', owner: prod }] };
       const volumes = (value: string) => ({
         nodeSettings: [...spec.nodeSettings, { name: 'volumes', value }],
@@ -127,7 +127,7 @@ describe('lintCluster with facts', () => {
       expect(errors(claims, volumes('/ssd/other/<ALIAS>'))).toEqual([]);
     });
 
-    it('has nothing against other ports and directories there, and says who else is on the hosts', () => {
+    it('accepts unused ports and directories, and reports which clusters share the hosts', () => {
       expect([...errors(port(8804)), ...errors(directory('/opt/dolphindb2'))]).toEqual([]);
       const told = lintCluster({ spec, claims: port(8804), now }).find(({ rule }) => rule === 'V-TOP-22');
       expect(told).toMatchObject({
@@ -136,17 +136,17 @@ describe('lintCluster with facts', () => {
       });
     });
 
-    it('refuses the port of a program that was seen', () => {
+    it('rejects a port that another process was found using', () => {
       expect(errors(port(8802, python))).toHaveLength(1);
     });
 
-    it('lets the later of two drafts yield', () => {
+    it('reports a conflict between two drafts as an error only for the later draft', () => {
       expect(errors(port(8802, { kind: 'draft', name: 'late', yields: true }))).toEqual([]);
       expect(errors(port(8802, { kind: 'draft', name: 'early' }))).toHaveLength(1);
     });
   });
 
-  it('turns the cache rule into an error from 3.00.5 on', () => {
+  it('makes the cache size rule an error in 3.00.5 and later', () => {
     const heavy = {
       ...spec,
       nodeSettings: spec.nodeSettings.map((item) =>
@@ -159,7 +159,7 @@ describe('lintCluster with facts', () => {
     expect([severity('2.00.11'), severity('3.00.5'), severity()]).toEqual(['warning', 'error', 'warning']);
   });
 
-  it('judges a spec that is still being typed', () => {
+  it('validates an incomplete spec that is still being edited', () => {
     const draft = {
       ...spec,
       nodes: spec.nodes.map((node, index) =>

@@ -18,7 +18,7 @@ const small = {
 };
 const settings = 'maxMemSize=8\nnewValuePartitionPolicy=add\nlanCluster=0\n';
 
-test('dataSync without a cache engine is told, as a cache engine without dataSync is', () => {
+test('warns when dataSync is set without a cache engine', () => {
   expect(rules({ ...small, 'cluster.cfg': settings })).toEqual(['V-RES-04 warning']);
   const older = `${settings}chunkCacheEngineMemSize=2\n`;
   expect(rules({ ...small, 'cluster.cfg': older })).not.toContain('V-RES-04 warning');
@@ -35,7 +35,7 @@ test('a fractional TSDBCacheEngineSize is a warning that offers the value the se
   ]);
 });
 
-test('an alias outside its compute group is pointed out, not refused', () => {
+test('an alias that does not match its compute group is a warning, not an error', () => {
   const nodes = small['cluster.nodes'].replace('localSite,mode', 'localSite,mode,computeGroup');
   const files = {
     ...small,
@@ -45,14 +45,14 @@ test('an alias outside its compute group is pointed out, not refused', () => {
   expect(rules(files)).toEqual(['V-TOP-19 warning']);
 });
 
-test('a relative directory is each node’s own, below its home', () => {
+test('a relative directory is resolved per node, so it does not count as shared', () => {
   const files = { ...small, 'cluster.cfg': `${settings}OLAPCacheEngineSize=2\npersistenceDir=persisDir\n` };
   expect(rules(files)).toEqual(['V-PTH-02 warning']);
   const shared = { ...files, 'cluster.cfg': files['cluster.cfg'].replace('persisDir', '/data/persisDir') };
   expect(rules(shared)).toContain('V-PTH-04 error');
 });
 
-test('a mode behind localSite makes no second node, and is told once a file', () => {
+test('a mode appended to localSite gets one warning and does not create a second node', () => {
   const files = {
     ...small,
     'cluster.cfg': `${settings}OLAPCacheEngineSize=2\n`,

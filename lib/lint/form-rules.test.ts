@@ -58,7 +58,7 @@ describe('cluster.nodes', () => {
     ]);
   });
 
-  test('is recognized under another name, and a file that is not read is reported', () => {
+  test('is recognised under another file name, and an unused file is reported', () => {
     const { 'cluster.nodes': _, ...rest } = clean;
     expect(aliases({ ...rest, 'members.cfg': NODES })).toEqual(aliases(clean));
     expect(lint({ ...clean, 'workers.cfg': SETTINGS })).toMatchObject([
@@ -99,7 +99,7 @@ test('a mistyped address is rejected in a new spec, and a stored one still opens
   );
 });
 
-test('a text field keeps each line’s own ending', () => {
+test('editing in a text field preserves each line’s original line ending', () => {
   const before = 'a=1\r\nb=2\nc=3\rd=4\n';
   expect(withLineEndings(before, 'a=1\nb=5\nc=3\nd=4\n')).toBe(before.replace('2', '5'));
   expect(withLineEndings(before, 'a=1\nc=3\nd=4\n')).toBe('a=1\r\nc=3\rd=4\n');
@@ -137,7 +137,7 @@ describe('for any file', () => {
   const contentLines = (text: string) =>
     splitLines(text).lines.filter((line) => line.text.trim() !== '' && !isComment(line.text.trim()));
 
-  test('every row is a node or is reported with its line, by lint too', () => {
+  test('every row is either parsed as a node or reported with its line number by both the parser and lint', () => {
     fc.assert(
       fc.property(fileOf(NODES), (text) => {
         const files = { 'cluster.nodes': text };

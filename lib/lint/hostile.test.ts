@@ -70,14 +70,17 @@ describe('lintCluster on large input', () => {
     ]);
   });
 
-  it.each(JUST_WITHIN)('reports a flood of %s in few, short findings', (_, path, text, rule) => {
-    const findings = lint({ ...files, [path]: text });
-    expect(findings).toContainEqual(expect.objectContaining({ rule, file: path }));
-    expect(findings.length).toBeLessThan(200);
-    expect(Math.max(...findings.map(({ message }) => message.en.length))).toBeLessThan(2000);
-  });
+  it.each(JUST_WITHIN)(
+    'reports a flood of %s in a limited number of short findings',
+    (_, path, text, rule) => {
+      const findings = lint({ ...files, [path]: text });
+      expect(findings).toContainEqual(expect.objectContaining({ rule, file: path }));
+      expect(findings.length).toBeLessThan(200);
+      expect(Math.max(...findings.map(({ message }) => message.en.length))).toBeLessThan(2000);
+    },
+  );
 
-  it('finds nothing in 10,000 correct nodes, and a fault in the last row', () => {
+  it('accepts 10,000 valid nodes and detects an error in the last row', () => {
     const large = largeCluster(2000);
     expect(rulesOf(large)).toEqual([]);
     expect(specFromFiles(large).spec.nodes).toHaveLength(10_001);
@@ -85,7 +88,7 @@ describe('lintCluster on large input', () => {
     expect(lint({ ...large, 'c/cluster.nodes': nodes })).toMatchObject([{ rule: 'V-TOP-03', line: 10_003 }]);
   });
 
-  it('takes processor time in proportion to the number of nodes', () => {
+  it('uses CPU time roughly proportional to the number of nodes', () => {
     const cost = (hosts: number) => {
       const large = largeCluster(hosts);
       const runs = [1, 2].map(() => {
@@ -145,7 +148,7 @@ describe('lintCluster on hostile input', () => {
     );
   });
 
-  it('gives the same findings in the same order whatever the order of the files', () => {
+  it('returns the same findings for a file, in the same order, regardless of the order of the files', () => {
     const bad = { ...files, 'P2/agent.cfg': 'workNum=1\r\n', 'P3/cluster.cfg': 'x' };
     const shuffled = Object.fromEntries(Object.entries(bad).reverse());
     const locations = (texts: Record<string, string>) =>

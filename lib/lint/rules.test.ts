@@ -218,19 +218,22 @@ const FAULTS: [string, Edit, string[]?][] = [
 ];
 
 describe('lintCluster on files', () => {
-  it('has nothing to say of the tutorial cluster but how HA clusters are edited', () => {
+  it('reports only the note on editing HA clusters for the tutorial cluster', () => {
     expect(lintCluster({ files: good(), now }).map(({ rule, severity }) => [rule, severity])).toEqual([
       ['V-FIL-11', 'info'],
     ]);
   });
 
-  it.each(FAULTS)('shows %s and no other rule for its fault', (rule, edit, expected = [rule]) => {
-    const files = good();
-    edit(files);
-    expect(rules({ files })).toEqual([...expected].sort());
-  });
+  it.each(FAULTS)(
+    'reports %s, and only the expected rules, for the matching fault',
+    (rule, edit, expected = [rule]) => {
+      const files = good();
+      edit(files);
+      expect(rules({ files })).toEqual([...expected].sort());
+    },
+  );
 
-  it.each(['P1', 'P3'])('sees a fault that only the copies of %s have', (host) => {
+  it.each(['P1', 'P3'])('detects a fault that exists only in the files of host %s', (host) => {
     const files = good();
     on(`${host}/cluster.cfg`, /$/, 'datanode1.volumes=/data/<ALIAS>\n')(files);
     on(`${host}/cluster.nodes`, /.*agent3,agent\n/, '')(files);
@@ -238,7 +241,7 @@ describe('lintCluster on files', () => {
     expect(rules({ files })).toEqual(host === 'P3' ? ['V-AGT-06', ...expected] : expected);
   });
 
-  it('shows single-controller rules without HA', () => {
+  it('applies the single-controller rules to a cluster without HA', () => {
     const single = renderFiles(defaultHaSpec(hosts(1)));
     expect(rules({ files: single })).toEqual(['V-REP-04']);
     const unlisted = {
@@ -248,7 +251,7 @@ describe('lintCluster on files', () => {
     expect(rules({ files: unlisted })).toEqual(['V-REP-04', 'V-TOP-16']);
   });
 
-  it('suggests the right name for misspelled ones', () => {
+  it('suggests the correct name for a misspelled parameter', () => {
     const remedy = (key: string) =>
       lintCluster({ files: { 'controller.cfg': `mode=controller\n${key}=1\n` }, now }).find(
         ({ rule }) => rule === 'V-FIL-07',
@@ -260,7 +263,7 @@ describe('lintCluster on files', () => {
     );
   });
 
-  it('names file and line of the fault', () => {
+  it('reports the file and line of a fault', () => {
     const files = good();
     on('P2/agent.cfg', 'workerNum', 'workNum')(files);
     expect(lintCluster({ files, now })).toContainEqual(

@@ -3,7 +3,7 @@ import { entriesOf, linesOf } from './entries';
 import { jobHead, lineHead, messageOf, microsOf, readMoment, stampOf } from './format';
 import { visible } from './visible';
 
-describe('a line of the log', () => {
+describe('a log line', () => {
   test.each([
     ['2024-01-05 09:30:00.123456 <ERROR> :Failed', '2024-01-05 09:30:00.123456', 'ERROR', 'Failed'],
     ['2024-01-05 09:30:00.123456 <INFO> : msg', '2024-01-05 09:30:00.123456', 'INFO', ' msg'],
@@ -16,24 +16,24 @@ describe('a line of the log', () => {
     expect(messageOf(line)).toBe(message);
   });
 
-  test('a line without a time has no head', () => {
+  test('a line that does not start with a timestamp has no header', () => {
     for (const line of ['', 'at foo', '  2024-01-05 09:30:00', '12:00:00 x', '2024-1-5 09:30:00'])
       expect(lineHead(line)).toBeUndefined();
   });
 
-  test('a line of the job log has the time at which the job began', () => {
+  test('a job log line uses the job’s start time as its timestamp', () => {
     expect(
       jobHead('datanode1,admin,1,ab-c,r,,unknown,2024.01.05T09:30:00.123,2024.01.05T09:31:00,x,'),
     ).toEqual({ stamp: '2024-01-05 09:30:00.123' });
   });
 
-  test('stamps become microseconds, and instants become stamps of a clock', () => {
+  test('converts timestamps to microseconds, and instants to timestamps on a node’s clock', () => {
     expect(microsOf('2024-01-05 09:30:00.000123', 480) - microsOf('2024-01-05 01:30:00.0')).toBe(123);
     const at = Date.UTC(2024, 0, 5, 1, 30);
     expect(stampOf(at, { zoneMinutes: 480, aheadMs: 2500 })).toBe('2024-01-05 09:30:02.500');
   });
 
-  test('a moment is a time of the node’s clock or an instant', () => {
+  test('parses a time as either the node’s local time or an absolute instant', () => {
     expect(readMoment('2024-01-05T09:30')).toEqual({ wall: '2024-01-05 09:30' });
     expect(readMoment('2024-01-05 09:30:00.5')).toEqual({ wall: '2024-01-05 09:30:00.5' });
     expect(readMoment('2024-01-05T09:30:00+08:00')).toEqual({ instant: Date.UTC(2024, 0, 5, 1, 30) });
@@ -42,8 +42,8 @@ describe('a line of the log', () => {
   });
 });
 
-describe('bytes of the log', () => {
-  test('GBK is read, and the NUL bytes that copytruncate leaves do not hide the next entry', () => {
+describe('decoding log bytes', () => {
+  test('decodes GBK, and NUL bytes left by copytruncate do not hide the next entry', () => {
     const bytes = [
       Buffer.alloc(9),
       Buffer.from('2024-01-05 09:30:00.1 <INFO> :'),
@@ -54,11 +54,11 @@ describe('bytes of the log', () => {
     ]);
   });
 
-  test('control and direction characters are written out', () => {
+  test('escapes control and text-direction characters', () => {
     expect(visible('a\x1b[31m\u202eb\tc\nd')).toBe('a\\x1B[31m\\u202eb\tc\nd');
   });
 
-  test('lines know their places in the file, with either line end and without one at the end', () => {
+  test('records each line’s byte offsets with LF, CRLF or no final newline', () => {
     const lines = linesOf(Buffer.from('one\r\n\ntwo\nthr'), 100);
     expect(lines.map(({ at, end, whole }) => [at, end, whole])).toEqual([
       [100, 105, true],
@@ -68,7 +68,7 @@ describe('bytes of the log', () => {
     ]);
   });
 
-  test('lines without a time stay with theirs; in a job log and before the first time they stand alone', () => {
+  test('lines without a timestamp join the previous entry, except in a job log or before the first timestamp', () => {
     const text = 'x\ny\n2024-01-05 09:30:00.1 <ERROR> :a\n  at b\n  at c\n2024-01-05 09:30:01.1 <INFO> :d\n';
     const entries = entriesOf(linesOf(Buffer.from(text), 0));
     expect(entries.map(({ text: shown }) => shown)).toEqual([
@@ -81,7 +81,7 @@ describe('bytes of the log', () => {
     expect(entriesOf(linesOf(Buffer.from('a,1\nb,2\n'), 0), 'job')).toHaveLength(2);
   });
 
-  test('a line without end is cut, and the rest counted', () => {
+  test('truncates a very long line and reports how much was omitted', () => {
     const [entry] = entriesOf(
       linesOf(Buffer.from(`2024-01-05 09:30:00.1 <INFO> :${'x'.repeat(200_000)}\n`), 0),
     );

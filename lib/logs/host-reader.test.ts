@@ -23,7 +23,7 @@ beforeEach(() => writeFileSync(file, longLog(20_000)));
 const MINUTE_MS = 60_000;
 
 describe('a log file on a host', () => {
-  test('is read byte for byte from any place, from the end too, with the host’s clock', async () => {
+  test('is read byte for byte from any offset or from the end, along with the host’s clock', async () => {
     const raw = Buffer.from([0, 1, 0xff, 0x0a, 0xc3, 0x28, 0x0d, 0x0a]);
     writeFileSync(file, raw);
     const host = reader();
@@ -35,7 +35,7 @@ describe('a log file on a host', () => {
     expect(host.clock?.zoneMinutes).toBe(0 - new Date().getTimezoneOffset());
   });
 
-  test('several places at once come in their order', async () => {
+  test('returns multiple byte ranges in the requested order', async () => {
     const content = longLog(20_000);
     const ranges = [
       { from: 5, length: 10 },
@@ -48,7 +48,7 @@ describe('a log file on a host', () => {
     );
   });
 
-  test('missing, a directory or a pipe is said to be missing, and does not hang', async () => {
+  test('is reported as missing if the path does not exist or is a directory', async () => {
     const gone = new HostLogReader(localHost(), path.join(dir, 'x.log'));
     await expect(gone.read(0, 1, '')).rejects.toMatchObject({ code: 'LOG-MISSING' });
     await expect(new HostLogReader(localHost(), dir).read(0, 1, '')).rejects.toMatchObject({
@@ -56,7 +56,7 @@ describe('a log file on a host', () => {
     });
   });
 
-  test('jump to a time works on it', async () => {
+  test('supports jumping to a time', async () => {
     const { offset } = await findTime(reader(), '2024-01-05 03:00:00', 'log');
     expect(
       longLog(20_000)
@@ -70,7 +70,7 @@ describe('search on the host', () => {
   const options = { kind: 'log' as const, limit: 20 };
   const newest = (filter: LogFilter) => searchOlder(reader(), undefined, { ...options, filter });
 
-  test('gives the newest matches and how many there are, and goes on from there', async () => {
+  test('returns the newest matches and the total count, and can continue from a cursor', async () => {
     const filter = { ...none, levels: ['ERROR' as const] };
     const first = await newest(filter);
     expect(first.search.matches).toBe(2000);
@@ -86,7 +86,7 @@ describe('search on the host', () => {
     expect(after.entries[0]?.text).toContain('line 209');
   });
 
-  test('text is found as it is, whatever a shell or an expression would make of it', async () => {
+  test('matches text literally, including shell and regular expression metacharacters', async () => {
     const odd = [
       '$(touch pwned)',
       "'; touch pwned; '",
@@ -111,7 +111,7 @@ describe('search on the host', () => {
     expect(pwned).toMatchObject({ code: 'LOG-MISSING' });
   });
 
-  test('a match in a further line gives the whole entry, and the level is that of the entry', async () => {
+  test('a match in a continuation line returns the whole entry, and the level filter uses the entry’s level', async () => {
     writeFileSync(file, `${line(1)}${at(2)} <ERROR> :failed\n  at needle\n  at b\n${line(3, 'needle')}`);
     const both = { ...none, text: 'NEEDLE', ignoreCase: true };
     const found = await newest(both);
@@ -124,7 +124,7 @@ describe('search on the host', () => {
     expect((await newest({ ...none, text: 'NEEDLE' })).entries).toEqual([]);
   });
 
-  test('without a filter it pages', async () => {
+  test('returns ordinary pages when there is no filter', async () => {
     const page = await older(reader(), undefined, { ...options, filter: none });
     expect(page.entries.length).toBeGreaterThan(1000);
     const next = await newer(reader(), page.start, { ...options, filter: none });
@@ -132,7 +132,7 @@ describe('search on the host', () => {
   });
 });
 
-describe('following', () => {
+describe('following a log', () => {
   const start = (log: HostLogReader | MemoryLog, offset: number, filter = none) =>
     new Follower(log, { offset, file: '' }, 'log', filter);
   const drain = async (follower: Follower) => {
@@ -147,7 +147,7 @@ describe('following', () => {
     }
   };
 
-  test('gives each line once and only when it is whole', async () => {
+  test('returns each line once, and only when it is complete', async () => {
     writeFileSync(file, line(1));
     const follower = start(reader(), 0);
     expect(await drain(follower)).toEqual(['line 1']);
@@ -160,7 +160,7 @@ describe('following', () => {
     expect(await drain(follower)).toEqual(['+  at b']);
   });
 
-  test('when the file is renamed away, its last lines come before those of the new one', async () => {
+  test('returns the last lines of a rotated file before the lines of the new file', async () => {
     writeFileSync(file, line(1));
     const follower = start(reader(), 0);
     await drain(follower);
@@ -171,7 +171,7 @@ describe('following', () => {
     rmSync(`${file}.1`);
   });
 
-  test('when the file is cut or removed, it goes on with what comes then', async () => {
+  test('continues with the new content after the file is truncated, or removed and recreated', async () => {
     writeFileSync(file, `${line(1)}${line(2)}`);
     const follower = start(reader(), 0);
     await drain(follower);
@@ -184,7 +184,7 @@ describe('following', () => {
     expect(await drain(follower)).toEqual(['line 4']);
   });
 
-  test('through the server, which names no file, a new file is known by its content', async () => {
+  test('detects rotation by content when reading through the server, which does not identify the file', async () => {
     const log = new MemoryLog(Buffer.from(`${line(1)}${line(2)}`));
     const follower = start(log, 0);
     expect(await drain(follower)).toEqual(['line 1', 'line 2']);
@@ -192,7 +192,7 @@ describe('following', () => {
     expect(await drain(follower)).toEqual(['rotated', 'line 5', 'line 6', 'line 7']);
   });
 
-  test('only what passes the filter, with its further lines', async () => {
+  test('returns only entries that match the filter, with their continuation lines', async () => {
     writeFileSync(file, '');
     const follower = start(reader(), 0, { ...none, levels: ['ERROR'] });
     appendFileSync(file, `${line(1)}  not this\n${at(2)} <ERROR> :yes\n  with this\n`);
@@ -201,7 +201,7 @@ describe('following', () => {
     expect(await drain(follower)).toEqual(['+  and this']);
   });
 
-  test('far behind, it skips to the present and says how much', async () => {
+  test('skips to the latest entries and reports a gap when it is far behind', async () => {
     const log = new MemoryLog(longLog(100_000));
     const follower = start(log, 0);
     const { gap } = await follower.step();

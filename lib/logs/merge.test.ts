@@ -11,7 +11,7 @@ const entry = (alias: string, micros: number, at = 0): NodeEntry => ({
 });
 
 describe('merge', () => {
-  test('the result is in order of time, loses nothing, and keeps each node’s own order', () => {
+  test('sorts entries by time, loses none and preserves each node’s order', () => {
     const list = fc.array(fc.nat(50)).map((times) => times.sort((a, b) => a - b));
     fc.assert(
       fc.property(fc.array(list, { maxLength: 6 }), (lists) => {
@@ -30,7 +30,7 @@ describe('merge', () => {
     );
   });
 
-  test('a line without a time, or from before a clock was put back, keeps its place', () => {
+  test('a line keeps its position if it has no timestamp or the clock was set back', () => {
     const raw = ['2024-01-05 00:00:05.0', undefined, '2024-01-05 00:00:01.0', '2024-01-05 00:00:06.0'];
     const times = withTimes(
       'a',
@@ -40,7 +40,7 @@ describe('merge', () => {
     expect(times.map(({ micros }) => micros - (first?.micros ?? 0))).toEqual([0, 0, 0, 1_000_000]);
   });
 
-  test('nodes in different time zones meet in the same moment', () => {
+  test('orders entries from nodes in different time zones by absolute time', () => {
     const at = (alias: string, stamp: string, zone: number) =>
       withTimes(alias, [{ at: 0, end: 1, text: '', stamp }], zone);
     const merged = mergeByTime([
@@ -50,7 +50,7 @@ describe('merge', () => {
     expect(merged.map(({ alias }) => alias)).toEqual(['west', 'east']);
   });
 
-  test('what lies beyond the loaded part of another node is held back, and that node is asked for more', () => {
+  test('withholds entries outside another node’s loaded range and requests more from that node', () => {
     const a = { alias: 'a', entries: [1, 2, 8, 9].map((n) => entry('a', n)), atStart: true, atEnd: true };
     const b = { alias: 'b', entries: [5, 6, 7].map((n) => entry('b', n)), atStart: false, atEnd: false };
     const merged = mergeLoaded([a, b]);

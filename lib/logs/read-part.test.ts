@@ -37,7 +37,7 @@ beforeAll(() => {
   mkdirSync(path.join(dir, 'dn1.log.9'));
 });
 
-test('paging back gives every line of the rotated files once, and none of other files', async () => {
+test('paging back returns every line of the rotated files once, and no lines from other files', async () => {
   let part = await readPart(host(), newest);
   const seen = numbers(part.entries);
   for (let page = 0; page < 10 && !part.atStart; page++) {
@@ -48,7 +48,7 @@ test('paging back gives every line of the rotated files once, and none of other 
   expect(part.atStart).toBe(true);
 });
 
-test('a time in a compressed file is found, and paging forward reaches the present', async () => {
+test('finds a time in a compressed file and pages forward to the latest entry', async () => {
   const server = new MemoryLog(slice(3000, 3010));
   let part = await readPart(server, { ...newest, to: 'at', stamp: '2024-01-05 00:01:00' }, async () =>
     host(),
@@ -67,7 +67,7 @@ test('a search covers the rotated files', async () => {
   expect(part).toMatchObject({ atStart: true, search: { matches: 11 } });
 });
 
-test('without the host, the current file is shown with the reason', async () => {
+test('shows the current file and the connection error when the host is unreachable', async () => {
   const down = new AppError('SSH-UNREACHABLE', { en: 'No route.', zh: '无法连接。' });
   const part = await readPart(new MemoryLog(slice(3000, 3010)), newest, () => Promise.reject(down));
   expect(part).toMatchObject({ entries: { length: 10 }, note: { en: expect.stringContaining('No route.') } });

@@ -31,7 +31,7 @@ vi.mock('./open', () => ({
 const nodes = Array.from({ length: MOST_NODES }, (_, at) => `node${at}`);
 const query = { nodes, kind: 'log', via: 'auto', levels: [], text: '', case: false } as const;
 
-test('the logs of as many nodes as may be read at once gather no listeners on the reader’s signal, and end with it', async () => {
+test('reading logs from the maximum number of nodes leaks no abort listeners and stops on abort', async () => {
   const warnings: string[] = [];
   const note = (warning: Error) => warnings.push(warning.message);
   process.on('warning', note);

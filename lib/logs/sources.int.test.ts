@@ -23,7 +23,7 @@ async function throughServer(host: string, port: number, alias: string): Promise
   return new ServerLogReader(session, alias);
 }
 
-describe('the log of a node of a running cluster', () => {
+describe('a node’s log in a running cluster', () => {
   let sandbox: Sandbox;
   let cluster: HaCluster;
   let file: string;
@@ -36,7 +36,7 @@ describe('the log of a node of a running cluster', () => {
   });
   afterAll(() => sandbox?.destroy());
 
-  it('is the same through its agent as from the file', async () => {
+  it('is the same whether read through its agent or from the file', async () => {
     const server = await throughServer('127.0.0.80', 8801, 'datanode1');
     const host = new HostLogReader(localHost(), file);
     const [one, two] = [
@@ -48,7 +48,7 @@ describe('the log of a node of a running cluster', () => {
     server.close();
   });
 
-  it('of a controller comes from itself, and the clock of its host with it', async () => {
+  it('is read from the node itself for a controller, along with the host’s clock', async () => {
     const server = await throughServer('127.0.0.80', 8800, 'controller1');
     expect((await readOlder(server, undefined, { kind: 'log' })).entries.length).toBeGreaterThan(5);
     const clock = await server.clock();
@@ -57,13 +57,13 @@ describe('the log of a node of a running cluster', () => {
     server.close();
   });
 
-  it('is told to be unknown for a node of another host', async () => {
+  it('is reported as not found when requested from another host’s agent', async () => {
     const server = await throughServer('127.0.0.80', 8801, 'datanode2');
     await expect(server.read(0, 10)).rejects.toMatchObject({ code: 'LOG-NO-FILE' });
     server.close();
   });
 
-  it('can be looked through and searched by time without the host, bytes that are not UTF-8 included', async () => {
+  it('can be searched by text and time without host access, even if it contains invalid UTF-8', async () => {
     const before = readFileSync(file);
     const odd = Buffer.concat([
       Buffer.from(`${at} <INFO> :`),
@@ -90,7 +90,7 @@ describe('the log of a node of a running cluster', () => {
     server.close();
   });
 
-  it('is followed from one source to the other when the agent ends', async () => {
+  it('can be followed from the host file after the connection to the agent closes', async () => {
     const server = await throughServer('127.0.0.81', 8801, 'agent2');
     const demo = cluster.hosts[1]?.clusterDemo ?? '';
     const path = join(demo, 'log/agent.log');

@@ -35,7 +35,7 @@ const line = fc.oneof(
 const joined = (entries: LogEntry[]) => entries.map(({ text }) => text).join('\n');
 
 describe('paging', () => {
-  test('pages in either direction together are the file, whatever their size', async () => {
+  test('pages of any size add up to the whole file in either direction', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(line, { minLength: 1, maxLength: 60 }),
@@ -53,7 +53,7 @@ describe('paging', () => {
     );
   });
 
-  test('an entry with its further lines is never cut between pages going back', async () => {
+  test('paging back never splits a multi-line entry across pages', async () => {
     const text = Array.from(
       { length: 50 },
       (_, n) => `2024-01-05 00:00:${String(n).padStart(2, '0')}.1 <ERROR> :e${n}\n\tat a\n\tat b\n`,
@@ -62,17 +62,17 @@ describe('paging', () => {
       expect(entry.text).toMatch(/^2024.*\n\tat a\n\tat b$/);
   });
 
-  test('the last line of a process that died in the middle of it is shown', async () => {
+  test('shows an incomplete last line left by a crashed process', async () => {
     const log = new MemoryLog(Buffer.from('2024-01-05 00:00:00.1 <INFO> :a\n2024-01-05 00:00:01.1 <ERR'));
     expect((await readOlder(log, undefined, { kind: 'log' })).entries).toHaveLength(2);
   });
 
-  test('an empty log is an empty page', async () => {
+  test('an empty log returns an empty page', async () => {
     const page = await readOlder(new MemoryLog(Buffer.alloc(0)), undefined, { kind: 'log' });
     expect(page).toMatchObject({ entries: [], atStart: true, atEnd: true });
   });
 
-  test('megabytes without a line end do not keep the page from coming', async () => {
+  test('returns a page even when the log has megabytes without a newline', async () => {
     const log = new MemoryLog(Buffer.alloc(3_000_000, 'x'));
     const page = await readOlder(log, undefined, { kind: 'log' });
     expect(page.entries).toHaveLength(1);
@@ -83,7 +83,7 @@ describe('paging', () => {
 describe('jump to a time', () => {
   const log = new MemoryLog(longLog(400_000));
 
-  test('finds the first entry not older than the time, with few and small reads', async () => {
+  test('finds the first entry at or after the time with a few small reads', async () => {
     log.reads = 0;
     log.bytesRead = 0;
     const { offset } = await findTime(log, '2024-01-07 12:34:56', 'log');
@@ -92,12 +92,12 @@ describe('jump to a time', () => {
     expect(log.bytesRead).toBeLessThan(400_000);
   });
 
-  test('before the first and after the last entry it gives the ends', async () => {
+  test('returns the start or end of the file for a time outside the log’s range', async () => {
     expect((await findTime(log, '2023-01-01', 'log')).offset).toBe(0);
     expect((await findTime(log, '2025-01-01', 'log')).offset).toBe(log.content.length);
   });
 
-  test('it is the same as looking at every line, for any log in order and any time', async () => {
+  test('matches a linear scan for any sorted log and any time', async () => {
     const item = fc.record({ gap: fc.nat(3), extra: fc.nat(40) });
     await fc.assert(
       fc.asyncProperty(fc.array(item, { maxLength: 3000, minLength: 1 }), fc.nat(5000), async (items, at) => {
@@ -117,7 +117,7 @@ describe('jump to a time', () => {
     );
   });
 
-  test('a stretch without times does not lead astray', async () => {
+  test('finds the right entry after a long run of lines without timestamps', async () => {
     const gap = Buffer.from(`${'no time here\n'.repeat(20_000)}`);
     const late = Buffer.from('2024-01-09 00:00:00.1 <INFO> :late\n');
     const parted = new MemoryLog(Buffer.concat([longLog(5000), gap, late]));
@@ -127,7 +127,7 @@ describe('jump to a time', () => {
 });
 
 describe('search by paging', () => {
-  test('goes back until enough is found and can be continued from there', async () => {
+  test('searches backwards until it has enough matches, and can continue from there', async () => {
     const log = new MemoryLog(longLog(20_000));
     const options = { kind: 'log' as const, filter: { ...filter, levels: ['ERROR' as const] }, limit: 50 };
     const first = await searchOlder(log, undefined, options);
@@ -139,7 +139,7 @@ describe('search by paging', () => {
     expect(forward.entries[0]?.at).toBe(first.entries[0]?.at);
   });
 
-  test('stops at its bound without a hit and says how far it came', async () => {
+  test('stops at its scan limit when nothing matches, and reports how far it searched', async () => {
     const log = new MemoryLog(longLog(300_000));
     const found = await searchOlder(log, undefined, {
       kind: 'log',

@@ -14,7 +14,7 @@ test('every console page has a page in the manual', () => {
   expect(manualPageFor('/clusters/c1/config/setup')).toBe('scaling');
 });
 
-test('links lead to pages and pictures inside Deck, and links to files that it does not serve become text', () => {
+test('links point to manual pages and images in Deck, and links to files it does not serve become plain text', () => {
   const html = renderManual(
     '[a](upgrade.zh.md#x) ![b](screenshots/01.en.png) [c](../ARCHITECTURE.md) [d](javascript:x)',
   );
@@ -23,13 +23,13 @@ test('links lead to pages and pictures inside Deck, and links to files that it d
   expect(html).toMatch(/> c d<\/p>/);
 });
 
-test('a code has an anchor, and HTML stays text', () => {
+test('an error code heading gets an anchor, and raw HTML is escaped', () => {
   expect(renderManual('## RUN-ACTIVE\n\n<script>x</script>')).toMatch(
     /<h2 id="run-active">[^<]*<\/h2>[^<]*$/,
   );
 });
 
-test('only pages and pictures of the manual can be read', async () => {
+test('only the manual’s own pages and images can be read', async () => {
   expect(await readManual('codes', 'zh')).toContain('## RUN-ACTIVE');
   for (const reading of [() => readManual('../README', 'en'), () => readScreenshot('../../package.json')])
     await expect(reading()).rejects.toMatchObject({ code: 'NOT-FOUND' });

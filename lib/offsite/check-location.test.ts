@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isBackupDirectory } from './check-location';
 
-test('a backup directory may be hidden, but cannot climb or belong to the system', () => {
+test('a backup directory may be hidden, but cannot contain .. or be a system directory', () => {
   const paths = [
     '/opt/dolphindb/.deck/table-backups',
     '/data/x',

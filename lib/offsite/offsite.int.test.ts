@@ -68,7 +68,7 @@ async function expectFetched(point: Written, store: Store, dir = newDir()) {
 }
 
 describe.each(Object.entries(stores))('with %s', (_name, newStore) => {
-  test('a copy comes back whole, shares unchanged files, and outlives the copy that brought them', async () => {
+  test('a copy shares unchanged files with an earlier one and can still be fetched intact after that one is pruned', async () => {
     const store = newStore();
     const shared = {
       'data/a/big': randomBytes(17 * 2 ** 20 + 1),
@@ -93,7 +93,7 @@ describe.each(Object.entries(stores))('with %s', (_name, newStore) => {
     await expectFetched(second, store);
   });
 
-  test('a damaged source leaves no manifest, and the repeat sends only what is missing', async () => {
+  test('uploading a damaged source writes no manifest, and a retry sends only the missing files', async () => {
     const store = newStore();
     const point = writePoint(newDir(), 1, { 'data/a/1': 'first', 'data/a/2': 'second' });
     await writeWhole(store, objectPath('p1', sha256('first')), Buffer.from('first'));
@@ -136,7 +136,7 @@ test('a listing of over 1,000 objects is read to its end, and unfinished uploads
   expect(await uploads()).not.toContain('p1/big');
 });
 
-test('retention deletes no file while a kept copy cannot be read', async () => {
+test('retention deletes no data files while a retained copy is unreadable', async () => {
   const store = bucket('unreadable');
   const [old, kept] = [1, 2].map((day) => writePoint(newDir(), day, { 'data/a/1': 'same' })) as [
     Written,
@@ -148,7 +148,7 @@ test('retention deletes no file while a kept copy cannot be read', async () => {
   expect((await store.list('files')).size).toBe(1);
 });
 
-test('an empty Deck finds complete copies, reports bad ones, and expires them by the policy', async () => {
+test('a fresh Deck install finds complete copies, reports unreadable ones and applies the retention policy', async () => {
   const store = bucket('scan');
   const points = [1, 2, 3, 4, 5].map((day) => writePoint(newDir(), day, { 'data/a/1': 'x' }));
   for (const point of points) await upload(point, store);
@@ -197,7 +197,7 @@ test.each([
   await expect(readCopy(store, await store.list('points'), point)).rejects.toThrow('RESTORE-POINT-DAMAGED');
 });
 
-test('the test says what is wrong, and a saved key works for its own endpoint only', async () => {
+test('the target test reports the specific problem, and a saved key works only for its own endpoint', async () => {
   const good = { name: 'vault', location: location('t'), secretKey: s3.secretKey };
   const closed = { ...good.location, endpoint: `http://127.0.0.1:${await freePort()}` };
   await expect(testTarget({ ...good, secretKey: 'wrong' }, anna)).rejects.toThrow('OFFSITE-DENIED');

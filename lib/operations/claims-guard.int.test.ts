@@ -60,7 +60,7 @@ async function claim(id: string, port: number): Promise<void> {
   await updateDraft({ id, revision, spec: { ...spec, nodes } }, actor);
 }
 
-test('clusters on one host have ports and directories of their own, and none begins to take another’s', async () => {
+test('clusters on one host get separate ports and directories, and a run that would use another’s port is rejected', async () => {
   const [first, second] = [await draft('first'), await draft('second')];
   const locations = await Promise.all([first, second].map(planned));
   expect(locations.map(({ cluster }) => [cluster.installDir, cluster.spec.nodes[0]?.port])).toEqual([
@@ -90,7 +90,7 @@ test('clusters on one host have ports and directories of their own, and none beg
   await expect(resumeRun({ runId: failed, actor })).rejects.toMatchObject({ code: 'RUN-CLAIMED' });
 });
 
-test('a node that is on its way to a cluster has its port already', async () => {
+test('the port of a node is reserved while the node is being added to a cluster', async () => {
   const [grows, waits] = [await draft('grows'), await draft('waits')];
   const before = await planned(grows);
   const node = { ...suggestNode(before.cluster.spec, 'datanode', address), port: 9400 };
@@ -105,7 +105,7 @@ test('a node that is on its way to a cluster has its port already', async () => 
   await expect(deploy(waits)).resolves.toBeTypeOf('string');
 });
 
-test('a cluster’s findings read the clusters on its servers, by any address, and no others', async () => {
+test('conflict checks include only clusters on the same servers, under any of their addresses', async () => {
   const { credentialId } = await db().host.findUniqueOrThrow({ where: { id: hostId } });
   const on = async (name, at, addresses) => {
     const facts = { ...seen, hostname: name, addresses, listening: [] };

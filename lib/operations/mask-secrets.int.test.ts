@@ -41,13 +41,13 @@ const ways: { [name in keyof typeof shown]: (reader: 'viewer' | 'operator') => P
   shownDrift: (reader) => shown.shownDrift(id, reader),
 };
 
-test.each(Object.entries(ways))('a viewer gets no secret of the configuration from %s', async (_, way) => {
+test.each(Object.entries(ways))('a viewer cannot see config secrets through %s', async (_, way) => {
   const given = JSON.stringify(await way('viewer'));
   expect(given).toContain('s3SecretAccessKey');
   expect(given).not.toContain(secret);
 });
 
-test('who edits and compares the configuration sees it whole', async () => {
+test('an operator who edits or compares the configuration sees its secrets unmasked', async () => {
   for (const way of [ways.editedDraft, ways.shownConfig, ways.shownRevision, ways.shownDrift])
     expect(JSON.stringify(await way('operator'))).toContain(secret);
 });

@@ -47,7 +47,7 @@ beforeEach(() => {
   vi.mocked(createRun).mockResolvedValue('run');
 });
 
-test('what is forbidden never begins, whatever was accepted, and the refusal is audited', async () => {
+test('a blocking finding prevents the run even if it was accepted, and the rejection is audited', async () => {
   found = [restarts('dn1'), finding('GONE'), finding('FULL')];
   expect(await outcome(found, 'demo')).toBe('GONE');
   expect(createRun).not.toHaveBeenCalled();
@@ -59,7 +59,7 @@ test('what is forbidden never begins, whatever was accepted, and the refusal is 
   expect(await review(operation, input)).toMatchObject({ findings: found, stages: [] });
 });
 
-test('what has to be accepted was read, and its word typed', async () => {
+test('a run starts only after every finding is acknowledged and the exact confirmation text is typed', async () => {
   found = [restarts('dn1'), loses];
   expect((await review(operation, input)).word).toBe('demo');
   expect(await outcome([])).toBe('RESTART');
@@ -70,7 +70,7 @@ test('what has to be accepted was read, and its word typed', async () => {
   expect(await outcome(found, 'demo')).toBe('run');
 });
 
-test('the word is what the finding is about, or the cluster’s name where that is several things', async () => {
+test('the confirmation text is the affected node or host, or the cluster name if several are affected', async () => {
   const words: unknown[] = [];
   for (const about of [[{ alias: 'dn1' }], [{ host: 'h1' }], [{ alias: 'dn1' }, { host: 'h1' }]]) {
     found = about.map((change) => ({ ...loses, ...change }));
@@ -79,7 +79,7 @@ test('the word is what the finding is about, or the cluster’s name where that 
   expect(words).toEqual(['dn1', 'h1', 'demo']);
 });
 
-test('consent covers nothing that was not shown: a case that has changed since the review is looked at again', async () => {
+test('consent covers only the reviewed findings, so a new or changed finding blocks the run', async () => {
   found = [restarts('dn1')];
   const shown = (await review(operation, input)).findings;
   found = [restarts('dn2')];
@@ -91,7 +91,7 @@ test('consent covers nothing that was not shown: a case that has changed since t
   expect(await outcome(shown)).toBe('run');
 });
 
-test('the run has the plan of the last look, and rows of the operation are stored with it', async () => {
+test('the run is created from the latest facts, and the operation’s records are stored in the same transaction', async () => {
   found = [finding('NOTE', { severity: 'info' })];
   await outcome([]);
   const [run] = vi.mocked(createRun).mock.calls[0] ?? [];
@@ -107,7 +107,7 @@ test('the run has the plan of the last look, and rows of the operation are store
   });
 });
 
-test('nothing begins that needs a host on which Deck has no login, and the refusal names it', async () => {
+test('blocks a plan with a step on a host that Deck has no login for, and names the host', async () => {
   found = [];
   const installations = [{ hostId: 'h9', address: '10.0.0.9', watchedOnly: true }];
   vi.mocked(resolveCluster).mockResolvedValue({ id: 'c', name: 'demo', installations } as never);

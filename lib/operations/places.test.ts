@@ -103,7 +103,7 @@ const plans: Record<string, PlanStage[]> = {
 };
 
 test.each(Object.entries(plans))(
-  '%s looks for an installation where it lies, not where a package would have been unpacked',
+  '%s uses the installation’s actual paths, not the default package layout',
   (_, stages) => {
     const steps = stages.flatMap((stage) => stage.steps);
     expect(steps.length).toBeGreaterThan(0);
@@ -114,7 +114,7 @@ test.each(Object.entries(plans))(
   },
 );
 
-test('a controller that joins an agent in such places gets a command: no script of the package would start it there', () => {
+test('a controller added to an agent’s installation with custom paths gets an explicit start command', () => {
   const agents = cluster.installations.map(({ controller: _, ...rest }) => rest);
   const [first] = resolveLayout({ ...cluster, installations: agents }, known).installations;
   expect(first?.controller?.start?.command?.join(' ')).toContain(
@@ -123,7 +123,7 @@ test('a controller that joins an agent in such places gets a command: no script 
   expect(first?.agent?.start).toEqual(start.agent);
 });
 
-test('a file with a name of its own comes back after a change of nodes has replaced it', async () => {
+test('a config file with a custom name can be restored after a node change has replaced it', async () => {
   const home = dirForTest('deck-places-');
   const file = `${home}/master.conf`;
   const where = { dir: home, places: { ...places, config: home, files: { 'controller.cfg': file } } };

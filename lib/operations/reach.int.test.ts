@@ -94,7 +94,7 @@ test('on a shared host, a new path must stay clear of the other cluster’s dire
     expect(await reach(config(text)), text).toBe('done');
 });
 
-test('findings stop naming another cluster once the cluster has a reader who may not see it', async () => {
+test('findings hide another cluster’s name once this cluster has a user without access to the other one', async () => {
   const findings = async () =>
     JSON.stringify(lintSpec(await specOf(other.clusterId), await lintContext(own.clusterId)));
   expect(await findings()).toContain('The cluster derivatives already uses');

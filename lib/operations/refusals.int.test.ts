@@ -27,7 +27,7 @@ beforeAll(async () => {
   ));
 });
 
-test('the whole cluster goes down only after its name was typed, whoever asks', async () => {
+test('the server rejects stopping or restarting the whole cluster unless the cluster name is typed', async () => {
   const accepted = [keyOf({ rule: 'OPERATE-CONFIRM' })];
   for (const verb of ['stop', 'restart'] as const)
     for (const word of [undefined, '', 'Demo'])
@@ -37,14 +37,14 @@ test('the whole cluster goes down only after its name was typed, whoever asks', 
   expect(await db().run.count()).toBe(0);
 });
 
-test('a cluster leaves Deck only after its name was typed', async () => {
+test('removing a cluster from Deck requires typing its name', async () => {
   for (const typed of [undefined, 'Demo'])
     expect(await outcome(deleteCluster({ id: clusterId, typed }, anna))).toBe('CLUSTER-CONFIRM');
   await deleteCluster({ id: clusterId, typed: 'demo' }, anna);
   expect(await db().cluster.count()).toBe(0);
 });
 
-test('a draft that no files can be made of, or that refers to what is gone, is refused with a word about it', async () => {
+test('an invalid draft spec, a missing package and a missing draft each fail with a specific error code', async () => {
   const { id: packageId } = await db().package.create({
     data: {
       fileName: 'x.zip',

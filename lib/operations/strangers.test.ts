@@ -61,7 +61,7 @@ beforeAll(async () => {
 afterAll(() => peer.close());
 
 test.each(allActions.map((action) => [action.name, action] as const))(
-  '%s asks another cluster’s node that answers at its address nothing but who it is',
+  '%s sends only identity queries when another cluster’s node responds at the expected address',
   async (name, action) => {
     const args = sampleArgs(action, strange);
     const base = localContext();
@@ -73,7 +73,7 @@ test.each(allActions.map((action) => [action.name, action] as const))(
   },
 );
 
-test('the actions that change nodes were among those that asked', () => {
+test('the identity test covered the actions that change nodes', () => {
   const writers = [
     'start-nodes',
     'stop-nodes',

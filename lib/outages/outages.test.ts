@@ -39,7 +39,7 @@ const asked = '2026-12-20 03:02:00.000 <INFO> :Received signal 15';
 
 const ended = '2026-12-20 03:02:01.000 <INFO> :MainServer shutdown.';
 
-test('a node that the kernel killed says so with the kernel’s time; a kill before its last line was another process', () => {
+test('reports an out-of-memory kill with the kernel’s timestamp, and ignores kills before the node’s last log line', () => {
   const line = (at: number) =>
     `[${at}.1] Out of memory: Killed process 77 (dolphindb) total-vm:33554432kB, anon-rss:32000000kB`;
   expect(why({ kernel: [line(3002), line(4003)], log: [ran] })).toMatchObject({
@@ -54,7 +54,7 @@ test('a node that the kernel killed says so with the kernel’s time; a kill bef
   );
 });
 
-test('an orderly shutdown, a restart of the host and a full disk are told apart', () => {
+test('distinguishes a clean shutdown, a host reboot and a full disk', () => {
   expect(why({ log: [ran, asked, ended] })).toMatchObject({ died: false, at: 4_900_000 });
   const killed = ['[3999.1] Out of memory: Killed process 78 (dolphindb) total-vm:1kB'];
   expect(why({ kernel: killed, log: [ran, asked, ended] }).why).toContain('by SIGTERM');
@@ -62,7 +62,7 @@ test('an orderly shutdown, a restart of the host and a full disk are told apart'
   expect(why({ section: ['FULL /data'], log: [ran] }).why).toBe('The host’s disk is full: /data.');
 });
 
-test('a start that failed gives its cause, and what a node in service complained of does not count as one', () => {
+test('reports the cause of a failed start, but does not blame a config error logged by a running node', () => {
   const taken = '2026-12-20 03:02:00.000 <ERROR> :Failed to bind the socket on port 8802 with error code 98';
   const complaint = '2026-12-20 03:02:00.000 <ERROR> :maxConnections must be a number';
   expect(why({ log: [taken, ended] })).toMatchObject({
@@ -76,7 +76,7 @@ test('a start that failed gives its cause, and what a node in service complained
   );
 });
 
-test('a process that is still there has not ended, and a port that somebody else holds is named', () => {
+test('reports a process that is still running, and a port that another process is using', () => {
   const process = [
     '/proc/77/cmdline:dolphindb\0-localSite\0h:8802:datanode2',
     '/proc/77/stat:77 (dolphindb) S 1 77',
@@ -96,7 +96,7 @@ test.each([
   '<ERROR> :Failed to write: No space left on device',
   '<WARNING> :The license has expired. Please renew the license and restart the server.',
   '<ERROR> :The device with ID 3 failed. RefId: S00017',
-])('an error that a running node survives is not why it is down: %s', (error) => {
+])('an error that a running node survives is not reported as the outage cause: %s', (error) => {
   const line = `2026-12-20 03:01:00.000 ${error}`;
   expect(why({ log: [ran, line] }).why).toContain('kill -9');
   expect(why({ log: [ran, line, asked, ended], section: ['FULL /data'] })).toMatchObject({
@@ -105,7 +105,7 @@ test.each([
   });
 });
 
-test('a start that fails after a crash gives its own cause, not an error of the process before', () => {
+test('a failed start after a crash reports its own cause, not an error from the previous process', () => {
   const log = [
     '<ERROR> :Failed to write: No space left on device',
     '<INFO> :Initializing AclManager with Raft disabled',
@@ -114,14 +114,14 @@ test('a start that fails after a crash gives its own cause, not an error of the 
   expect(why({ log: [ran, ...log] })).toMatchObject({ died: false, why: expect.stringContaining('RSA key') });
 });
 
-test('a run no longer explains a node that was started and stopped again within a minute', () => {
+test('an outage is not attributed to a run if the node was started and stopped again within a minute of it', () => {
   const run = { at: 100_000, completed: true };
   expect(ranSince(run, 130_000, { witnessed: true, since: 132_000 })).toBe(true);
   expect(ranSince(run, 99_000, { witnessed: true, since: 132_000 })).toBe(false);
   expect(ranSince({ ...run, completed: false }, 130_000, { witnessed: true, since: 132_000 })).toBe(false);
 });
 
-test('a log that may not be read is not taken for a missing or an interrupted one', () => {
+test('an unreadable log is reported as a permission problem, not as missing or truncated', () => {
   for (const wrote of [0, 5000])
     expect(why({ wrote, section: ['DENIED'] }).why).toContain('no permission to read the node’s log');
 });

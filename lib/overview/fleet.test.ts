@@ -26,7 +26,7 @@ test('the worst clusters come first', () => {
   expect(names('')).toEqual(['tick', 'risk', 'options', 'bonds', 'new', 'fx', 'archive']);
 });
 
-test('the filter matches names and versions, in any case and width', () => {
+test('the filter matches names and versions, ignoring case and full-width characters', () => {
   expect(names(' ＲＩ ')).toEqual(['risk']);
   expect(names('3.00')).toEqual(['tick']);
   expect(names('on 2.00')).toEqual(['options', 'bonds']);

@@ -10,7 +10,7 @@ const aliases = (nodes: NodeStatus[]) => nodes.map(({ alias }) => alias);
 const all = { text: '', roles: ['datanode', 'controller', 'agent'] as const, state: 'all' as const };
 
 describe('columns', () => {
-  it('stand in the order of the vendor', () => {
+  it('are in the same order as DolphinDB’s', () => {
     const order = nodeColumns.map(({ id }) => id);
     const vendor =
       'name mode zone isLeader state connectionNum memoryUsed memoryAlloc cpuUsage avgLoad medLast10QueryTime maxLast10QueryTime medLast100QueryTime maxLast100QueryTime maxRunningQueryTime runningJobs queuedJobs runningTasks queuedTasks jobLoad diskCapacity diskFreeSpace diskFreeSpaceRatio diskWriteRate diskReadRate lastMinuteWriteVolume lastMinuteReadVolume workerNum maxConnections maxMemSize networkSendRate networkRecvRate lastMinuteNetworkSend lastMinuteNetworkRecv lastMsgLatency cumMsgLatency'.split(
@@ -18,7 +18,7 @@ describe('columns', () => {
       );
     expect(order.filter((id) => vendor.includes(id))).toEqual(vendor);
   });
-  it('say nothing of the disk of agents and controllers, of an offline node and of an agent beyond its limits', () => {
+  it('are empty for metrics that do not apply: controller disks, stopped nodes and agent connections', () => {
     const disk = { diskCapacity: 0, diskFreeSpace: 0, diskFreeSpaceRatio: 0 };
     expect(figureOf(node('c', { role: 'controller', figures: disk }), 'diskFreeSpaceRatio')).toBeUndefined();
     const full = { diskCapacity: 100, diskFreeSpace: 0 };
@@ -29,7 +29,7 @@ describe('columns', () => {
     const agent = node('a', { role: 'agent', figures: { connectionNum: 77, workerNum: 4 } });
     expect([figureOf(agent, 'connectionNum'), figureOf(agent, 'workerNum')]).toEqual([undefined, 4]);
   });
-  it('that the servers do not have are left out and named', () => {
+  it('are omitted and listed as unavailable when no node reports them', () => {
     const { offered, lacking } = offeredColumns([node('d', { figures: { memoryUsed: 1 } }), node('e')]);
     expect(offered.map(({ id }) => id)).toEqual(['name', 'mode', 'state', 'serverLog', 'site', 'memoryUsed']);
     expect(lacking.map(({ id }) => id)).toContain('cpuUsage');
@@ -45,10 +45,10 @@ describe('rows', () => {
     node('c1', { role: 'controller', port: 8800 }),
     node('agent1', { role: 'agent' }),
   ];
-  it('begin with the nodes that are away, then come by role and by alias in natural order', () => {
+  it('are sorted with down nodes first, then by role and by alias in natural order', () => {
     expect(aliases(sortNodes(nodes))).toEqual(['dn2', 'c1', 'dn1', 'dn10', 'agent1']);
   });
-  it('stay where somebody points at them, and new ones come last', () => {
+  it('keep their order while it is frozen, and new rows come last', () => {
     expect(aliases(keepOrder(sortNodes(nodes), ['agent1', 'c1', 'dn10', 'gone']))).toEqual([
       'agent1',
       'c1',
@@ -78,7 +78,7 @@ describe('rows', () => {
     ]);
     expect(aliases(filterNodes(nodes, { ...all, roles: [...all.roles], text: ':8800' }))).toEqual(['c1']);
   });
-  it('and a picture of the cluster leave out what the filters hide, and show planned nodes that were not seen yet', () => {
+  it('are filtered in the topology view too, which also shows planned nodes that have not reported yet', () => {
     const unseen = [
       { alias: 'dn9', role: 'datanode' as const },
       { alias: 'agent9', role: 'agent' as const },
@@ -94,7 +94,7 @@ describe('rows', () => {
     ]);
     expect(shown(['agent']).map(({ alias }) => alias)).toEqual(['agent1', 'agent9']);
   });
-  it('are sorted rising, falling and not at all by clicks on one heading', () => {
+  it('cycle through ascending, descending and unsorted when a heading is clicked', () => {
     const first = nextSort(undefined, 'cpuUsage');
     const second = nextSort(first, 'cpuUsage');
     expect([first?.descending, second?.descending, nextSort(second, 'cpuUsage')]).toEqual([
@@ -106,7 +106,7 @@ describe('rows', () => {
   });
 });
 
-describe('picture', () => {
+describe('status snapshot', () => {
   const leader = { alias: 'c1', host: 'h', port: 1 };
   const status = (more: object) =>
     leadership({ source: 'leader', leader: null, ...more } as Parameters<typeof leadership>[0]);
@@ -114,14 +114,14 @@ describe('picture', () => {
     expect(isStale({ at: 1000, intervalMs: 1000 }, 4000)).toBe(false);
     expect(isStale({ at: 1000, intervalMs: 1000 }, 4001)).toBe(true);
   });
-  it('is stopped only when every node is known to be', () => {
+  it('counts as stopped only when every node is known to be stopped', () => {
     const stopped = node('c1', { health: 'stopped' });
     expect(isStopped([stopped, stopped])).toBe(true);
     expect(isStopped([stopped, node('d1')])).toBe(false);
     expect(isStopped([stopped, node('d1', { health: 'unreachable' })])).toBe(false);
     expect(isStopped([])).toBe(false);
   });
-  it('tells an election from a lost majority', () => {
+  it('distinguishes an election from a lost majority', () => {
     expect(status({ leader, quorum: { alive: 3, total: 3 } })).toBe('led');
     expect(status({ quorum: { alive: 2, total: 3 } })).toBe('election');
     expect(status({ quorum: { alive: 1, total: 3 }, source: 'probes' })).toBe('no-quorum');
@@ -129,7 +129,7 @@ describe('picture', () => {
     expect(status({ leader })).toBe('led');
     expect(status({ source: 'none' })).toBe('unknown');
   });
-  it('judges how near the loss of the majority is', () => {
+  it('rates how close the controllers are to losing their majority', () => {
     const evaluate = (alive: number, total: number) => quorumState({ alive, total });
     expect([
       evaluate(3, 3),
@@ -140,13 +140,13 @@ describe('picture', () => {
       evaluate(2, 4),
     ]).toEqual(['complete', 'edge', 'lost', 'weakened', 'edge', 'lost']);
   });
-  it('knows a new leader after an election in between', () => {
+  it('detects a change of leader', () => {
     const change = leaderChange('c1', { leader: { ...leader, alias: 'c2' }, leaderSince: 7, at: 9 });
     expect(change).toEqual({ now: 'c2', before: 'c1', at: 7 });
     expect(leaderChange('c1', { leader, at: 9 })).toBeUndefined();
     expect(leaderChange(undefined, { leader, at: 9 })).toBeUndefined();
   });
-  it('puts hosts with a node that does not run first', () => {
+  it('lists hosts with a stopped node first', () => {
     const groups = byHost([
       node('a', { host: 'h10' }),
       node('b', { host: 'h2' }),
@@ -161,7 +161,7 @@ describe('picture', () => {
   });
 });
 
-it('downtime is planned only while a run answers for every node that is away', () => {
+it('downtime counts as planned only if a run accounts for every node that is down', () => {
   const [run, stopped] = [{ away: ['d1'] }, node('d1', { health: 'stopped' })];
   expect(isPlanned([stopped, node('d2')], run)).toBe(true);
   expect(isPlanned([stopped])).toBe(false);

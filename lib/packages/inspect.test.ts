@@ -31,7 +31,7 @@ const rename = (bytes: Buffer, from: string, to: string) =>
   Buffer.from(bytes.toString('latin1').replaceAll(from, to), 'latin1');
 
 describe('inspectPackage', () => {
-  it('gives the facts of a proper package', async () => {
+  it('returns the details of a valid package', async () => {
     expect(await inspect(layout, 'DolphinDB_Linux64_V2.00.11.3_ABI.zip')).toEqual({
       version: '2.00.11.3',
       variant: 'ABI',
@@ -44,7 +44,7 @@ describe('inspectPackage', () => {
     });
   });
 
-  it('takes the architecture from the program, and the version only from a name that says it', async () => {
+  it('reads the architecture from the binary, and the version only from a file name that contains it', async () => {
     const items = { ...layout, 'server/dolphindb': { data: elf(0xb7) }, 'server/libLLVM-7.1.so': {} };
     expect(await inspect(items, 'upload-1.part')).toMatchObject({
       arch: 'aarch64',
@@ -54,7 +54,7 @@ describe('inspectPackage', () => {
     expect((await refusal(inspect(items))).code).toBe('PACKAGE-ARCH');
   });
 
-  it('accepts links that stay inside, and names usual files that are absent', async () => {
+  it('accepts symbolic links within the package, and lists usual files that are absent', async () => {
     const links = {
       'server/libunwind.so': { data: 'libunwind.so.4', mode: 0o120777 },
       'server/clusterDemo/lic': { data: '../dolphindb.lic', mode: 0o120777 },
@@ -64,7 +64,7 @@ describe('inspectPackage', () => {
     });
   });
 
-  it('says which files are missing', async () => {
+  it('reports which required files are missing', async () => {
     const error = await refusal(inspect(without('server/dolphindb', 'server/clusterDemo/startAgent.sh')));
     expect([error.code, error.detail.seen]).toEqual([
       'PACKAGE-LAYOUT',
@@ -91,19 +91,19 @@ describe('inspectPackage', () => {
     ],
     ['PACKAGE-UNSAFE-LINK', { ...layout, 'server/a': { data: '', mode: 0o120777 } }],
     ['PACKAGE-UNSAFE-LINK', { ...layout, 'server/fifo': { mode: 0o010644 } }],
-  ])('refuses with %s', async (code, items) => {
+  ])('rejects an invalid package with %s', async (code, items) => {
     expect((await refusal(inspect(items as Record<string, Item>))).code).toBe(code);
   });
 
   it.each(['../../etc.txt', '/etc/xxxx.txt', 'server\\xx.txt', 'server/\nx.txt', 'server/./.txt'])(
-    'refuses the path %j',
+    'rejects the path %j',
     async (unsafe) => {
       const bytes = rename(await zipBytes({ ...layout, 'server/xx.txt': {} }), 'server/xx.txt', unsafe);
       expect((await refusal(inspectPackage(save(bytes)))).code).toBe('PACKAGE-UNSAFE-PATH');
     },
   );
 
-  it('refuses a path that is there twice', async () => {
+  it('rejects a duplicate path', async () => {
     const bytes = rename(
       await zipBytes({ ...layout, 'server/startXX': {}, 'server/startYY': {} }),
       'server/startYY',
@@ -112,7 +112,7 @@ describe('inspectPackage', () => {
     expect((await refusal(inspectPackage(save(bytes)))).code).toBe('PACKAGE-UNSAFE-PATH');
   });
 
-  it('refuses an encrypted archive', async () => {
+  it('rejects an encrypted archive', async () => {
     const bytes = await zipBytes(layout);
     for (
       let at = bytes.indexOf('PK\x01\x02', 0, 'latin1');
@@ -124,14 +124,14 @@ describe('inspectPackage', () => {
     expect((await refusal(inspectPackage(save(bytes)))).code).toBe('PACKAGE-ENCRYPTED');
   });
 
-  it('refuses sizes that no package has, without unpacking', async () => {
+  it('rejects an implausibly large declared size as a zip bomb', async () => {
     const bytes = await zipBytes(layout);
     const first = bytes.indexOf('PK\x01\x02', 0, 'latin1');
     bytes.writeUInt32LE(0xfffffff0, first + 24);
     expect((await refusal(inspectPackage(save(bytes)))).code).toBe('PACKAGE-BOMB');
   });
 
-  it('refuses entries that share their data', async () => {
+  it('rejects entries whose data overlaps', async () => {
     const bytes = await zipBytes(layout);
     const first = bytes.indexOf('PK\x01\x02', 0, 'latin1');
     bytes.writeUInt32LE(bytes.length, first + 20);
@@ -139,14 +139,14 @@ describe('inspectPackage', () => {
     expect((await refusal(inspectPackage(save(bytes)))).code).toBe('PACKAGE-BOMB');
   });
 
-  it('does not believe a program that is larger than its entry says', async () => {
+  it('rejects a binary that is larger than its zip entry declares', async () => {
     const bytes = await zipBytes({ ...layout, 'server/dolphindb': { data: elf(0x3e, 200_000) } });
     const at = bytes.indexOf('server/dolphindb', bytes.indexOf('PK\x01\x02', 0, 'latin1')) - 46;
     bytes.writeUInt32LE(10, at + 24);
     expect((await refusal(inspectPackage(save(bytes)))).code).toBe('PACKAGE-DAMAGED');
   });
 
-  it('names what a file is when it is no package', async () => {
+  it('gives distinct errors for an empty file, an HTML page, a non-zip file and a truncated zip', async () => {
     const cut = (await zipBytes(layout)).subarray(0, 600);
     const codes = await Promise.all(
       [Buffer.from(''), Buffer.from('<!DOCTYPE html>'), Buffer.from('hello'), cut].map(
@@ -156,7 +156,7 @@ describe('inspectPackage', () => {
     expect(codes).toEqual(['PACKAGE-EMPTY', 'PACKAGE-HTML', 'PACKAGE-NOT-ZIP', 'PACKAGE-DAMAGED']);
   });
 
-  it('gives facts or a refusal, and nothing else, for any flipped byte of the directory', async () => {
+  it('returns a result or throws an AppError when a byte of the zip’s central directory is flipped', async () => {
     const good = await zipBytes(layout);
     for (let at = good.indexOf('PK\x01\x02', 0, 'latin1'); at < good.length; at += 3) {
       const bytes = Buffer.from(good);

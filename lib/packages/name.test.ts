@@ -26,7 +26,7 @@ const codeOf = (work: () => unknown) => {
 };
 
 describe('package names', () => {
-  it('a name that was made reads back to the same parts', () => {
+  it('a generated name parses back to the same parts', () => {
     fc.assert(
       fc.property(names, (name) => void expect(parsePackageName(packageFileName(name))).toEqual(name)),
     );
@@ -36,7 +36,7 @@ describe('package names', () => {
     ['DolphinDB_Linux64_V2.00.11.3.zip', { version: '2.00.11.3', variant: null, arch: 'x86_64' }],
     ['C:\\tmp\\DolphinDB_Linux64_V3.00.4_JIT.zip', { version: '3.00.4', variant: 'JIT', arch: 'x86_64' }],
     ['DolphinDB_ARM64_V2.00.10 (1).zip', { version: '2.00.10', variant: null, arch: 'aarch64' }],
-  ])('reads %s', (name, parts) => {
+  ])('parses %s', (name, parts) => {
     expect(parsePackageName(name)).toEqual(parts);
   });
 
@@ -46,16 +46,16 @@ describe('package names', () => {
     ['DolphinDB_Linux64_V4.00.1.zip', 'PACKAGE-NAME'],
     ['DolphinDB_Linux64_V3.00.4.zip; rm -rf /', 'PACKAGE-NAME'],
     ['DolphinDB_Linux64_V3.00.4_GPU.zip', 'PACKAGE-NAME'],
-  ])('refuses %s', (name, code) => {
+  ])('rejects %s', (name, code) => {
     expect(codeOf(() => parsePackageName(name))).toBe(code);
   });
 
-  it('accepts versions of the three lines only', () => {
+  it('accepts only versions of the 1.30, 2.00 and 3.00 release lines', () => {
     expect(['1.30.19', '2.00.8.12', '3.00.0'].every(isVersion)).toBe(true);
     expect(['4.00.1', '2.0.1', '2.00', '2.00.1.2.3', 'v2.00.1', '2.00.1\n', ''].some(isVersion)).toBe(false);
   });
 
-  it('orders versions by number and knows their line', () => {
+  it('sorts versions numerically and extracts their release line', () => {
     const sorted = ['2.00.11.3', '2.00.9', '3.00.0', '2.00.11', '1.30.23'].sort(compareVersions);
     expect(sorted).toEqual(['1.30.23', '2.00.9', '2.00.11', '2.00.11.3', '3.00.0']);
     expect(versionLine('2.00.11.3')).toBe('2.00');
@@ -76,13 +76,13 @@ describe('packageUrl', () => {
   });
 
   it.each(['ftp://x/', 'file:///etc/', 'not an address', 'http://x/$(id)/', "http://x/'a/", ''])(
-    'refuses the base %s',
+    'rejects the base URL %s',
     (base) => {
       expect(codeOf(() => packageUrl(base, name))).toBe('PACKAGE-URL');
     },
   );
 
-  it('refuses a version that is none', () => {
+  it('rejects an invalid version', () => {
     expect(codeOf(() => packageUrl('https://x/', { ...name, version: '../../etc' }))).toBe('PACKAGE-URL');
   });
 });

@@ -25,7 +25,7 @@ const upload = async (name: string) =>
   acceptUpload(await receiveFile(new Blob([zip]).stream(), zip.length), name, anna);
 const stored = (id: string) => db().package.findUniqueOrThrow({ where: { id } });
 
-test('a package keeps the vendor’s name, whatever its upload was called', async () => {
+test('a package is stored under DolphinDB’s standard file name, whatever the upload was called', async () => {
   const id = await upload('x\ntouch /tmp/hacked\n#/dolphindb_linux64_v3.00.4 (1).zip');
   const { fileName } = await stored(id);
   expect(fileName).toBe('DolphinDB_Linux64_V3.00.4.zip');
@@ -34,7 +34,7 @@ test('a package keeps the vendor’s name, whatever its upload was called', asyn
   await deletePackage(id, anna);
 });
 
-test('a file stays as long as a package with its contents, and goes with the last', async () => {
+test('a file shared by packages with identical contents is deleted only with the last of them', async () => {
   const first = await upload('DolphinDB_Linux64_V3.00.4.zip');
   const second = await upload('DolphinDB_Linux64_V3.00.4.1.zip');
   const file = packagePath(`${(await stored(first)).sha256}.zip`);
@@ -46,7 +46,7 @@ test('a file stays as long as a package with its contents, and goes with the las
   expect(readdirSync(packagePath())).toEqual([]);
 });
 
-test('what a killed process had received of an upload is removed at boot, packages stay', async () => {
+test('startup cleanup removes partial uploads and keeps stored packages', async () => {
   await upload('DolphinDB_Linux64_V3.00.4.zip');
   const kept = readdirSync(packagePath());
   writeFileSync(packagePath('upload-1.part'), 'PK');
@@ -54,7 +54,7 @@ test('what a killed process had received of an upload is removed at boot, packag
   expect(readdirSync(packagePath())).toEqual(kept);
 });
 
-test('an upload that does not say how much it will be is broken off before the disk is full, and leaves nothing', async () => {
+test('an upload of unknown length is aborted before the disk fills, and leaves no file behind', async () => {
   const kept = readdirSync(packagePath());
   disk.free = 5e6;
   let sent = 0;

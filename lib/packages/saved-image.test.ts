@@ -38,13 +38,13 @@ const inspect = (content: Buffer) => {
 describe('a saved image', () => {
   const name = 'dolphindb/dolphindb:v3.00.5';
 
-  test('tells name, version and processor, packed or not, whatever lies before its lists', async () => {
+  test('reports its name, version and architecture, gzipped or not, even when other entries precede the manifest', async () => {
     const facts = { name, arch: 'x86_64', version: '3.00.5', variant: null };
     expect(await inspect(saved([name]))).toEqual(facts);
     expect(await inspect(gzipSync(saved([name])))).toEqual(facts);
   });
 
-  test('is refused when it cannot be used: another file, cut off, without a name, of an unknown version', async () => {
+  test('is rejected if it is not an image, is truncated or unnamed, or has an unknown architecture or version', async () => {
     expect(await inspect(Buffer.from('PK, but no image'))).toBe('IMAGE-FILE');
     expect(await inspect(Buffer.alloc(0))).toBe('IMAGE-FILE');
     expect(await inspect(Buffer.alloc(4096, 1))).toBe('IMAGE-FILE');
@@ -56,7 +56,7 @@ describe('a saved image', () => {
   });
 });
 
-test('the tag of an image says version and build', () => {
+test('parses the version and build from an image tag', () => {
   expect(parseImageName('registry:5000/ddb:v2.00.12.2-abi')).toEqual({
     version: '2.00.12.2',
     variant: 'ABI',
@@ -69,7 +69,7 @@ test('the tag of an image says version and build', () => {
     expect(() => parseImageName(name)).toThrow(/IMAGE-NAME/);
 });
 
-test('a tag or a version alone is looked for in the configured repository', () => {
+test('a bare tag or version resolves to the configured repository', () => {
   expect(imageIn('r:5000/ddb', 'v3.00.5')).toBe('r:5000/ddb:v3.00.5');
   expect(imageIn('r:5000/ddb', '3.00.5')).toBe('r:5000/ddb:v3.00.5');
   expect(imageIn('r:5000/ddb', 'other/ddb:v3.00.5')).toBe('other/ddb:v3.00.5');

@@ -43,7 +43,7 @@ beforeAll(async () => {
   );
 });
 
-test('once own accounts are required, nothing runs or reads with Deck’s account, not even in an open session', async () => {
+test('once personal accounts are required, nothing runs or reads with Deck’s account, even in an open session', async () => {
   const { shellId } = await openClusterShell(node(), otto);
   expect(await whoAmI(shellId)).toContain('"admin"');
   await setOwnAccounts({ clusterId: id, on: true }, operator);

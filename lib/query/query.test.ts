@@ -6,7 +6,7 @@ import { withoutSecrets } from './clean-script';
 import { csvOf } from './csv';
 import { namedTables } from './named-tables';
 
-test('no password stays in a script that is kept, however it is written', () => {
+test('passwords are masked in a stored script, in function arguments, assignments and dictionaries', () => {
   const script = `login("admin",
   "s3cret-a")
 createUser('eve', 's3cret-b'); conn = mysql::connect("db", 3306, "root", "s3cret-c")
@@ -30,21 +30,21 @@ const page = (offset: number): DdbValue => ({
   total: all.length,
 });
 
-test('an export has every row of the result, whatever its cells hold', () => {
+test('a CSV export contains every row, and escapes commas and quotes', () => {
   const lines = [...csvOf(page)].join('').split('\r\n');
   expect(lines).toHaveLength(7);
   expect(lines.slice(0, 2)).toEqual(['\ufeffn,"te,xt"', '0,"a ""0"", b"']);
   expect(lines.at(-2)).toBe('4,"a ""4"", b"');
 });
 
-test('an export gives spreadsheets no formula, and leaves negative numbers as they are', () => {
+test('a CSV export escapes spreadsheet formulas, and leaves negative numbers unchanged', () => {
   const items = ['=1+1', '-1+cmd|x', '-9007199254740993', -1.5];
   const part = (offset: number) =>
     ({ form: 'vector', type: 'ANY', items: items.slice(offset), offset, total: 4 }) as const;
   expect([...csvOf(part)][1]).toBe("'=1+1\r\n'-1+cmd|x\r\n-9007199254740993\r\n-1.5\r\n");
 });
 
-test('every form of result is shown as rows', () => {
+test('matrix and vector results are shown as rows, and a void result has none', () => {
   const matrix: DdbValue = {
     form: 'matrix',
     type: 'INT',
@@ -87,7 +87,7 @@ const trades = (rows: (string | number | null)[][]) => ({
 });
 const day = (date: number) => Date.UTC(2024, 0, date);
 
-test('a chart has time along it and a line for each symbol where days repeat, whatever the order of rows', () => {
+test('a chart uses a time axis and one line per symbol when dates repeat, whatever the row order', () => {
   const rows = [
     ['2024.01.03', 'A', 3, '1.50'],
     ['2024.01.02', 'B', null, '2.50'],
@@ -109,7 +109,7 @@ test('a chart has time along it and a line for each symbol where days repeat, wh
   expect(all?.lines).toEqual([{ name: 'qty', values: [2.5, 3.5, 1.5] }]);
 });
 
-test('lines that are much smaller or larger than the first one get a scale of their own, unless nobody wants it', () => {
+test('a line of a very different magnitude from the first gets a second axis, unless that is turned off', () => {
   const result = trades([
     ['2024.01.02', 'A', 2, '90000'],
     ['2024.01.03', 'A', -3, '10'],
@@ -121,7 +121,7 @@ test('lines that are much smaller or larger than the first one get a scale of th
   expect(chartOf(result, { ...request, values: ['price'] })).toMatchObject({ uneven: false });
 });
 
-test('a chart shows rows from all over a long result, and there is none without numbers', () => {
+test('a chart samples rows evenly from a long result, and is omitted without a numeric column', () => {
   const long = pointsOf((offset, limit) => {
     const rows = Array.from({ length: Math.min(limit, 12_000 - offset) }, (_, i) => [offset + i]);
     return { form: 'table', columns: [{ name: 'n', type: 'INT' }], rows, offset, total: 12_000 };
@@ -138,7 +138,7 @@ test('a chart shows rows from all over a long result, and there is none without 
   expect(chartOf({ table: texts, step: 1 }, {})).toBeUndefined();
 });
 
-test('the tables that a script loads are known, also by a variable for their database', () => {
+test('finds the tables that a script loads, even when the database is given as a variable', () => {
   const script = `db = database("dfs://trades")
 t = loadTable("dfs://ref data", 'days'); select * from loadTable(db, \`fills) where x = 1; loadTable(db, "fills")
 loadTable(nobody, "knows")`;
@@ -175,7 +175,7 @@ test.each([
   ).toBe(`${value}\r\n`);
 });
 
-test('a FLOAT is displayed with the digits that it has', () => {
+test('a FLOAT is displayed without spurious digits', () => {
   expect(displayText(Math.fround(10.1), 'FLOAT')).toBe('10.1');
   expect(displayText([Math.fround(12345.67)], 'FLOAT[]')).toBe('[12345.67]');
   expect(displayText(2 ** 40, 'FLOAT')).toBe('1099511627776');

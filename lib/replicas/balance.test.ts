@@ -25,7 +25,7 @@ const history = (sizes: number[], tables = 1): Partition[] =>
 /** Sizes over six orders of magnitude. */
 const skewed = fc.integer({ min: 0, max: 600 }).map((exponent) => Math.round(10 ** (exponent / 100)));
 
-test('three nodes that grow to five end within 1.2 of each other, unless one partition is too large for that', () => {
+test('growing from three nodes to five balances their sizes within a factor of 1.2, unless a partition is too large', () => {
   const onThreeHosts = ['a', 'b', 'c', 'd', 'e'].map((alias, at) => node(alias, { host: `h${at % 3}` }));
   fc.assert(
     fc.property(
@@ -82,7 +82,7 @@ const anyCluster = fc
     }),
   );
 
-test('moves in any order keep every chunk’s replicas as far apart as they were, within pools and disk space, and keep tables together', () => {
+test('moves in any order preserve replica spread, respect pools and disk space, and keep a partition’s tables together', () => {
   fc.assert(
     fc.property(anyCluster, ({ nodes, partitions: specs, order }) => {
       const partitions = specs.map(
@@ -133,7 +133,7 @@ test('moves in any order keep every chunk’s replicas as far apart as they were
   );
 });
 
-test('it moves little more than the new nodes’ share, and takes the oldest partitions', () => {
+test('moves little more than the new nodes’ share, and picks the oldest partitions', () => {
   const { moves } = planBalance(history(Array(3000).fill(10), 2), five);
   expect(moves.length).toBeLessThanOrEqual(6000 * 0.4 * 1.02);
   expect(Math.max(...moves.map(({ ids }) => Number(ids[0]?.split('-')[0])))).toBeLessThan(1500);
@@ -147,7 +147,7 @@ test('balanced nodes are left alone, and a full node does not keep the others fr
   expect(ratio(after.slice(0, 4))).toBeLessThan(1.05);
 });
 
-test('tables of a partition form one unit, but neighbours that each hold all tables do not', () => {
+test('per-table chunks of a partition form one unit, but sibling chunks that are whole partitions do not', () => {
   const tables = {
     '/new/1/a': ['x'],
     '/new/1/b': ['y'],

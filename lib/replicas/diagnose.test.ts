@@ -89,7 +89,7 @@ test.each<[string, Snapshot, Snapshot?]>([
   ],
   ['replicas on stopped nodes, listed or not', snapshot({ a: { listed: 3 } }, { offline: ['a', 'b'] })],
   ['a chunk in S3', snapshot({ a: {} }, { readOnly: true })],
-])('%s raises no alarm', (_, first, second) => {
+])('%s is not reported as a problem', (_, first, second) => {
   expect(twice(first, second).counts).toEqual({});
 });
 

@@ -4,8 +4,8 @@ import type { DriftItem } from './types';
 
 const host = (address: string, text: string) => ({ host: address, text });
 
-describe('comparing a document in all its places', () => {
-  test('finds nothing when comments and spacing are all that differs', () => {
+describe('comparing all copies of a config file', () => {
+  test('finds no drift when only comments and spacing differ', () => {
     const files = [host('h1', '# hand\na = 1\n')];
     expect(driftOf({ key: 'agent.cfg:a1', stored: 'a=1\n', files, copies: false })).toEqual([]);
   });
@@ -18,7 +18,7 @@ describe('comparing a document in all its places', () => {
     ]);
   });
 
-  test('finds what the group says otherwise', () => {
+  test('reports a value that differs in the Raft group', () => {
     const found = driftOf({
       key: 'cluster.cfg',
       stored: 'a=1\n',
@@ -31,7 +31,7 @@ describe('comparing a document in all its places', () => {
     ]);
   });
 
-  test('takes a copy that is merely old for no change, but finds a copy edited by hand', () => {
+  test('ignores a copy that matches an earlier revision, but reports a manually edited copy', () => {
     const held = {
       key: 'cluster.cfg',
       stored: 'a=2\n',
@@ -50,11 +50,11 @@ describe('an ignored difference', () => {
   const item: DriftItem = { key: 'cluster.cfg', name: 'a', stored: '1', group: '2', files: [] };
   const ignored = { by: 'anna', at: '2026-01-01T00:00:00.000Z' };
 
-  test('stays ignored while it says the same', () => {
+  test('stays ignored while its value is unchanged', () => {
     expect(keepIgnored([{ ...item, ignored }], [item])).toEqual([{ ...item, ignored }]);
   });
 
-  test('comes back when it says something else', () => {
+  test('is reported again when its value changes', () => {
     expect(keepIgnored([{ ...item, ignored }], [{ ...item, group: '3' }])).toEqual([{ ...item, group: '3' }]);
   });
 });

@@ -65,8 +65,8 @@ beforeAll(async () => {
   await apply(changeOf(await view(), 'cluster.cfg', 'maxConnections', '602'));
 });
 
-describe('a configuration', () => {
-  test('is not written at all when it changed between review and run, and the run says by whom', async () => {
+describe('configuration drift', () => {
+  test('a run writes nothing if the configuration changed after the review, and reports the outside change', async () => {
     const change = changeOf(await view(), 'cluster.cfg', 'maxConnections', '700');
     const runId = await applyChange(change, anna);
     const revision = (await newest()) ?? 0;
@@ -89,7 +89,7 @@ describe('a configuration', () => {
     expect((await listRevisions(id))[0]).toMatchObject({ number: revision, status: 'failed' });
   });
 
-  test('that was changed outside Deck is found as drift, can be ignored, and comes back when it changes again', async () => {
+  test('a change made outside Deck is reported as drift, can be ignored, and reappears when it changes again', async () => {
     const { items } = await checkDrift(id);
     expect(items).toMatchObject([
       { key: 'cluster.cfg', name: 'maxConnections', stored: '602', group: '701' },
@@ -104,7 +104,7 @@ describe('a configuration', () => {
     expect((await checkDrift(id)).items[0]?.ignored).toBeUndefined();
   });
 
-  test('is brought back to what is stored as a run, in the group and in a file edited by hand', async () => {
+  test('a run restores the stored configuration, both in the Raft group and in a manually edited file', async () => {
     await onHost(2, `sed -i 's/^workerNum=.*/workerNum=11/' ${CONFIG}/agent.cfg`);
     const found = await checkDrift(id);
     expect(found.items.map(({ key, name }) => [key, name])).toEqual([
@@ -124,7 +124,7 @@ describe('a configuration', () => {
     expect((await checkDrift(id)).items).toEqual([]);
   });
 
-  test('that was cut off right after it was saved is the revision in force, and the run goes on after a start', async () => {
+  test('a change interrupted just after saving is the current revision, and its run resumes after a cluster start', async () => {
     cancelAt(readBack);
     const runId = await applyChange(changeOf(await view(), 'cluster.cfg', 'maxConnections', '604'), anna);
     const revision = await newest();
@@ -144,7 +144,7 @@ describe('a configuration', () => {
     );
   });
 
-  test('has every controller start the other nodes by itself, after a restart on a version that cannot set it online', async () => {
+  test('enabling auto-restart marks every controller for restart on a version that cannot set it online', async () => {
     expect(await comeBackAfter(id)).toBe(0);
     const marked = async () => {
       await checkDrift(id);
@@ -164,7 +164,7 @@ describe('a configuration', () => {
     expect(await controllersToRestart(id, 0)).toEqual([]);
   });
 
-  test('is taken over as a revision of its own when adopted', async () => {
+  test('adopting drift creates a new revision', async () => {
     await saveByHand((await groupLines()).map((line) => line.replace('=602', '=703')));
     const { diffs, shown, restart } = await reviewAdoption({ clusterId: id });
     expect(diffs[0]?.lines).toContainEqual(expect.objectContaining({ text: 'maxConnections=703' }));
@@ -190,7 +190,7 @@ describe('a configuration', () => {
     expect((await view()).revision).toBe(revision);
   });
 
-  test('with another list of nodes is neither written back nor, for an unknown host, taken over', async () => {
+  test('drift in the node list cannot be reverted, and cannot be adopted if it names an unknown host', async () => {
     const before = await listByHand((rows) => [...rows, '10.99.0.99:8804:datanode9,datanode']);
     expect((await checkDrift(id)).items).toMatchObject([{ key: 'cluster.nodes' }]);
     expect(await outcome(restoreDrift({ clusterId: id }, 'en'))).toBe('CONFIG-DRIFT-NODES');

@@ -16,12 +16,12 @@ const errorsOf = (key: string, edit: (text: string) => string) => {
   return newErrors(findingsOf(spec, before, context), findingsOf(spec, after, context, before));
 };
 
-test('a wrong value is a new error, named by the document and once although every controller has a copy', () => {
+test('an invalid value is reported once for its config file, although every controller has a copy', () => {
   const errors = errorsOf('cluster.cfg', (text) => setEntry('cluster.cfg', text, 'maxMemSize', 'much'));
   expect(errors).toMatchObject([{ rule: 'V-VAL-01', file: 'cluster.cfg', line: expect.any(Number) }]);
 });
 
-test('an error that was there before does not stop another change, also when its line has moved', () => {
+test('an existing error does not block another change, even if its line has moved', () => {
   const broken = before.map((document) =>
     document.key === 'cluster.cfg'
       ? { ...document, text: `${document.text}datanode1.workerNum=many\n` }
@@ -33,7 +33,7 @@ test('an error that was there before does not stop another change, also when its
   expect(newErrors(findingsOf(spec, broken, context), findingsOf(spec, after, context, broken))).toEqual([]);
 });
 
-test('a parameter that Deck does not know is the user’s to decide, a line of no form is not', () => {
+test('an unknown parameter is allowed, but a malformed line is an error', () => {
   expect(errorsOf('agent.cfg:agent1', (text) => addEntry('agent.cfg', text, 'brandNewSwitch', '1'))).toEqual(
     [],
   );

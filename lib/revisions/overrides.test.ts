@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { overridesIn, withOverrides } from './overrides';
 
-test('only options that a file could set count as overrides, and secrets are hidden', () => {
+test('only command-line options that a config file could set count as overrides, and secrets are masked', () => {
   const line =
     './dolphindb -console 0 -mode agent -config a.cfg -script x.dos -maxMemSize 4 -metricsToken hunter2';
   expect(overridesIn('a1', line.split(' '))).toEqual([
@@ -10,7 +10,7 @@ test('only options that a file could set count as overrides, and secrets are hid
   ]);
 });
 
-test('an overridden change asks for no restart and is not offered online, on that node only', () => {
+test('an overridden change needs no restart and is not offered online, only on the node with the override', () => {
   const option = { alias: 'c1', name: 'maxMemSize', value: '4' };
   const effect = {
     restart: ['c1', 'c2'].map((alias) => ({ alias, names: ['maxMemSize'] })),

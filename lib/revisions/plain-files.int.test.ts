@@ -65,7 +65,7 @@ beforeAll(async () => {
 });
 
 describe('the configuration of a cluster without high availability', () => {
-  test('lies in plain files whose comments, spacing and missing line end survive a change, with the old file kept', async () => {
+  test('is stored in plain files; a change keeps comments, spacing and a missing final newline, and saves the old file', async () => {
     const controller = spec.nodes.find(({ role }) => role === 'controller')!;
     expect((await view()).documents.every(({ source }) => source === 'file')).toBe(true);
     await onHost(
@@ -89,7 +89,7 @@ describe('the configuration of a cluster without high availability', () => {
     expect(await onDisk('cluster.cfg')).toBe(after);
   });
 
-  test('keeps the rows of its nodes file as they were written, with a comment', async () => {
+  test('keeps the existing rows and comments of cluster.nodes when a row is added', async () => {
     await onHost(0, `sed -i '1a # our nodes' ${CONFIG}/cluster.nodes`);
     await adoptDrift({ clusterId: id, note: '' }, anna);
     const before = await onDisk('cluster.nodes');
@@ -109,7 +109,7 @@ describe('the configuration of a cluster without high availability', () => {
     expect((await checkDrift(id)).items).toEqual([]);
   });
 
-  test('is applied while its controller is down, which reads the file when it starts', async () => {
+  test('can be changed while the controller is down, and the controller starts afterwards', async () => {
     await killController(0);
     const run = await apply(await edit('cluster.cfg', 'workerNum', '7'));
     expect(run).toMatchObject({ status: 'succeeded' });
@@ -122,14 +122,14 @@ describe('the configuration of a cluster without high availability', () => {
     await until(up, 'the controller and its nodes');
   });
 
-  test('is what another deployment writes: nothing that was changed since the first one is lost', async () => {
+  test('is rewritten by a redeployment without losing changes made since the first deployment', async () => {
     const before = await allFiles();
     await onHost(0, `printf 'mode=controller\\n' >${CONFIG}/controller.cfg`);
     await deployAgain();
     expect(await allFiles()).toEqual(before);
   });
 
-  test('asks for no restart where everything is set in the running nodes as well, and marks only who needs one', async () => {
+  test('needs no restart for a change that is also applied online', async () => {
     const aliases = (await restartMarks(id)).map(({ alias }) => alias);
     for (const alias of aliases) await clearRestartMarks(id, alias, new Date());
     expect(await restartMarks(id)).toEqual([]);
@@ -144,7 +144,7 @@ describe('the configuration of a cluster without high availability', () => {
     expect((await restartMarks(id)).map(({ alias }) => alias)).not.toContain('datanode1');
   });
 
-  test('keeps GBK comments, permissions and a symbolic link through a change and another deployment', async () => {
+  test('keeps GBK comments, permissions and a symbolic link through a change and a redeployment', async () => {
     const real = '/opt/dolphindb/agent.real';
     await onHost(
       0,
@@ -192,7 +192,7 @@ describe('the configuration of a cluster without high availability', () => {
     expect((await checkDrift(id)).items).toEqual([]);
   });
 
-  test('reports a line that cannot be parsed in drift, in Config and in the header alike', async () => {
+  test('reports an unparsable line consistently in the drift check, on the Config page and in the header', async () => {
     await onHost(0, `sed -i '2i workerNum＝4' ${CONFIG}/controller.cfg`);
     expect((await checkDrift(id)).problems).toMatchObject([
       { en: expect.stringMatching(/line 2 of .*controller\.cfg.*U\+FF1D/) },

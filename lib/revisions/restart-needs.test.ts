@@ -15,18 +15,18 @@ const set = (key: string, name: string, value: string) =>
 const aliases = (after: ConfigDocument[]) => effectOf(before, after).restart.map(({ alias }) => alias);
 const workers = [1, 2, 3].flatMap((n) => [`datanode${n}`, `computenode${n}`]).sort();
 
-describe('what a change asks to restart', () => {
-  test('is nothing when only comments, order or spacing change', () => {
+describe('restarts required by a change', () => {
+  test('restarts nothing when only comments or spacing change', () => {
     expect(aliases(change('cluster.cfg', ({ text }) => `# note\n${text.replace('=', ' = ')}`))).toEqual([]);
   });
 
-  test('is every data and compute node for a line without qualifier, with the parameter named', () => {
+  test('restarts every data and compute node for a line without a qualifier, and names the parameter', () => {
     const after = set('cluster.cfg', 'workerNum', '7');
     expect(aliases(after).sort()).toEqual(workers);
     expect(effectOf(before, after).restart[0]?.names).toEqual(['workerNum']);
   });
 
-  test('is exactly the nodes whose effective value changes for a wildcard', () => {
+  test('restarts only the nodes whose effective value changes for a wildcard line', () => {
     expect(aliases(set('cluster.cfg', 'datanode%.workerNum', '7')).sort()).toEqual([
       'datanode1',
       'datanode2',
@@ -36,7 +36,7 @@ describe('what a change asks to restart', () => {
     expect(aliases(set('cluster.cfg', 'computenode2.workerNum', '9'))).toEqual(['computenode2']);
   });
 
-  test('leaves out a node whose own line overrides the changed one', () => {
+  test('skips a node whose own line overrides the changed one', () => {
     const own = before.map((document) =>
       document.key === 'cluster.cfg'
         ? { ...document, text: setEntry('cluster.cfg', document.text, 'datanode1.workerNum', '4') }
@@ -54,19 +54,19 @@ describe('what a change asks to restart', () => {
     ).toEqual(workers.filter((alias) => alias !== 'datanode1'));
   });
 
-  test('is the one controller or agent whose file changes', () => {
+  test('restarts only the controller or agent whose file changes', () => {
     expect(aliases(set('controller.cfg:controller2', 'workerNum', '8'))).toEqual(['controller2']);
     expect(aliases(set('agent.cfg:agent3', 'maxMemSize', '3'))).toEqual(['agent3']);
   });
 
-  test('is the controllers and the node itself when its row changes', () => {
+  test('restarts the controllers and the node itself when its row in cluster.nodes changes', () => {
     const after = change('cluster.nodes', ({ text }) =>
       text.replace(':datanode1,datanode', ':datanode1,computenode'),
     );
     expect(aliases(after).sort()).toEqual(['controller1', 'controller2', 'controller3', 'datanode1']);
   });
 
-  test('offers to set in running nodes what they take, and then asks for no restart for it', () => {
+  test('offers to apply online-capable settings to running nodes, which then need no restart for them', () => {
     const online = effectOf(before, set('cluster.cfg', 'maxMemSize', '16'));
     expect(online.online).toEqual([
       { name: 'maxMemSize', value: '16', aliases: expect.arrayContaining(workers) },
@@ -88,7 +88,7 @@ describe('what a change asks to restart', () => {
   });
 });
 
-test('a node waits for what it did not start with, and for what may have been set in it and taken back', () => {
+test('a setting is pending if it changed since the node started, or may have been set online and then reverted', () => {
   const workers = set('cluster.cfg', 'workerNum', '7');
   expect(openSettings([before, workers], 'datanode1')).toEqual([{ name: 'workerNum' }]);
   expect(openSettings([before, workers, before], 'datanode1')).toEqual([]);

@@ -14,21 +14,21 @@ const now = (key: 'cluster.cfg' | 'cluster.nodes', text: string): CurrentDocumen
 });
 const [one, two, three] = ['1', '2', '3'].map((n) => `10.0.0.8${n}:8802:datanode${n},datanode\n`);
 
-describe('bringing back a revision', () => {
-  it('names only the documents that differ, with the hash they have now', () => {
+describe('reverting to a revision', () => {
+  it('returns only the config files that differ, with their current hash', () => {
     const earlier = [document('cluster.cfg', 'workerNum=2\n'), document('cluster.nodes', `${one}${two}`)];
     expect(
       revertDocuments(earlier, [now('cluster.cfg', 'workerNum=4\n'), now('cluster.nodes', `${one}${two}`)]),
     ).toEqual([{ key: 'cluster.cfg', text: 'workerNum=2\n', baseHash: 'hash of workerNum=4\n' }]);
   });
 
-  it('is a change of nodes, not of documents, when the revision has other nodes', () => {
+  it('returns no config change when the revision has a different set of nodes', () => {
     const earlier = [document('cluster.cfg', 'workerNum=2\n'), document('cluster.nodes', `${one}${two}`)];
     const present = [now('cluster.cfg', 'workerNum=4\n'), now('cluster.nodes', `${one}${two}${three}`)];
     expect(revertDocuments(earlier, present)).toBeUndefined();
   });
 
-  it('leaves the order of the nodes alone, which means nothing', () => {
+  it('ignores differences in the order of nodes', () => {
     const earlier = [document('cluster.nodes', `${one}${two}`)];
     expect(revertDocuments(earlier, [now('cluster.nodes', `${two}${one}`)])).toEqual([]);
   });

@@ -62,7 +62,7 @@ describe('the configuration of a high-availability cluster', () => {
     expect((await checkDrift(id)).items).toEqual([]);
   });
 
-  test('takes nodes on new hosts from an operator who knows the password of its account', async () => {
+  test('requires the password of the cluster’s account to add nodes on new hosts', async () => {
     const cluster = await resolveCluster(id);
     const code = (password: string) =>
       joiningAccount(cluster, [{ host: '10.0.0.99' }], password).then(
@@ -72,7 +72,7 @@ describe('the configuration of a high-availability cluster', () => {
     expect([await code('guessed'), await code('123456')]).toEqual(['DDB-AUTH', 'taken']);
   });
 
-  test('takes a change through the leader, reads it back, marks exactly the affected nodes and keeps the inventory in step', async () => {
+  test('is changed through the leader, which marks only the affected nodes for restart and updates the stored spec', async () => {
     const change = changeOf(await view(), 'cluster.cfg', 'datanode%.workerNum', '6');
     const { against, restart, diffs } = await reviewChange(change);
     expect(against).toEqual([]);
@@ -99,7 +99,7 @@ describe('the configuration of a high-availability cluster', () => {
     expect((await checkDrift(id)).items).toEqual([]);
   });
 
-  test('is not touched by a change that changes nothing', async () => {
+  test('rejects a change that modifies nothing', async () => {
     const now = await view();
     const documents = now.documents.map(({ key, text, hash }) => ({ key, text, baseHash: hash }));
     await expect(
@@ -107,7 +107,7 @@ describe('the configuration of a high-availability cluster', () => {
     ).rejects.toMatchObject({ code: 'CONFIG-UNCHANGED' });
   });
 
-  test('refuses a change that brings an error, and writes nothing', async () => {
+  test('rejects a change that introduces an error, and writes nothing', async () => {
     const before = await groupLines();
     const change = changeOf(await view(), 'cluster.cfg', 'maxMemSize', 'much');
     expect((await reviewChange(change)).against).toMatchObject([{ rule: 'CONFIG-FINDINGS' }]);
@@ -115,7 +115,7 @@ describe('the configuration of a high-availability cluster', () => {
     expect(await groupLines()).toEqual(before);
   });
 
-  test('takes a change of one file, keeps the old one beside it and leaves every other line byte for byte', async () => {
+  test('applies a change to one file, backs up the old file and preserves every other line byte for byte', async () => {
     await onHost(1, `printf '# by hand\\nstrange.parameter = 7\\n' >>${CONFIG}/controller.cfg`);
     await checkDrift(id);
     await adoptDrift({ clusterId: id, note: '' }, anna);
@@ -127,7 +127,7 @@ describe('the configuration of a high-availability cluster', () => {
     expect((await restartMarks(id)).map(({ alias }) => alias)).toContain('controller2');
   });
 
-  test('goes back to an earlier revision as a change like any other', async () => {
+  test('reverts to an earlier revision as an ordinary change', async () => {
     const back = await revertTo(id, 1, 'zh');
     if (back.way !== 'documents') throw new Error('the nodes have not changed');
     const { change } = back;
@@ -138,7 +138,7 @@ describe('the configuration of a high-availability cluster', () => {
     expect((await listRevisions(id))[0]).toMatchObject({ kind: 'revert', revertOf: 1, status: 'applied' });
   });
 
-  test('tells the second of two editors what the first changed, and merges what does not contradict', async () => {
+  test('reports a conflict to the second of two concurrent editors, and merges non-conflicting changes', async () => {
     const begun = await view();
     const [first, second] = [
       changeOf(begun, 'cluster.cfg', 'workerNum', '8'),
@@ -193,7 +193,7 @@ describe('the configuration of a high-availability cluster', () => {
     await controllersUp(3);
   });
 
-  test('can be set in running nodes at once, which no file remembers', async () => {
+  test('can be changed online in running nodes without changing any config file', async () => {
     const online = {
       clusterId: id,
       aliases: ['datanode1', 'datanode2'],
@@ -210,7 +210,7 @@ describe('the configuration of a high-availability cluster', () => {
     ).rejects.toMatchObject({ code: 'CONFIG-ONLINE-REFUSED' });
   });
 
-  test('restarts exactly the affected nodes when asked to, and their marks go', async () => {
+  test('restarts only the affected nodes on request, and clears their restart marks', async () => {
     const start = (host: number, alias: string) => onHost(host, `pgrep -f 'localSite [^ ]*:${alias} '`);
     const before = [await start(0, 'computenode1'), await start(0, 'datanode1')];
     const { run } = await apply(
@@ -223,7 +223,7 @@ describe('the configuration of a high-availability cluster', () => {
     expect((await restartMarks(id)).map(({ alias }) => alias)).not.toContain('computenode1');
   });
 
-  test('restarts a node with the only replica of some data only when somebody has typed that it may', async () => {
+  test('requires typed confirmation to restart a node that holds the only replica of some data', async () => {
     await createTable('dfs://lone');
     await onHost(1, crash("pgrep -f 'localSite [^ ]*:datanode2 '"));
     const asked = async () => changeOf(await view(), 'cluster.cfg', 'datanode1.workerNum', '3');
@@ -243,7 +243,7 @@ describe('the configuration of a high-availability cluster', () => {
     expect((await ended(await attempt('datanode1'))).status).toBe('succeeded');
   });
 
-  test('is shown as last stored, with the reason, while neither group nor hosts answer, and nothing can be applied to it', async () => {
+  test('falls back to the stored copy, with the reason, and blocks changes while no controller responds', async () => {
     for (const host of [0, 1, 2]) await killController(host);
     const now = await view();
     const { source, problem, text } = documentIn(now, 'cluster.cfg');

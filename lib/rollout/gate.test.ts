@@ -68,13 +68,13 @@ beforeEach(() => {
 });
 afterEach(() => vi.useRealTimers());
 
-describe('the gate before a data node stops', () => {
+describe('the safety gate before stopping a data node', () => {
   test('opens once another online node has its data', async () => {
     await wait();
     expect(seconds()).toBeLessThan(5);
   });
 
-  test('opens although a chunk is always being written, as long as its version advances', async () => {
+  test('opens while a chunk is continuously written, as long as its version advances', async () => {
     vi.mocked(openWrites).mockImplementation(async () => [`/db/1 (version ${seconds()})`]);
     await wait();
     expect(seconds()).toBeLessThan(5);
@@ -91,7 +91,7 @@ describe('the gate before a data node stops', () => {
     });
   });
 
-  test('fails within minutes, not an hour, when its data lies nowhere else, and says how to accept that', async () => {
+  test('fails within minutes, not an hour, when the node holds the only replica of some data', async () => {
     replicas = ['dn1'];
     await expect(wait()).rejects.toMatchObject({
       code: 'ROLLING-LAST-REPLICA',
@@ -101,13 +101,13 @@ describe('the gate before a data node stops', () => {
     expect(seconds()).toBeLessThan(180);
   });
 
-  test('opens for data that lies nowhere else when somebody has accepted it', async () => {
+  test('opens for a node with the only replica once the user has accepted the risk', async () => {
     replicas = ['dn1'];
     await wait(true);
     expect(seconds()).toBeLessThan(5);
   });
 
-  test('waits for the other replica while its node is only away, and opens when it is back', async () => {
+  test('waits while the other replica’s node is offline, and opens when it is back', async () => {
     online = ['dn1', 'dn3'];
     const back = wait();
     vi.mocked(chunkState).mockImplementation(async () => {
@@ -118,7 +118,7 @@ describe('the gate before a data node stops', () => {
     expect(seconds()).toBeGreaterThan(600);
   });
 
-  test('ends soon when the majority of the controllers is lost, so that somebody can start them', async () => {
+  test('fails within a minute when the controller majority is lost', async () => {
     vi.mocked(askControllers).mockImplementation(
       async () =>
         ({ leader: null, controllers: controllers.map(() => ({ reachable: false })), nodes: [] }) as never,
@@ -127,7 +127,7 @@ describe('the gate before a data node stops', () => {
     expect(seconds()).toBeLessThan(60);
   });
 
-  test('goes on waiting for data that is being recovered, also where some lies nowhere else', async () => {
+  test('keeps waiting for data that is being recovered, even if some data has only one replica', async () => {
     replicas = ['dn1'];
     incomplete = 1;
     await expect(wait()).rejects.toMatchObject({ code: 'ROLLING-GATE' });

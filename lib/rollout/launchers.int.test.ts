@@ -147,7 +147,7 @@ describe('rc.local with a wrapper, the units of the tutorial, and one unit for a
     });
   });
 
-  test('a login that becomes root through sudo, which drops the core limit, restores it', async () => {
+  test('restarting agents through sudo, which drops the core dump limit, restores their original settings', async () => {
     await db().credential.updateMany({ data: { sudo: 'nopasswd' } });
     await signInAs('ddb', () => run('restart', ['agent1', 'agent3'])).finally(() =>
       db().credential.updateMany({ data: { sudo: 'none' } }),
@@ -157,7 +157,7 @@ describe('rc.local with a wrapper, the units of the tutorial, and one unit for a
     expect(after[2]?.agent?.unit).toBe('ddb-all.service');
   });
 
-  test('without sudo, the review blocks only what a unit runs', () =>
+  test('without sudo, the review blocks only the nodes that a systemd unit runs', () =>
     signInAs('ddb', async () => {
       expect(await blockers('restart')).toEqual(
         ['agent2', 'controller2', 'agent3', 'controller3'].map((alias) => `SYSTEMD-NEEDS-ROOT ${alias}`),
@@ -200,7 +200,7 @@ describe('supervisord, simple units with the default KillMode, and scripts in an
     );
   });
 
-  test('a cron watchdog blocks the stop of the node that it starts, and is named', async () => {
+  test('a cron watchdog blocks stopping the node that it would restart, and the finding names the cron entry', async () => {
     const watchdog = `pgrep -f 'dolphindb.*-mode agent' || (cd ${DEMO} && sh startAgent.sh)`;
     await onHost(
       2,
@@ -276,7 +276,7 @@ if (process.env.ALL_LAUNCHERS)
         );
       }));
 
-    test('a unit that would also start a node that has left its host is not used', async () => {
+    test('a unit is not used if it would also start a node that was removed from the host', async () => {
       const record = (await launchStore().records(clusterId)).find(({ alias }) => alias === 'agent1');
       if (record) await launchStore().save(clusterId, { ...record, alias: 'left', dir: '/other' });
       await run('restart');

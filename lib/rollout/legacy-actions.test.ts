@@ -20,7 +20,7 @@ function does(name: string, args: object): string[] {
   );
 }
 
-test('a run of an older Deck goes on: one step of it does what several do now, in their order', () => {
+test('legacy actions from an older Deck’s runs still work, and perform the equivalent current steps in order', () => {
   const restart = (role: string) => does('rolling-restart', { ...stored.node, node: node(role) });
   expect(restart('datanode')).toEqual(['stopDataNode', 'startDataNode', 'isDataNodeInitialized']);
   expect(restart('controller')).toEqual(['kill', 'sh startController', 'isDataNodeInitialized']);

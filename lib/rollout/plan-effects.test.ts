@@ -15,7 +15,7 @@ const plan = (...steps: PlanStep[]): Plan => ({
 });
 const stop = (...aliases: string[]) => step('stop-nodes', ledArgs(...aliases));
 
-test('stopping leaves nodes stopped, but not the controllers that are only asked', () => {
+test('a stop counts its target nodes as stopped, but not the controllers that it only queries', () => {
   const found = plannedNodes(
     plan(stop('d1', 'd2'), step('stop-agent', { node: nodeArgs('a1', 'agent') })),
     () => true,
@@ -23,19 +23,19 @@ test('stopping leaves nodes stopped, but not the controllers that are only asked
   expect(found).toEqual({ touched: ['d1', 'd2', 'a1'], stopped: ['d1', 'd2', 'a1'], started: [] });
 });
 
-test('a stop that has not begun has stopped nothing', () => {
+test('a stop step that has not started counts no nodes as stopped', () => {
   const first = stop('d1');
   const found = plannedNodes(plan(first, stop('d2')), (key) => key === first.key);
   expect(found.stopped).toEqual(['d1']);
 });
 
-test('a restart means to leave nodes running, also when it is cut off after the stop', () => {
+test('a restart expects its nodes to be running, even if it is interrupted after the stop', () => {
   const halt = stop('d1');
   const found = plannedNodes(plan(halt, step('start-nodes', ledArgs('d1'))), (key) => key === halt.key);
   expect(found).toEqual({ touched: ['d1'], stopped: [], started: ['d1'] });
 });
 
-test('a rolling restart means to leave its node running, and a node that is taken out is meant to be gone', () => {
+test('a rolling restart expects its node to be running, and a removed node is expected to be stopped', () => {
   const restart = step('rolling-restart', {
     ...ledArgs(),
     node: nodeArgs('d1'),
@@ -51,11 +51,11 @@ test('a rolling restart means to leave its node running, and a node that is take
   ).toEqual(['d1']);
 });
 
-test('steps that only look touch nothing', () => {
+test('read-only steps affect no nodes', () => {
   expect(plannedNodes(plan(step('await-agents', ledArgs('a1'))), () => true).touched).toEqual([]);
 });
 
-test('the last step that was taken up says whether a run stopped a node or was to start it', () => {
+test('the last started step determines whether a run stopped a node or was starting it', () => {
   const halt = stop('d1', 'd2');
   const start = step('start-nodes', ledArgs('d1', 'd2'));
   const after = (...begun: PlanStep[]) =>
@@ -65,7 +65,7 @@ test('the last step that was taken up says whether a run stopped a node or was t
   expect(after(halt, start)).toEqual({ key: start.key, starts: true });
 });
 
-test('a run holds a node away from the beginning of its stop to the end of its start', () => {
+test('a run accounts for a node’s downtime from when its stop step starts until its start step finishes', () => {
   const steps = [stop('d1'), step('start-nodes', ledArgs('d1')), stop('d2')];
   const after = (...done: boolean[]) =>
     heldAway(plan(...steps), new Map(done.map((is, at) => [steps[at]?.key ?? '', is])));

@@ -73,7 +73,7 @@ beforeAll(async () => {
 });
 
 describe('a rolling upgrade', () => {
-  test('cut off after one host leaves a mixed cluster that works, planned again stops no finished host, and the rollback brings the old version back with every row', async () => {
+  test('runs with mixed versions when interrupted, skips finished hosts when replanned, and rolls back with every row', async () => {
     const plan = await rolling();
     const [first, second, last] = order(plan);
     expect(last).toBe(hostOfNode(await leader()));

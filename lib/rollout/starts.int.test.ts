@@ -31,8 +31,8 @@ afterEach(() => forgetStarts());
 /** A remedy in both languages. */
 const remedy = expect.stringMatching(/[a-z]{3}.*[\u4e00-\u9fff]{3}/);
 
-describe('a start that cannot succeed ends with its cause', () => {
-  test('expired licence', async () => {
+describe('a start that cannot succeed fails with its cause', () => {
+  test('reports an expired licence', async () => {
     const { errors } = await deploy(deployInput({ licence: 'expired' }));
     expect(errors).toHaveLength(3);
     expect(errors[0]).toMatchObject({
@@ -45,7 +45,7 @@ describe('a start that cannot succeed ends with its cause', () => {
     expect(errors.some(({ late }) => late)).toBe(false);
   });
 
-  test('a port that was taken after the check names its owner', async () => {
+  test('reports the process that took a port after the check', async () => {
     const take = () => takePort(1, 8800);
     const { errors } = await deploy(deployInput(), { controllers: take });
     await onHost(1, 'pkill -f [h]ttp.server');
@@ -58,7 +58,7 @@ describe('a start that cannot succeed ends with its cause', () => {
     ]);
   });
 
-  test('a data node that ends at once is named with the line of its log', async () => {
+  test('reports a data node that exits immediately, with the line from its log', async () => {
     const input = deployInput();
     const damage = () => onHost(1, `cd /opt/dolphindb/server && echo broken > dolphindb.lic`);
     const { errors } = await deploy(input, { nodes: damage });
@@ -79,7 +79,7 @@ describe('a controller that dies while it starts', () => {
       `touch ${HALTS}; setsid sh -c 'until pgrep -r T -f -- "-mode [c]ontroller"; do sleep 0.2; done; rm ${HALTS}; pkill -9 -f -- "-mode [c]ontroller"' >/dev/null 2>&1 </dev/null & true`,
     );
 
-  test('is named with its host; a resume starts it, and only it, again', async () => {
+  test('is reported with its host, and resuming restarts only that controller', async () => {
     const { errors } = await deploy(deployInput(), { controllers: watch });
     expect(errors).toMatchObject([{ key: `start-controller@${second}`, code: 'START-EXITED', remedy }]);
     expect(errors[0]?.text).toContain('controller2');
@@ -89,7 +89,7 @@ describe('a controller that dies while it starts', () => {
   });
 });
 
-describe('a node that never says that it is ready', () => {
+describe('a node that never reports ready', () => {
   const LOG = '/opt/dolphindb/server/clusterDemo/log';
   const old = '2020-01-01 00:00:00.000000 <INFO> :';
   /** Puts the logs on a full disk of their own. Old logs of stopped nodes take its last bytes, so that nothing can be appended to them. */
@@ -111,7 +111,7 @@ describe('a node that never says that it is ready', () => {
     return runPlan({ ...plan, stages: stages.map((stage) => ({ ...stage, steps })) }, { connect });
   };
 
-  test('because its disk is full is told of as that, and never as stopped, whatever an earlier process has logged', async () => {
+  test('is reported as having a full disk, not as stopped, despite shutdown lines from an earlier process', async () => {
     try {
       expect((await deploy(deployInput(), { nodes: fill }, 'nodes-ready')).errors).toEqual([]);
       expect((await ready()).errors).toMatchObject([
@@ -132,7 +132,7 @@ describe('a node that never says that it is ready', () => {
 describe('a controller that dies', () => {
   const die = () => killController(1);
 
-  test('stops the run in whatever stage that is and is named, although the others still have a majority; deploying again starts it and goes on', async () => {
+  test('fails the run at any stage and is named, even if a majority remains; redeploying starts it and continues', async () => {
     for (const stage of ['leader', 'agents-online', 'nodes', 'verify']) {
       const { errors, steps } = await deploy(deployInput(), { [stage]: die });
       expect(errors, stage).toMatchObject([{ code: 'DEPLOY-CONTROLLER-DOWN', remedy, late: false }]);
@@ -144,7 +144,7 @@ describe('a controller that dies', () => {
     expect((await deploy(deployInput())).errors).toEqual([]);
   });
 
-  test('and comes back while nodes are started costs only the election', async () => {
+  test('and restarts while nodes are being started does not fail the deployment', async () => {
     const restart = async () => {
       for (const host of addresses.keys()) {
         await onHost(
@@ -158,7 +158,7 @@ describe('a controller that dies', () => {
   });
 });
 
-describe('what is already starting', () => {
+describe('a process that is already starting', () => {
   test('is waited for and never started a second time', async () => {
     const input = deployInput();
     expect((await deploy(input, {}, 'leader')).errors).toEqual([]);

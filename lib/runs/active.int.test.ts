@@ -7,7 +7,7 @@ import { activeStatuses, runFrom } from './transitions';
 
 withDatabase();
 
-test('the migrated database allows a second run of a cluster in exactly the states that are not active', async () => {
+test('the migrated database allows a second run on a cluster only if that run’s status is not active', async () => {
   const rejected: string[] = [];
   for (const status of Object.keys(runFrom)) {
     const data = { clusterId: await newCluster(), kind: 'start', plan: {}, requestedBy: 'anna' };

@@ -27,7 +27,7 @@ async function dial(): Promise<Fake> {
   return connection;
 }
 
-test('steps of one host share one connection, also when they ask at once; a lost one is replaced once', async () => {
+test('concurrent steps on a host share one connection, and a lost connection is replaced only once', async () => {
   const run = connections(dial);
   await Promise.all([run.get('h', never), run.get('h', never), run.get('h', never)]);
   expect(made).toHaveLength(1);
@@ -43,7 +43,7 @@ test('a failed connection is tried again by the next step', async () => {
   expect((await run.get('h', never)).alive).toBe(true);
 });
 
-test('a step that is told to stop does not wait for the connection, nor does it take it from the others', async () => {
+test('an aborted step stops waiting for the connection, and other steps still get it', async () => {
   const { open: finish, opened: slow } = gate();
   const run = connections(() => slow.then(dial));
   const stopped = new AbortController();
@@ -54,7 +54,7 @@ test('a step that is told to stop does not wait for the connection, nor does it 
   expect((await second).alive).toBe(true);
 });
 
-test('the end of the run closes every connection, also one still being made', async () => {
+test('closing a run’s connections also closes one that is still being opened', async () => {
   const { open: finish, opened: slow } = gate();
   const run = connections(() => slow.then(dial));
   const late = run.get('h', never);
@@ -65,6 +65,6 @@ test('the end of the run closes every connection, also one still being made', as
   expect(made.map((connection) => connection.alive)).toEqual([false]);
 });
 
-test('a host outside the plan is refused', async () => {
+test('connecting to a host that is not in the plan is rejected', async () => {
   await expect(connections(dial).get('other', never)).rejects.toMatchObject({ code: 'RUN-HOST' });
 });

@@ -55,7 +55,7 @@ async function killWhen(child: ChildProcess, exit: Promise<unknown>, fact: () =>
   await exit;
 }
 
-test('kill -9 in each stage, then boot and resume: the run comes to its right end and no effect happens twice', async () => {
+test('a run killed with SIGKILL in each stage succeeds after restart and resume, with no effect applied twice', async () => {
   const first = deck('create', 1);
   await killWhen(first.child, first.exit, () => effects().length >= 1);
   for (const goal of [4, 7]) {

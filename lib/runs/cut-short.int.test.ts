@@ -32,8 +32,8 @@ withEngine((scene) => {
 const failing = () => Promise.reject(new AppError('X', { en: 'x', zh: 'x' }));
 const create = (plan = planOf({ steps: [{ key: 'a' }] })) => startRun(plan, clusterId);
 
-describe('a deadline', () => {
-  test('ends a step that stops when told, with what was waited for where the action knows it', async () => {
+describe('a step deadline', () => {
+  test('aborts the step with RUN-STEP-DEADLINE, or with the action’s own error if it throws one', async () => {
     world.behaviours.set('plain', ({ signal }) => untilStopped(signal));
     world.behaviours.set('knows', ({ signal }) =>
       untilStopped(signal).catch(() => Promise.reject(new AppError('X-WAIT', { en: 'w', zh: 'w' }))),
@@ -49,7 +49,7 @@ describe('a deadline', () => {
     expect(steps?.map((step) => step.error?.code)).toEqual(['RUN-STEP-DEADLINE', 'X-WAIT']);
   });
 
-  test('ends a step that does not listen, and what it does later changes nothing', async () => {
+  test('fails a step that ignores the abort signal, and the step stays failed if it finishes later', async () => {
     const late = gate();
     world.behaviours.set('deaf', () => late.opened);
     const id = await create(planOf({ steps: [{ key: 'deaf', timeoutMs: 50 }] }));
@@ -62,7 +62,7 @@ describe('a deadline', () => {
 });
 
 describe('cancel', () => {
-  test('ends the steps in flight, also one that does not listen; the rest is cancelled', async () => {
+  test('cancels running steps, even one that ignores the abort signal, and all pending steps', async () => {
     const begun = gate();
     world.behaviours.set('listens', ({ signal }) => untilStopped(signal));
     world.behaviours.set('deaf', () => {
@@ -100,7 +100,7 @@ describe('cancel', () => {
     ]);
   });
 
-  test('of a queued run takes it out before it begins', async () => {
+  test('keeps a queued run from starting', async () => {
     await stopEngine();
     const id = await create();
     await cancelRun({ runId: id, actor: anna });
@@ -113,7 +113,7 @@ describe('cancel', () => {
     await expect(cancelRun({ runId: id, actor: anna })).rejects.toMatchObject({ code: 'RUN-NOT-ACTIVE' });
   });
 
-  test('wins over a success that comes after it was stored', async () => {
+  test('leaves the run cancelled even if its last step succeeds after the request', async () => {
     const hold = gate();
     const begun = gate();
     world.behaviours.set('a', () => {
@@ -133,7 +133,7 @@ describe('cancel', () => {
 });
 
 describe('resume', () => {
-  test('is refused for a run that succeeded, and for one that a newer run has overtaken', async () => {
+  test('is rejected for a run that succeeded or was superseded by a newer run', async () => {
     world.behaviours.set('a', failing);
     const old = await create();
     await ended(old);
@@ -144,7 +144,7 @@ describe('resume', () => {
     expect((await getRunView(old)).canResume).toBe(false);
   });
 
-  test('goes on after the cluster was started in between, and looks at everything again that is not recorded yet', async () => {
+  test('is allowed after an intervening cluster start, and repeats earlier steps unless they were committed', async () => {
     registerPolicy('start', { effect: 'start-stop', resumeAfter: [], allowedDuring: [] });
     registerPolicy('setup', { effect: 'change', resumeAfter: ['start-stop'], allowedDuring: [] });
     registerAction({
@@ -181,7 +181,7 @@ describe('resume', () => {
     expect(world.effects).toEqual(['nodes']);
   });
 
-  test('asked for twice at once queues the run once', async () => {
+  test('queues the run only once when two requests arrive concurrently', async () => {
     let fail = true;
     world.behaviours.set('a', () => (fail ? failing() : Promise.resolve()));
     const id = await create();

@@ -7,18 +7,18 @@ const shown = (a: string, b: string, context?: number) =>
     ({ op, text }) => `${{ same: ' ', add: '+', remove: '-', skip: '@' }[op]}${text}`,
   );
 
-test('a changed line is shown between its neighbours, the rest as a count', () => {
+test('a diff shows a changed line with its context and collapses the other lines into a count', () => {
   const before = `${Array.from({ length: 20 }, (_, n) => `l${n}`).join('\n')}\n`;
   expect(shown(before, before.replace('l10', 'new'), 1)).toEqual(['@9', ' l9', '-l10', '+new', ' l11', '@8']);
 });
 
-test('a new file is all additions, a missing line end is seen', () => {
+test('a new file shows only additions, and a missing final newline is marked', () => {
   expect(shown('', 'a\nb\n')).toEqual(['+a', '+b']);
   expect(shown('a\n', 'a')).toEqual(['-a', '+a [no newline at the end]']);
   expect(shown('a\n', 'a\n')).toEqual(['@1']);
 });
 
-test('kept and removed lines are the old text, kept and added lines the new one', () => {
+test('the old and the new text can both be reconstructed from the diff', () => {
   const text = fc
     .array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 30 })
     .map((lines) => lines.map((line) => `${line}\n`).join(''));

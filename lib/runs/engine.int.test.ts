@@ -31,8 +31,8 @@ withEngine((scene) => {
 
 const create = (plan = planOf({ steps: [{ key: 'a' }] })) => startRun(plan, clusterId);
 
-describe('one active run a cluster', () => {
-  test('of many creates at once exactly one wins, the others learn who and what runs', async () => {
+describe('one active run per cluster', () => {
+  test('only one of many concurrent creates succeeds; the others get an error naming the active run and its user', async () => {
     const hold = gate();
     world.behaviours.set('a', () => hold.opened);
     const results = await Promise.allSettled(Array.from({ length: 8 }, () => create()));
@@ -51,7 +51,7 @@ describe('one active run a cluster', () => {
     expect(await db().run.count({ where: { clusterId } })).toBe(1);
   });
 
-  test('two clusters run side by side', async () => {
+  test('runs on two clusters execute concurrently', async () => {
     const [both, other] = [gate(), await newCluster()];
     let running = 0;
     world.behaviours.set('a', async () => {
@@ -80,7 +80,7 @@ describe('a plan', () => {
     ]);
   });
 
-  test('begins a stage only when the one before has ended, and keeps to its parallelism', async () => {
+  test('starts a stage only after the previous one has finished, and respects the parallelism limit', async () => {
     let [now, most] = [0, 0];
     const keys = ['a', 'b', 'c', 'd', 'e'];
     for (const key of keys) {
@@ -101,7 +101,7 @@ describe('a plan', () => {
     expect([view.status, most]).toEqual(['succeeded', 2]);
   });
 
-  test('with an unknown action, bad arguments or a key twice is refused before anything is stored', async () => {
+  test('with an unknown action, invalid arguments or a duplicate key is rejected before it is stored', async () => {
     registerAction({
       name: 'strict',
       args: z.object({ path: z.string() }),
@@ -117,7 +117,7 @@ describe('a plan', () => {
 });
 
 describe('a failure', () => {
-  test('lets the running siblings end well, begins nothing more, and can be resumed to the end', async () => {
+  test('lets running steps finish, starts no new ones, and leaves the run resumable', async () => {
     const failed = gate();
     let broken = true;
     world.behaviours.set('bad', async () => {
@@ -160,7 +160,7 @@ describe('a failure', () => {
     expect([again.attempt, again.error, world.checks.includes('slow')]).toEqual([2, undefined, false]);
   });
 
-  test('of reading a host login ends the run as failed with that error', async () => {
+  test('to read a host’s credentials fails the run with that error', async () => {
     await startEngine({
       ...fakeDeps,
       targetFor: () => Promise.reject(new AppError('SECRET-UNREADABLE', { en: 'no', zh: '否' })),
@@ -173,7 +173,7 @@ describe('a failure', () => {
     ]);
   });
 
-  test('that is unexpected is shown as a number, not as an internal message', async () => {
+  test('that is unexpected is reported with an UNEXPECTED code and hides the internal message', async () => {
     world.behaviours.set('a', () => Promise.reject(new TypeError('secret internals')));
     const view = await ended(await create());
     expect(view.error?.code).toMatch(/^UNEXPECTED-/);
@@ -181,8 +181,8 @@ describe('a failure', () => {
   });
 });
 
-describe('many steps ending at once', () => {
-  test('lose no update: every step and the run end as they did', async () => {
+describe('many steps finishing at once', () => {
+  test('lose no status update: every step and the run are recorded as succeeded', async () => {
     const all = gate();
     let waiting = 0;
     const keys = Array.from({ length: 60 }, (_, n) => `s${n}`);
@@ -200,7 +200,7 @@ describe('many steps ending at once', () => {
 });
 
 describe('shutdown', () => {
-  test('stores a running run as interrupted with its log, and a new start resumes it', async () => {
+  test('marks a running run as interrupted and saves its log; the run can be resumed after a restart', async () => {
     const begun = gate();
     let blocked = true;
     world.behaviours.set('b', ({ signal, log }) => {

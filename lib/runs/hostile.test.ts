@@ -24,7 +24,7 @@ const bare = (script: string) =>
   script.replace(/<<'(\w+)'\n[\s\S]*?\n\1$|(?<=^|\s)#.*|'[^']*'|\\[\s\S]/gm, '');
 
 test.each(allActions.map((action) => [action.name, action] as const))(
-  'foreign text in the arguments and titles of %s reaches an exported script only quoted or on the line of a comment',
+  'untrusted text in the arguments and titles of %s is quoted or commented out in an exported script',
   (name, action) => {
     const args = sampleArgs(action, (_, { type, format, pattern }) =>
       type === 'string' && !format && new RegExp(String(pattern ?? '')).test(EVIL) ? EVIL : undefined,
@@ -39,7 +39,7 @@ test.each(allActions.map((action) => [action.name, action] as const))(
   },
 );
 
-test('foreign names reach the commands on hosts, and the script in a backup, only quoted', () => {
+test('untrusted names are always quoted in host commands and in a backup’s restore script', () => {
   const part = { path: EVIL, only: [EVIL] };
   const rest = { path: EVIL, except: [EVIL] };
   const received = { file: EVIL, temporary: EVIL, sha256: EVIL, mode: 0o600, sizeBytes: 1 };
@@ -64,7 +64,7 @@ test('foreign names reach the commands on hosts, and the script in a backup, onl
   }
 });
 
-test('foreign names add no line and no specifier to a service', () => {
+test('untrusted names cannot inject a line or a specifier into a systemd unit', () => {
   const node = { alias: EVIL, role: 'agent', address: EVIL, port: 1, hostId: EVIL, dir: EVIL } as const;
   const plain = { ...node, alias: 'a', dir: '/a' };
   const unit = unitFile(node, EVIL);

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { liveStep, touchStep } from './live';
 
-test('the rate of a step leaves out what an earlier attempt copied, and begins again with the next copy', () => {
+test('a step’s transfer rate excludes bytes from an earlier attempt and resets for the next copy', () => {
   const now = vi.spyOn(performance, 'now');
   const rateAt = (seconds: number, done: number) => {
     now.mockReturnValue(seconds * 1000);

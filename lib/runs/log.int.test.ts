@@ -35,7 +35,7 @@ async function follow(after: number, count: number, into: LogLine[] = []): Promi
 }
 
 describe('the log', () => {
-  test('keeps the order of lines and numbers them without a gap, also when two steps write at once', async () => {
+  test('keeps lines in order and numbers them without gaps when two steps’ writes are interleaved', async () => {
     const log = await open();
     for (let n = 0; n < 3000; n++) log.write(n % 2 ? 'odd' : 'even', String(n), 'out');
     await log.close();
@@ -47,7 +47,7 @@ describe('the log', () => {
     );
   });
 
-  test('goes on after its last number when the run is resumed', async () => {
+  test('continues from its last sequence number when the run is resumed', async () => {
     for (const text of ['first', 'second']) {
       const log = await open();
       log.write(null, text);
@@ -59,14 +59,14 @@ describe('the log', () => {
     ]);
   });
 
-  test('is stored within its delay without being asked', async () => {
+  test('is flushed automatically while it is still open', async () => {
     const log = await open();
     log.write('a', 'alone');
     expect((await follow(0, 1))[0]?.text).toBe('alone');
     await log.close();
   });
 
-  test('gives readers that come, leave and come back every line once, while 12,000 lines are written', async () => {
+  test('delivers each of 12,000 lines exactly once, even to a reader that keeps reconnecting', async () => {
     const log = await open();
     const fromStart = follow(0, 12_000);
     const returning = (async () => {
@@ -82,7 +82,7 @@ describe('the log', () => {
     for (const got of await Promise.all([fromStart, returning])) expect(seqs(got)).toEqual(upTo(12_000));
   });
 
-  test('keeps the newest lines of a step under its bound, says so, and leaves other steps alone', async () => {
+  test('keeps only a step’s newest lines at the limit, notes the truncation, and leaves other steps intact', async () => {
     const log = await open(100);
     log.write('quiet', 'stays', 'out');
     for (let n = 0; n < 5000; n++) log.write('loud', `n${n}`, 'out');
@@ -97,7 +97,7 @@ describe('the log', () => {
     expect((await readLog(runId, { stepKey: 'quiet' })).map((line) => line.text)).toEqual(['stays']);
   });
 
-  test('bounds the memory when lines come faster than they are stored, and says how many are missing', async () => {
+  test('drops lines that arrive faster than they can be stored, and notes that they were dropped', async () => {
     const log = await open();
     for (let n = 0; n < 45_000; n++) log.write('a', `n${n}`, 'out');
     await log.close();
@@ -108,7 +108,7 @@ describe('the log', () => {
     expect(await db().runLog.count({ where: { runId, text: { contains: 'lines dropped' } } })).toBe(1);
   });
 
-  test('splits lines, shows a progress bar as it ended, and holds neither terminal sequences nor endless lines', async () => {
+  test('splits lines, keeps a progress bar’s final state, strips escape sequences and truncates long lines', async () => {
     const log = await open();
     log.write('a', 'one\r\ntwo\n10%\r50%\r100%\n\u001b[31mred\u001b[0m\u0007', 'out');
     log.write('a', 'x'.repeat(100_000), 'out');
@@ -118,7 +118,7 @@ describe('the log', () => {
     expect(texts[4]?.length).toBeLessThan(8300);
   });
 
-  test('keeps a sentence in both languages, and gives the reader one of them', async () => {
+  test('stores a message in both languages and downloads it in the requested one', async () => {
     const log = await open();
     log.write('a', { en: 'two nodes\nseen', zh: '两个节点\nseen' });
     log.write('a', 'printed', 'out');
@@ -132,7 +132,7 @@ describe('the log', () => {
     expect(text.replace(/^\S+ /gm, '')).toBe('a info 两个节点\na info seen\na out printed\n');
   });
 
-  test('masks secrets before it cuts and stores', async () => {
+  test('masks secrets before it truncates and stores a line', async () => {
     const log = await open();
     log.write('a', `${'x'.repeat(8 * 1024 - 4)}hunter22`, 'out');
     log.write('a', 'password=hunter22');
@@ -152,7 +152,7 @@ describe('the log', () => {
   });
 });
 
-test('no secret of a host or of the cluster reaches the database, by log or by error', async () => {
+test('host and cluster secrets never reach the database through log lines or errors', async () => {
   const world = new FakeWorld();
   world.register();
   world.behaviours.set('a', async ({ log }) => {

@@ -13,12 +13,12 @@ async function unmet(...needs: Needs[]) {
   return unmetNeeds(await ctx.connect('local'), needs, ctx.signal);
 }
 
-test('needs that are met give no finding, also for directories that do not exist yet', async () => {
+test('satisfied requirements produce no finding, even for directories that do not exist yet', async () => {
   const dir = `${tmpdir()}/it's not there/yet`;
   expect(await unmet({ programs: ['sh'], writable: [dir], space: [{ dir, bytes: 1 }] })).toEqual([]);
 });
 
-test('missing programs are named together, each once', async () => {
+test('missing binaries are listed in one finding, without duplicates', async () => {
   const found = await unmet(
     { programs: ['no-such-tar', 'sh'] },
     { programs: ['no-such-tar', 'no such; zip'] },
@@ -27,20 +27,20 @@ test('missing programs are named together, each once', async () => {
   expect(found[0]?.message.en).toMatch(/not installed on .*: no-such-tar, no such; zip\.$/);
 });
 
-test('a directory that cannot be created is named by the parent that is in the way', async () => {
+test('the finding for a directory that cannot be created names the parent that blocks it', async () => {
   const [found] = await unmet({ writable: ['/dev/null/a/b'] });
   expect(found?.rule).toBe('PREFLIGHT-WRITE');
   expect(found?.message.en).toContain('cannot write to /dev/null on');
 });
 
-test('steps that share a disk share its free space', async () => {
+test('the space requirements of steps on the same disk are added up', async () => {
   const { bavail, bsize } = statfsSync(tmpdir());
   const need = (name: string) => ({ space: [{ dir: `${tmpdir()}/${name}`, bytes: bavail * bsize * 0.7 }] });
   expect(await unmet(need('a'))).toEqual([]);
   expect((await unmet(need('a'), need('b'))).map(({ rule }) => rule)).toEqual(['PREFLIGHT-SPACE']);
 });
 
-test('the engine names no operation and no action', () => {
+test('the engine’s source code does not hard-code any operation or action name', () => {
   const names = [...Object.values(operations).map(({ kind }) => kind), ...allActions.map(({ name }) => name)];
   const sources = readdirSync(import.meta.dirname).filter((file) => /(?<!\.test)\.ts$/.test(file));
   const named = sources.flatMap((file) => {

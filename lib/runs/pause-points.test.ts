@@ -9,12 +9,12 @@ const plan = {
 };
 const begun = (keys: string) => (key: string) => keys.includes(key);
 
-test('a run is not paused where the plan does not say so, nor at its very end', () => {
+test('a run can pause only at the plan’s pause points, and never after its last stage', () => {
   expect([0, 1, 2].filter((at) => isBoundary(plan, at, begun('')))).toEqual([0]);
   expect(hasBoundaryAhead(plain, begun(''))).toBe(false);
 });
 
-test('a resumed run is not paused in the middle of what it had begun', () => {
+test('a resumed run cannot pause at a pause point if the next stage has already started', () => {
   expect(isBoundary(plan, 0, begun('a'))).toBe(true);
   expect(isBoundary(plan, 0, begun('ab'))).toBe(false);
   expect(hasBoundaryAhead(plan, begun('ab'))).toBe(false);

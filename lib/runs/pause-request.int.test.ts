@@ -53,7 +53,7 @@ async function held(): Promise<{ runId: string; open: () => void }> {
 }
 
 describe('a pause between hosts', () => {
-  test('comes after the host that is being worked on, holds nothing, and resume goes on with the next host', async () => {
+  test('takes effect after the current host, and resume continues with the next host', async () => {
     const { runId, open } = await held();
     expect((await getRunView(runId)).canWish).toBe(true);
     await request(runId, 'pause');
@@ -79,7 +79,7 @@ describe('a pause between hosts', () => {
     );
   });
 
-  test('that was taken back does not happen', async () => {
+  test('does not happen if the request is withdrawn', async () => {
     const { runId, open } = await held();
     await request(runId, 'pause');
     await request(runId, null);
@@ -87,7 +87,7 @@ describe('a pause between hosts', () => {
     expect((await ended(runId)).status).toBe('succeeded');
   });
 
-  test('outlives an end of Deck, which interrupts no paused run', async () => {
+  test('survives a Deck restart without the run being marked as interrupted', async () => {
     const { runId, open } = await held();
     await request(runId, 'pause');
     open();
@@ -98,7 +98,7 @@ describe('a pause between hosts', () => {
     expect((await getRunView(runId)).status).toBe('paused');
   });
 
-  test('that an end of Deck came before still happens after the resume, and not within a host', async () => {
+  test('requested before a Deck shutdown takes effect after resume, once the current host is finished', async () => {
     world.behaviours.set('start1', ({ signal }) => untilStopped(signal));
     const runId = await create();
     await until(async () => states(await getRunView(runId)).start1 === 'running', 'the second step');
@@ -112,7 +112,7 @@ describe('a pause between hosts', () => {
     expect(world.effects).toEqual(['stop1', 'start1']);
   });
 
-  test('is refused where no place for it is ahead', async () => {
+  test('is rejected when the run has no pause point left', async () => {
     const { runId, open } = await held();
     open();
     await ended(runId);
@@ -120,8 +120,8 @@ describe('a pause between hosts', () => {
   });
 });
 
-describe('an end between hosts', () => {
-  test('cancels the run once the host is whole; it can still be resumed', async () => {
+describe('a cancellation between hosts', () => {
+  test('takes effect once the current host is finished, and the run can still be resumed', async () => {
     const { runId, open } = await held();
     await request(runId, 'cancel');
     open();
@@ -132,7 +132,7 @@ describe('an end between hosts', () => {
     expect((await ended(runId)).status).toBe('succeeded');
   });
 
-  test('of a paused run comes at once', async () => {
+  test('takes effect immediately if the run is paused', async () => {
     const { runId, open } = await held();
     await request(runId, 'pause');
     open();

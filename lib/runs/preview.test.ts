@@ -60,7 +60,7 @@ const step = (key: string, hostId: string, path: string, content: string) => ({
   args: { path, content },
 });
 
-test('a dry run says what is already so, what will change and what is refused, changes nothing, and outlives an unreachable host', async () => {
+test('a dry run reports steps as done, needed or refused, applies nothing, and tolerates an unreachable host', async () => {
   const plan = planOf({
     steps: [
       step('same', 'h1', '/same', 'a\n'),

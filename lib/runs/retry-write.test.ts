@@ -15,7 +15,7 @@ async function tries(message: string, failures: number) {
   return [await end, write.mock.calls.length];
 }
 
-test('waits for room however long the disk is full, and gives up on any other trouble', async () => {
+test('keeps retrying a write while the disk is full, but gives up on other errors after five attempts', async () => {
   expect(await tries('Database error. Code: `13`. Message: `database or disk is full`', 500)).toEqual([
     'written',
     501,

@@ -56,7 +56,7 @@ function script() {
   return { file, text };
 }
 
-test('the script of a plan is valid sh and writes every file byte for byte, whatever is in it', () => {
+test('an exported plan script is valid sh and writes every file byte for byte, whatever its content', () => {
   const { file } = script();
   execFileSync('sh', ['-n', file]);
   execFileSync('sh', [file, '1', '10.0.0.80'], { cwd: dir });
@@ -68,7 +68,7 @@ test('the script of a plan is valid sh and writes every file byte for byte, what
   expect(spawnSync('ls', [dir], { encoding: 'utf8' }).stdout).toBe("it's here\nplan.sh\n");
 });
 
-test('a failing step ends the script with its exit code, and each stage and host is called for itself', () => {
+test('the script runs one stage on one host per call, and exits with the code of a failing step', () => {
   const { file } = script();
   expect(spawnSync('sh', [file, '1', '10.0.0.81']).status).toBe(3);
   expect(spawnSync('sh', [file, '2', '10.0.0.80'], { encoding: 'utf8' }).stdout).toContain('in /');

@@ -45,7 +45,7 @@ const shell = (key: string, command: string) => ({
 });
 const sleepers = (seconds: number) => onHost(0, `pgrep -fc '^sleep ${seconds}$' || true`).then(Number);
 
-test('cancel ends the remote commands with their children; nothing of the run is left on the host', async () => {
+test('cancelling a run kills its remote commands and their child processes', async () => {
   const runId = await startRun(
     planOf({
       parallelism: 2,
@@ -59,14 +59,14 @@ test('cancel ends the remote commands with their children; nothing of the run is
   await seen(async () => (await sleepers(7001)) === 0, 'no sleeping process');
 });
 
-test('the deadline of a step ends its remote command too', async () => {
+test('a step’s deadline also kills its remote command', async () => {
   const runId = await startRun(planOf({ steps: [{ ...shell('a', 'sleep 7002'), timeoutMs: 1500 }] }));
   const view = await ended(runId);
   expect([view.status, view.error?.code]).toEqual(['failed', 'RUN-STEP-DEADLINE']);
   await seen(async () => (await sleepers(7002)) === 0, 'no sleeping process');
 });
 
-test('all steps of a run share one connection to a host, its output is in the log, and it is closed at the end', async () => {
+test('steps on a host share one connection and log their output, and the connection closes when the run finishes', async () => {
   const count = () => onHost(0, "ss -Htn state established '( sport = :22 )' | wc -l").then(Number);
   await seen(async () => (await count()) === 0, 'no connection of earlier runs');
   const steps = ['a', 'b', 'c', 'd', 'e'].map((key) =>
@@ -83,7 +83,7 @@ test('all steps of a run share one connection to a host, its output is in the lo
   await seen(async () => (await count()) === 0, 'connection closed');
 });
 
-test('a lost connection fails its step with what happened, and the resumed run connects again', async () => {
+test('a lost connection fails the run with SSH-LOST, and the resumed run reconnects', async () => {
   const runId = await startRun(planOf({ steps: [shell('a', '[ -e /tmp/second ] || sleep 7003')] }));
   await seen(async () => (await sleepers(7003)) === 1, 'sleeping process');
   await onHost(0, "pkill -f '^sshd: ddb'");

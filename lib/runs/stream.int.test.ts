@@ -38,7 +38,7 @@ async function* events(stream: ReadableStream<Uint8Array>): AsyncGenerator<SentE
 
 const create = () => startRun(planOf({ steps: [{ key: 'a' }] }));
 
-test('a browser that loses its stream and comes back with the last id sees every line once and the end of the run', async () => {
+test('a client that reconnects with the last event ID receives every line once and the run’s final status', async () => {
   const lost = gate();
   world.behaviours.set('a', async ({ log, progress }) => {
     for (let n = 0; n < 400; n++) log(`n${n}`);
@@ -77,7 +77,7 @@ test('a browser that loses its stream and comes back with the last id sees every
   expect(progress).toEqual({ done: 1, total: 2, unit: 'files' });
 });
 
-test('a reader that does not read holds up nobody: the log is still stored and other readers get it', async () => {
+test('a stalled reader blocks neither the run nor other readers of the log', async () => {
   world.effects = [];
   world.behaviours.set('a', async ({ log }) => {
     for (let n = 0; n < 3000; n++) log('x'.repeat(500));
@@ -98,7 +98,7 @@ test('a reader that does not read holds up nobody: the log is still stored and o
   lazy.abort();
 });
 
-test('shutdown ends open streams', async () => {
+test('shutdown closes open streams', async () => {
   const runId = await create();
   const stream = events(runEventStream({ runId, after: 0, signal: new AbortController().signal }));
   await stream.next();

@@ -41,7 +41,7 @@ const briefly = 1;
 const timesRead = (times: number) =>
   vi.waitFor(() => expect(getRunView.mock.calls.length).toBeGreaterThanOrEqual(times), { interval: 5 });
 
-test('a run that changes again and again leaves nothing behind on the signal of its stream', async () => {
+test('repeated run updates do not leak abort listeners on the stream’s signal', async () => {
   getRunView.mockReset().mockResolvedValue({ status: 'running' });
   const { waiting } = open(silent);
   await timesRead(1);
@@ -53,7 +53,7 @@ test('a run that changes again and again leaves nothing behind on the signal of 
   expect(waiting()).toBeLessThanOrEqual(before + briefly);
 });
 
-test('nor does a reader that is slow again and again; it gets every line, and leaves although it is behind', async () => {
+test('a slow reader keeps receiving lines, leaks no abort listeners, and can disconnect while behind', async () => {
   getRunView.mockReset().mockResolvedValue({ status: 'running' });
   let sent = 0;
   const { reader, waiting } = open(async function* () {

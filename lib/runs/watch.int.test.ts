@@ -56,7 +56,7 @@ async function resume(runId: string) {
 }
 
 describe('the preflight check', () => {
-  test('a later start that cannot work keeps the first node running', async () => {
+  test('fails the run before any node is stopped if a later start cannot succeed', async () => {
     blockers.set('up b', finding.error('NO-ROOT', { en: 'No root.', zh: '没有 root。' }));
     const view = await run(...rolling);
     expect(view).toMatchObject({ status: 'failed', error: { code: 'NO-ROOT' } });
@@ -65,7 +65,7 @@ describe('the preflight check', () => {
     expect((await resume(view.id)).status).toBe('succeeded');
   });
 
-  test('comes before services are held, so a blocked run leaves none held', async () => {
+  test('runs before services are put on hold, so a blocked run leaves none on hold', async () => {
     const hold = vi.fn(async () => {});
     registerAction({
       name: 'hold',
@@ -79,14 +79,14 @@ describe('the preflight check', () => {
     expect(hold).not.toHaveBeenCalled();
   });
 
-  test('a warning does not block the run', async () => {
+  test('does not block the run on a warning', async () => {
     blockers.set('up b', finding.warning('SLOW', { en: 'Slow.', zh: '较慢。' }));
     expect((await run(...rolling)).status).toBe('succeeded');
   });
 });
 
-describe('a node that goes down unplanned', () => {
-  test('halts the run at that stop, and the run cannot succeed until the node runs again', async () => {
+describe('a node that goes down unexpectedly', () => {
+  test('fails the current stop step, and the run cannot succeed until the node is running again', async () => {
     sideEffects.set('down a', () => running.delete('c'));
     const view = await run(...rolling);
     expect(view.error).toMatchObject({
@@ -113,12 +113,12 @@ describe('a node that goes down unplanned', () => {
     expect((await resume(view.id)).status).toBe('failed');
   });
 
-  test('is noticed although a supervisor has already restarted it', async () => {
+  test('is detected even if a supervisor has already restarted it', async () => {
     sideEffects.set('down a', () => launch('c'));
     expect((await run(...rolling)).error?.code).toBe('RUN-NODE-LOST');
   });
 
-  test('is noticed when the plan would only have stopped it in a later round', async () => {
+  test('is detected even if the plan was going to stop it in a later round', async () => {
     sideEffects.set('down a', () => running.delete('b'));
     expect((await run(...rolling)).error?.code).toBe('RUN-NODE-LOST');
   });
@@ -130,13 +130,13 @@ describe('a node that goes down unplanned', () => {
   });
 });
 
-describe('no node is lost', () => {
+describe('a node is not reported as lost', () => {
   test('when nodes that the plan stops together go down together', async () => {
     sideEffects.set('down a', () => running.delete('b'));
     expect((await run('down a', 'down b', 'up a', 'up b')).status).toBe('succeeded');
   });
 
-  test('when stops run side by side', async () => {
+  test('when stop steps run in parallel', async () => {
     const plan = planOf(
       { parallelism: 3, steps: steps('down a', 'down b', 'down c') },
       { steps: steps('up c') },
@@ -144,7 +144,7 @@ describe('no node is lost', () => {
     expect((await ended(await startRun(plan))).status).toBe('succeeded');
   });
 
-  test('when the process of a node that leaves was mistaken for its successor', async () => {
+  test('when it was matched to the process of the node that it replaces', async () => {
     running.set('heir', running.get('a') ?? '');
     sideEffects.set('down a', () => running.delete('heir'));
     expect((await run('down a', 'up heir')).status).toBe('succeeded');

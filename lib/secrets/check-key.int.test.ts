@@ -26,12 +26,12 @@ beforeEach(async () => {
   expect(await start(keyOf(1))).toBe('starts');
 });
 
-test('while nothing is sealed any key will do', async () => {
+test('Deck starts with any key, or none, while no secrets are stored', async () => {
   expect(await start(keyOf(2))).toBe('starts');
   expect(await start(undefined)).toBe('starts');
 });
 
-test('a key file that is gone, broken or of another database is refused when there are secrets, until somebody accepts it', async () => {
+test('once secrets are stored, a missing, invalid or wrong key blocks startup; DECK_NEW_KEY accepts a new key', async () => {
   await newCluster();
   expect(await start(undefined)).toBe('SECRET-KEY-MISSING');
   expect(await start('not a key')).toBe('SECRET-KEY');

@@ -24,22 +24,25 @@ const CONTEXTS = {
   'NodeLaunch.recordSealed': 'launch:c:h:agent1',
 };
 
-test.each(Object.entries(CONTEXTS))('%s is encrypted again under its own context', (location, context) => {
-  const [table = '', column = ''] = location.split('.');
-  const { text } = reencrypt(
-    {
-      table,
-      column,
-      row: { id: '7', clusterId: 'c', hostId: 'h', alias: 'agent1' },
-      text: encrypt(from, '密码', context),
-    },
-    from,
-    to,
-  );
-  expect(decrypt(to, text, context)).toBe('密码');
-});
+test.each(Object.entries(CONTEXTS))(
+  '%s is re-encrypted with its own encryption context',
+  (location, context) => {
+    const [table = '', column = ''] = location.split('.');
+    const { text } = reencrypt(
+      {
+        table,
+        column,
+        row: { id: '7', clusterId: 'c', hostId: 'h', alias: 'agent1' },
+        text: encrypt(from, '密码', context),
+      },
+      from,
+      to,
+    );
+    expect(decrypt(to, text, context)).toBe('密码');
+  },
+);
 
-test('a new encrypted column, or a new user of the key, has to be made known to rotate-key', () => {
+test('every encrypted column and every module that uses the key is on the key rotation checklist', () => {
   const models = readFileSync('prisma/schema.prisma', 'utf8').matchAll(/^model (\w+) \{([\s\S]*?)^\}/gm);
   const columns = [...models].flatMap(([, table, body = '']) =>
     [...body.matchAll(/^ +(\w+Sealed) /gm)].map(([, column]) => `${table}.${column}`),

@@ -24,7 +24,7 @@ const { tree } = fc.letrec((tie) => ({
   ),
 }));
 
-test('whatever is sealed opens to the same again, also when it is sealed twice', () => {
+test('encrypted values decrypt to the original, even when encrypted twice', () => {
   fc.assert(
     fc.property(tree, (value) => {
       expect(openValues(sealValues(value))).toEqual(value);
@@ -33,7 +33,7 @@ test('whatever is sealed opens to the same again, also when it is sealed twice',
   );
 });
 
-test('a sealed value opens only as the value of the same parameter', () => {
+test('an encrypted value cannot be decrypted under a different parameter name', () => {
   const sealed = sealValues({ s3SecretAccessKey: 'Quartz', text: 'metricsToken=Basalt\n' });
   expect(JSON.stringify(sealed)).not.toMatch(/Quartz|Basalt/);
   expect(holdsSealed(openValues(sealed))).toBe(false);

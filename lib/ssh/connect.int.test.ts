@@ -19,10 +19,13 @@ afterEach(() => {
 });
 
 describe('signing in', () => {
-  test.each(['root', 'ddb', 'ops', 'dba'] as const)('account %s reaches a shell as itself', async (user) => {
-    const connection = await connect(await sandboxTarget(0, user));
-    expect((await connection.exec('id -un', short)).stdout).toBe(`${user}\n`);
-  });
+  test.each(['root', 'ddb', 'ops', 'dba'] as const)(
+    'account %s signs in and runs commands as that user',
+    async (user) => {
+      const connection = await connect(await sandboxTarget(0, user));
+      expect((await connection.exec('id -un', short)).stdout).toBe(`${user}\n`);
+    },
+  );
 
   test('the fingerprint is the one that ssh-keygen prints', async () => {
     const key = await probeHostKey(sandboxHost(0), 22, { timeoutMs: 60_000 });
@@ -32,7 +35,7 @@ describe('signing in', () => {
     );
   });
 
-  test('a wrong password is SSH-AUTH, sent once only, and is not in the error', async () => {
+  test('a wrong password is sent only once, fails with SSH-AUTH and does not appear in the error', async () => {
     const target: SshTarget = { ...(await sandboxTarget(0, 'ops')), password: 'planted-Wrong-7' };
     const failures = () =>
       onHost(0, 'journalctl -q --no-pager | grep -c "Failed password for ops" || true').then(Number);
@@ -43,7 +46,7 @@ describe('signing in', () => {
     expect((await failures()) - before).toBe(1);
   });
 
-  test('a host that asks by keyboard-interactive only gets the password there', async () => {
+  test('password sign-in works on a host that allows only keyboard-interactive authentication', async () => {
     const config = '/etc/ssh/sshd_config.d/00-kbd.conf';
     await onHost(
       0,
@@ -66,7 +69,7 @@ describe('signing in', () => {
     }
   });
 
-  test('a private key that cannot be read is SSH-AUTH', async () => {
+  test('an unreadable private key fails with SSH-AUTH', async () => {
     const target = {
       ...(await sandboxTarget(0)),
       privateKey: '-----BEGIN OPENSSH PRIVATE KEY-----\nnonsense\n-----END OPENSSH PRIVATE KEY-----\n',
@@ -76,13 +79,13 @@ describe('signing in', () => {
 });
 
 describe('host keys', () => {
-  test('without a pin nothing is sent and the fingerprint is named', async () => {
+  test('connecting without a pinned host key fails and reports the host’s fingerprint', async () => {
     const target = await sandboxTarget(0);
     const error = await connectHost({ ...target, hostKey: undefined }, { timeoutMs: 60_000 }).catch((e) => e);
     expect(error).toMatchObject({ code: 'SSH-HOST-KEY-UNKNOWN', detail: { seen: target.hostKey } });
   });
 
-  test('a changed host key stops the connection before the password and names both fingerprints', async () => {
+  test('a changed host key aborts the connection before the password is sent, and reports both fingerprints', async () => {
     const target = await sandboxTarget(1, 'ops');
     const key = '/etc/ssh/ssh_host_ed25519_key';
     await onHost(1, `cp -p ${key} ${key}.pub /root/`);
@@ -111,8 +114,8 @@ describe('host keys', () => {
   });
 });
 
-describe('hosts that do not answer', () => {
-  test('a closed port, an empty address and a silent one are told apart', async () => {
+describe('hosts that do not respond', () => {
+  test('a closed port, an unused address and a partitioned host each fail with SSH-UNREACHABLE and a cause', async () => {
     const target = await sandboxTarget(0);
     const seen = (change: Partial<SshTarget>) =>
       connectHost({ ...target, ...change }, { timeoutMs: 20_000 }).then(
@@ -132,13 +135,13 @@ describe('hosts that do not answer', () => {
     ]);
   });
 
-  test('a host that hangs after taking the connection is SSH-TIMEOUT once its time is over', async () => {
+  test('a host that accepts the connection and then hangs fails with SSH-TIMEOUT', async () => {
     const target = await sandboxTarget(1);
     await faultInTest(1, 'freeze');
     await expect(connectHost(target, { timeoutMs: 2000 })).rejects.toMatchObject({ code: 'SSH-TIMEOUT' });
   });
 
-  test('cancelling ends the attempt at once', async () => {
+  test('cancelling aborts the connection attempt with SSH-CANCELLED', async () => {
     const target = { ...(await sandboxTarget(0)), address: sandboxHost(1) };
     await faultInTest(1, 'partition');
     const stop = new AbortController();
@@ -163,7 +166,7 @@ describe('the pool', () => {
   });
   const sessions = () => onHost(1, "ss -Htn state established 'sport = :22' | wc -l").then(Number);
 
-  test('users at the same time share one connection, which is closed when the last has gone', async () => {
+  test('concurrent callers share one connection, which closes after the last one releases it', async () => {
     await until(async () => (await sessions()) === 0, 'no older sessions');
     const pool = new SshPool({ idleMs: 200 });
     const [a, b] = await Promise.all([
@@ -177,7 +180,7 @@ describe('the pool', () => {
     await until(async () => (await sessions()) === 0, 'connection closed after idling');
   });
 
-  test('who leaves while it connects does not take the connection from another', async () => {
+  test('a caller that cancels while connecting does not abort the connection for another caller', async () => {
     const [pool, leaving] = [new SshPool(), new AbortController()];
     const first = pool.get(target, { timeoutMs: 60_000, signal: leaving.signal });
     const second = pool.get(target, { timeoutMs: 60_000 });

@@ -21,7 +21,7 @@ const gone = (index: number, seconds: number) =>
   until(async () => (await sleepers(index, seconds)) === 0, `sleep ${seconds} gone`);
 
 describe('a terminal', () => {
-  test('shows what is asked only there, and takes the answer', async () => {
+  test('shows an interactive prompt and accepts the typed reply', async () => {
     let seen = '';
     const { exitCode, stdout } = await ddb.exec('bash -c \'clear; read -p "go on? " a; echo "got $a"\'', {
       timeoutMs: 60_000,
@@ -36,7 +36,7 @@ describe('a terminal', () => {
     expect(stdout).toBe(seen);
   });
 
-  test('ends with all that runs on it when the caller gives up', async () => {
+  test('is closed and its processes are killed when the caller cancels', async () => {
     const stop = new AbortController();
     const running = ddb.exec('sleep 9048.5 & read x', {
       timeoutMs: 60_000,
@@ -51,8 +51,8 @@ describe('a terminal', () => {
   });
 });
 
-describe('ending commands', () => {
-  test('a passed deadline ends the command and its children', async () => {
+describe('terminating commands', () => {
+  test('a timeout kills the command and its children', async () => {
     const error = await ddb
       .exec('sleep 9041.5 & sh -c "sleep 9041.5; true"', { timeoutMs: 1000 })
       .catch((e) => e);
@@ -60,7 +60,7 @@ describe('ending commands', () => {
     await gone(0, 9041.5);
   });
 
-  test('cancelling ends the command and its children, also those that ignore TERM', async () => {
+  test('cancelling kills the command and its children, even those that ignore SIGTERM', async () => {
     const stop = new AbortController();
     const running = ddb.exec('trap "" TERM; sleep 9042.5 & sleep 9042.5; sleep 9042.5', {
       timeoutMs: 60_000,
@@ -73,7 +73,7 @@ describe('ending commands', () => {
     await gone(0, 9042.5);
   });
 
-  test('cancelling ends a command that runs as root', async () => {
+  test('cancelling kills a command that runs as root', async () => {
     const stop = new AbortController();
     const running = ddb.exec('sleep 9043.5', { timeoutMs: 60_000, root: true, signal: stop.signal });
     await until(async () => (await sleepers(0, 9043.5)) === 1, 'running');
@@ -82,7 +82,7 @@ describe('ending commands', () => {
     await gone(0, 9043.5);
   });
 
-  test('a command that was cancelled before it began never runs', async () => {
+  test('a command that is cancelled before it starts never runs', async () => {
     await expect(
       ddb.exec('touch /tmp/never', { ...short, signal: AbortSignal.abort() }),
     ).rejects.toMatchObject({ code: 'SSH-CANCELLED' });
@@ -94,7 +94,7 @@ describe('ending commands', () => {
     expect(result.exitCode).not.toBe(0);
   });
 
-  test('closing the connection ends what runs in it', async () => {
+  test('closing the connection kills its running commands', async () => {
     const connection = await connectHost(target, { timeoutMs: 60_000 });
     const running = connection.exec('sleep 9044.5', { timeoutMs: 60_000 }).catch((e) => e);
     await until(async () => (await sleepers(0, 9044.5)) === 1, 'running');
@@ -103,7 +103,7 @@ describe('ending commands', () => {
     await running;
   });
 
-  test('a long command ends by itself when the session behind it is gone', async () => {
+  test('a long-running command exits when its SSH session dies', async () => {
     const connection = await connectHost(target, { timeoutMs: 60_000 });
     const running = connection.exec('sleep 9045.5', { timeoutMs: 60_000 }).catch((e) => e);
     await until(async () => (await sleepers(0, 9045.5)) === 1, 'running');
@@ -119,7 +119,7 @@ describe('losing the connection', () => {
     ['partition', 'heal'],
     ['freeze', 'thaw'],
   ])(
-    'a silent host (%s) is noticed in about 7 s, and what was left running there is ended when it is back',
+    'an unresponsive host (%s) is detected in about 7 s, and leftover commands are killed when it recovers',
     async (silence, end) => {
       const connection = await connectAs(1, 'ddb');
       const running = connection.exec('sleep 9046.5', { timeoutMs: 5 * 60_000 }).catch((e) => e);
@@ -139,7 +139,7 @@ describe('losing the connection', () => {
     },
   );
 
-  test('a host that dies in the middle of a command is SSH-LOST, never exit 0', async () => {
+  test('a command fails with SSH-LOST, not exit code 0, when its host dies', async () => {
     const connection = await connectAs(1);
     const running = connection.exec('sleep 9047.5', { timeoutMs: 60_000, check: false }).catch((e) => e);
     await until(async () => (await sleepers(1, 9047.5)) === 1, 'running');
@@ -165,14 +165,14 @@ describe('root', () => {
     open.close();
   });
 
-  test('a wrong sudo password is SSH-SUDO-PASSWORD, tried once, and never mixed with the input', async () => {
+  test('a wrong sudo password fails with SSH-SUDO-PASSWORD, even for a command with standard input', async () => {
     const dba = await connectAs(0, 'dba', { sudoPassword: 'wrong' });
     const run = dba.exec('cat', { timeoutMs: 60_000, root: true, stdin: 'a\nb\nc\n' });
     await expect(run).rejects.toMatchObject({ code: 'SSH-SUDO-PASSWORD' });
     dba.close();
   });
 
-  test('concurrent commands give sudo a wrong password once, even if they time out before its answer', async () => {
+  test('concurrent commands send a wrong sudo password only once, even if they time out before sudo responds', async () => {
     const failures = () =>
       onHost(0, 'journalctl -q --no-pager | grep -c "sudo:auth): authentication failure" || true');
     const before = Number(await failures());
@@ -186,7 +186,7 @@ describe('root', () => {
     dba.close();
   });
 
-  test('users without sudo get SSH-NO-SUDO, whether the credential says so or the host does', async () => {
+  test('a user without sudo permission gets SSH-NO-SUDO, whichever sudo mode the credential specifies', async () => {
     const ops = await sandboxTarget(0, 'ops');
     for (const sudo of ['none', 'nopasswd', 'password'] as const) {
       const connection = await connectAs(0, 'ops', { sudo, sudoPassword: ops.password });
@@ -196,7 +196,7 @@ describe('root', () => {
   });
 
   test.each(['root', 'ddb', 'dba'] as const)(
-    '%s works as another user where the credential says so, and is root only where that is asked for',
+    '%s runs commands as the credential’s workAs user, and as root only on request',
     async (login) => {
       const other = await connectAs(0, login, { workAs: 'ops' });
       const [file, options] = [`/tmp/of-ops-${login}`, { timeoutMs: 60_000 }];
@@ -212,7 +212,7 @@ describe('root', () => {
     },
   );
 
-  test('root finds the administration tools', async () => {
+  test('administration tools are on the PATH of commands that run as root', async () => {
     expect((await ddb.exec('command -v ip; command -v ldconfig', { ...short, root: true })).exitCode).toBe(0);
   });
 });

@@ -32,30 +32,30 @@ const hold = async (trap = '') => {
 test.each([
   ['', 'SIGTERM'],
   ['trap "" TERM;', 'SIGKILL'],
-])('a command of the new active Deck first ends those of the old one (%s)', async (trap, signal) => {
+])('a command from the newly active Deck first kills the old Deck’s commands (%s)', async (trap, signal) => {
   const { ended } = await hold(trap);
   expect(await run('flock -w 1 lock true', 8)).toBe(0);
   expect(await ended).toBe(signal);
 });
 
-test('a late command of the old Deck does not run', async () => {
+test('a command from the old Deck does not run after the new Deck has taken over', async () => {
   expect(await run('true', 8)).toBe(0);
   expect(await run('touch late', 7)).toBe(75);
   expect(existsSync(`${cwd}/late`)).toBe(false);
 });
 
-test('commands of the same Deck and of unrelated Decks run side by side', async () => {
+test('commands from the same Deck or an unrelated Deck do not kill a running command', async () => {
   await hold();
   expect(await run('flock -n lock true', 7)).toBe(1);
   expect(await run('flock -n lock true', 9, randomUUID())).toBe(1);
 });
 
-test('finished commands leave no growing trace, and keep their exit codes', async () => {
+test('finished commands keep their exit codes, and their marker files do not accumulate', async () => {
   for (const epoch of [7, 7, 8, 8, 8]) expect(await run('exit 3', epoch)).toBe(3);
   expect(readdirSync(markers())).toHaveLength(2);
 });
 
-test('a command still runs when the directory cannot be used', async () => {
+test('a command still runs when the marker directory is unusable', async () => {
   writeFileSync(markers(), '');
   expect(await run('touch ran', 7)).toBe(0);
   expect(existsSync(`${cwd}/ran`)).toBe(true);

@@ -28,14 +28,14 @@ const ends = (command: string) => {
   return [source, { conn: to, command }] as const;
 };
 
-test('bytes go from one host to another that knows it for this copy only', async () => {
+test('data is copied directly between two hosts, and no temporary key is left behind', async () => {
   const [source, target] = ends('cat > ~/copy; set -- $SSH_CONNECTION; echo "$1" >> ~/copy');
   expect(await pipeHostToHost(source, target, options)).toBe(true);
   expect(await onHost(1, 'head -c 5 /home/ddb/copy')).toBe('first');
   expect(await onHost(1, `tail -c +${SIZE + 1} /home/ddb/copy`)).toBe(sandboxHost(0));
 });
 
-test('what fails on either side is an error', async () => {
+test('the copy fails if the command on either host fails', async () => {
   const [source, target] = ends('cat >/dev/null; echo full >&2; exit 7');
   await expect(pipeHostToHost(source, target, options)).rejects.toMatchObject({ exitCode: 7 });
   const broken = { ...source, command: 'echo begun; exit 9' };
@@ -44,7 +44,7 @@ test('what fails on either side is an error', async () => {
   });
 });
 
-test('nothing is begun where the hosts cannot sign in to each other', async () => {
+test('the copy is not started if the source host cannot connect to the target', async () => {
   await onHost(1, `iptables -I INPUT -s ${sandboxHost(0)} -p tcp --dport 22 -j REJECT`);
   const [source, target] = ends('touch ~/begun');
   expect(await pipeHostToHost(source, target, options)).toBe(false);

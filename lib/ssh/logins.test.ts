@@ -38,7 +38,7 @@ const codeOf = (work: Promise<{ destroy(): unknown }>) =>
     (error) => error.code,
   );
 
-test('concurrent and later connections cost one failed login, and a user’s retry one more', async () => {
+test('concurrent and later connections cause only one failed login, and a manual retry causes one more', async () => {
   const { target, attempts } = await host();
   const many = () => Promise.all(Array.from({ length: 6 }, () => codeOf(dial(target, options))));
   expect(new Set([...(await many()), ...(await many())])).toEqual(new Set(['SSH-AUTH']));
@@ -49,7 +49,7 @@ test('concurrent and later connections cost one failed login, and a user’s ret
   expect(attempts).toEqual(['stale', 'stale', 'right']);
 });
 
-test('a rejection that arrives after the caller gave up is remembered', async () => {
+test('a login rejection is remembered even if it arrives after the caller has cancelled', async () => {
   const caller = new AbortController();
   const { target, attempts } = await host({ answer: async () => caller.abort() });
   expect(await codeOf(dial(target, { ...options, signal: caller.signal }))).toBe('SSH-CANCELLED');
@@ -57,7 +57,7 @@ test('a rejection that arrives after the caller gave up is remembered', async ()
   expect(attempts).toEqual(['stale']);
 });
 
-test('a jump host sees one failed login too', async () => {
+test('repeated connections through a jump host cause only one failed login', async () => {
   const { target, attempts } = await host();
   for (const port of [8800, 8801, 8802])
     expect(await codeOf(openThrough(target, { address: '127.0.0.1', port }, options))).toBe(
@@ -66,7 +66,7 @@ test('a jump host sees one failed login too', async () => {
   expect(attempts).toEqual(['stale']);
 });
 
-test('a host that turns everyone away while it boots is tried again', async () => {
+test('a login rejected because the host is still booting is not remembered as a bad credential', async () => {
   const { target } = await host({ banner: 'System is booting up. See pam_nologin(8)' });
   expect(await codeOf(dial(target, options))).toBe('SSH-AUTH');
   expect(rejectionOf(hostLogin('ssh', target))).toBeUndefined();

@@ -14,7 +14,7 @@ beforeAll(async () => {
 afterAll(() => ddb?.close());
 
 describe('output', () => {
-  test('exit code, both streams and the time are given back', async () => {
+  test('the result contains the exit code, stdout and stderr', async () => {
     const result = await ddb.exec('echo out; echo err >&2; exit 3', { ...short, check: false });
     expect(result).toMatchObject({
       exitCode: 3,
@@ -26,7 +26,7 @@ describe('output', () => {
     });
   });
 
-  test('a failing command throws with host, label, exit code and its last words', async () => {
+  test('a failing command throws an error with the host, label, exit code and the tail of stderr', async () => {
     const error = await ddb.exec('echo broken >&2; exit 7', { ...short, label: 'try it' }).catch((e) => e);
     expect(error).toMatchObject({
       code: 'SSH-COMMAND',
@@ -37,7 +37,7 @@ describe('output', () => {
     });
   });
 
-  test('more than 5 MB on both streams is drained, kept in bounds, and every line is seen', async () => {
+  test('more than 5 MB on each stream is truncated in the result, but every line reaches the callback', async () => {
     let lines = 0;
     const result = await ddb.exec('seq 1 900000; seq 1 900000 >&2', {
       timeoutMs: 60_000,
@@ -50,7 +50,7 @@ describe('output', () => {
     expect(result.stdout).toContain('bytes left out');
   });
 
-  test('characters split between packets stay whole', async () => {
+  test('multi-byte characters split across packets are decoded correctly', async () => {
     const lines: string[] = [];
     const command = `for b in '\\346' '\\216' '\\247\\345' '\\210\\266\\n'; do printf "$b"; sleep 0.05; done`;
     const result = await ddb.exec(command, { ...short, onLine: (_s, line) => lines.push(line) });
@@ -58,7 +58,7 @@ describe('output', () => {
     expect(result.stdout).toBe('控制\n');
   });
 
-  test('what a login shell prints before is not part of the output', async () => {
+  test('text printed by the login shell’s startup files is excluded from the output', async () => {
     await onHost(
       0,
       "echo 'echo noise; printf more' > /home/ddb/.bashrc.deck; cat /home/ddb/.bashrc >> /home/ddb/.bashrc.deck; cp /home/ddb/.bashrc /home/ddb/.bashrc.old; mv /home/ddb/.bashrc.deck /home/ddb/.bashrc",
@@ -67,7 +67,7 @@ describe('output', () => {
     expect((await ddb.exec('echo mine', short)).stdout).toBe('mine\n');
   });
 
-  test('a login shell that is csh runs everything as any other does, also as root', async () => {
+  test('commands work when the login shell is csh, both as the user and as root', async () => {
     await onHost(0, 'usermod -s /bin/tcsh dba');
     afterTest(0, 'usermod -s /bin/bash dba');
     const dba = await connectAs(0, 'dba');
@@ -78,7 +78,7 @@ describe('output', () => {
     dba.close();
   });
 
-  test('a login shell that runs nothing is named, with its own words and what to do', async () => {
+  test('a nologin shell fails with SSH-COMMAND, the shell’s message and a remedy', async () => {
     await onHost(0, 'usermod -s /usr/sbin/nologin ops');
     afterTest(0, 'usermod -s /bin/bash ops');
     const ops = await connectAs(0, 'ops');
@@ -89,18 +89,18 @@ describe('output', () => {
     ops.close();
   });
 
-  test('standard input arrives whole', async () => {
+  test('large standard input is delivered in full', async () => {
     const stdin = Buffer.alloc(3_000_000, 'x');
     expect((await ddb.exec('wc -c', { ...short, stdin })).stdout.trim()).toBe('3000000');
   });
 
-  test('a child in the background that keeps the output open does not hold us', async () => {
+  test('a background child that keeps stdout open does not block the command from returning', async () => {
     const result = await ddb.exec('sleep 9031.5 & echo started', { timeoutMs: 60_000 });
     expect(result).toMatchObject({ exitCode: 0, stdout: 'started\n' });
     await onHost(0, "pkill -f '^sleep 9031.5$'");
   });
 
-  test('the end of a very short command is never missed', async () => {
+  test('the exit code and output of a very short command are never lost', async () => {
     const connections = await Promise.all([0, 1, 2].map((index) => connectAs(index)));
     for (let round = 0; round < 100; round++) {
       const results = await Promise.all(

@@ -13,7 +13,7 @@ const pieces = (text: string, sizes: number[]): Buffer[] => {
   return cuts;
 };
 
-test('however the bytes are cut, the lines are the same', () => {
+test('line splitting gives the same lines however the bytes are chunked', () => {
   fc.assert(
     fc.property(
       fc.array(fc.string({ unit: 'grapheme' }).map((s) => s.replace(/[\r\n]/g, ''))),
@@ -29,7 +29,7 @@ test('however the bytes are cut, the lines are the same', () => {
   );
 });
 
-test('a line without end is cut into pieces, not kept in memory', () => {
+test('a very long line with no newline is emitted in chunks instead of being buffered', () => {
   const seen: string[] = [];
   const splitter = new LineSplitter((line) => seen.push(line));
   for (let i = 0; i < 20; i++) splitter.push(Buffer.alloc(10_000, 'x'));
@@ -38,7 +38,7 @@ test('a line without end is cut into pieces, not kept in memory', () => {
   expect(seen.join('').length).toBe(200_000);
 });
 
-test('what fits is kept whole; of more, the beginning and the end', () => {
+test('output within the limit is kept in full, and longer output is truncated in the middle', () => {
   const small = new BoundedOutput();
   small.push(Buffer.from('控制'.repeat(1000)));
   expect(small.text()).toBe('控制'.repeat(1000));

@@ -148,6 +148,6 @@ test.each([
   ['half a key', pem(keys.rsa).slice(0, 400), undefined, 'incomplete'],
   ['a key that cannot sign', pem(generateKeyPairSync('x25519').privateKey), undefined, 'algorithm'],
   ['a path', '~/.ssh/id_rsa', undefined, 'not a private key'],
-])('%s is rejected with its cause', async (_, text, secret, cause) => {
+])('%s is rejected with the reason', async (_, text, secret, cause) => {
   await expect(usableKey(text, secret)).rejects.toThrow(cause);
 });

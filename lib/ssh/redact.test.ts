@@ -6,7 +6,7 @@ import { makeRedactor } from './redact';
 const secret = fc.string({ minLength: 6, maxLength: 40 }).filter((text) => text.trim().length >= 6);
 const around = fc.string({ maxLength: 20 });
 
-test('a secret never survives: plain, quoted, JSON, URL or base64, whatever stands around it', () => {
+test('a secret is masked in plain, shell-quoted, JSON, URL-encoded and base64 form, whatever text surrounds it', () => {
   fc.assert(
     fc.property(secret, around, around, (text, before, after) => {
       const redact = makeRedactor([text]);
@@ -21,7 +21,7 @@ test('a secret never survives: plain, quoted, JSON, URL or base64, whatever stan
   );
 });
 
-test('inside the base64 of a longer text the secret is masked at every offset', () => {
+test('a secret inside a longer base64-encoded text is masked at every offset', () => {
   for (const prefix of ['', 'a', 'ab', 'abc']) {
     const encoded = Buffer.from(`${prefix}planted-Secret-1:rest`).toString('base64');
     const shown = makeRedactor(['planted-Secret-1'])(encoded).split('•••');
@@ -38,7 +38,7 @@ test('every line and word of a private key is masked', () => {
   expect(redact('word BG5vbmUAAAAEbm9uZQ')).toBe('word •••');
 });
 
-test('ordinary text stays as it is', () => {
+test('ordinary text is left unchanged', () => {
   expect(makeRedactor(['abc', ''])('abc def')).toBe('abc def');
   expect(makeRedactor([])('anything')).toBe('anything');
 });

@@ -34,7 +34,7 @@ function localFile(sizeBytes: number): { file: string; content: Buffer; options:
 const namesIn = (host: number, dir: string) => onHost(host, `ls -A ${dir}`);
 
 describe('small files', () => {
-  test('any bytes and any mode arrive, also over an older file, and no temporary file stays', async () => {
+  test('a write overwrites an existing file with the given bytes and mode, and leaves no temporary file', async () => {
     const content = Buffer.concat([randomBytes(100_000), Buffer.from('\r\n控制节点\0')]);
     await ddb.writeFile('/srv/deck/a file', 'old', short);
     await ddb.writeFile('/srv/deck/a file', content, { ...short, mode: 0o640 });
@@ -48,7 +48,7 @@ describe('small files', () => {
     expect(await ddb.readFile('/srv/deck/empty', short)).toEqual(Buffer.alloc(0));
   });
 
-  test('a file that is not there reads as undefined, one above the limit is an error', async () => {
+  test('reading a missing file returns undefined, and reading one above the size limit fails', async () => {
     expect(await ddb.readFile('/srv/deck/none', short)).toBeUndefined();
     expect(await ddb.readFile('/srv/rootonly/none', { ...short, root: true })).toBeUndefined();
     await ddb.writeFile('/srv/deck/big', 'x'.repeat(2000), short);
@@ -64,7 +64,7 @@ describe('small files', () => {
     expect((await ddb.readFile('/proc/version', short))?.toString()).toContain('Linux');
   });
 
-  test('a directory that is missing or not ours is SSH-FILE and says why', async () => {
+  test('writing to a missing or unwritable directory fails with SSH-FILE', async () => {
     expect(await outcome(ddb.writeFile('/srv/nowhere/x', 'x', short))).toBe('SSH-FILE');
     await expect(ddb.writeFile('/srv/rootonly/x', 'x', short)).rejects.toMatchObject({
       code: 'SSH-FILE',
@@ -72,7 +72,7 @@ describe('small files', () => {
     });
   });
 
-  test('as root a file goes where the user may not write', async () => {
+  test('root can write a file to a directory that the user cannot write to', async () => {
     const dba = await connectAs(0, 'dba');
     const content = randomBytes(5000);
     await dba.writeFile('/srv/rootonly/x', content, { ...short, root: true, mode: 0o600 });
@@ -84,13 +84,13 @@ describe('small files', () => {
     dba.close();
   });
 
-  test('many files at once go over one connection', async () => {
+  test('many files can be written concurrently over one connection', async () => {
     const names = Array.from({ length: 30 }, (_, i) => `/srv/deck/many-${i}`);
     await Promise.all(names.map((name) => ddb.writeFile(name, name, { timeoutMs: 60_000 })));
     expect(await onHost(0, 'cat /srv/deck/many-* | wc -c')).toBe(String(names.join('').length));
   });
 
-  test('a full disk is SSH-NO-SPACE with the figures', async () => {
+  test('writing to a full disk fails with SSH-NO-SPACE and reports the bytes needed', async () => {
     await onHost(0, 'install -d -o ddb /srv/full');
     await faultInTest(0, 'smalldisk', '64k', '/srv/full');
     for (const root of [false, true]) {
@@ -103,7 +103,7 @@ describe('small files', () => {
     await until(async () => (await namesIn(0, '/srv/full')) === '', 'temporary file removed');
   });
 
-  test('a host without SFTP gets its files through the shell', async () => {
+  test('files are transferred through the shell on a host without SFTP', async () => {
     await onHost(1, "sed -i 's/^Subsystem/#Subsystem/' /etc/ssh/sshd_config; systemctl reload ssh");
     try {
       const target = await until(() => sandboxTarget(1).catch(() => undefined), 'sshd back');
@@ -121,7 +121,7 @@ describe('small files', () => {
 });
 
 describe('large files', () => {
-  test('the content, mode and progress are right and no temporary file stays', async () => {
+  test('an upload has the correct content and mode, reports progress and leaves no temporary file', async () => {
     const { file, content, options } = localFile(20 * MB + 17);
     const progress: number[] = [];
     await ddb.upload(file, '/srv/deck/package.zip', {
@@ -135,7 +135,7 @@ describe('large files', () => {
     expect(progress.at(-1)).toBe(content.length);
   });
 
-  test('as root it goes where the user may not write', async () => {
+  test('root can upload to a directory that the user cannot write to', async () => {
     const dba = await connectAs(0, 'dba');
     const { file, content, options } = localFile(5 * MB);
     expect(await outcome(dba.upload(file, '/srv/rootonly/p.zip', options))).toBe('SSH-FILE');
@@ -144,7 +144,7 @@ describe('large files', () => {
     dba.close();
   });
 
-  test('another content than announced is SSH-HASH and is not put in place', async () => {
+  test('a checksum mismatch fails with SSH-HASH and leaves no file behind', async () => {
     const { file, options } = localFile(3 * MB);
     await expect(
       ddb.upload(file, '/srv/deck/wrong', { ...options, sha256: '0'.repeat(64) }),
@@ -152,7 +152,7 @@ describe('large files', () => {
     expect(await onHost(0, 'ls -A /srv/deck | grep -c wrong || true')).toBe('0');
   });
 
-  test('a file that does not fit is refused before it is sent', async () => {
+  test('a file larger than the free disk space is rejected before it is sent', async () => {
     await onHost(0, 'install -d -o ddb /srv/full');
     await faultInTest(0, 'smalldisk', '8m', '/srv/full');
     const { file, options } = localFile(20 * MB);
@@ -172,7 +172,7 @@ describe('large files', () => {
     expect(sent).toBe(0);
   });
 
-  test('a disk that fills up meanwhile is SSH-NO-SPACE and the piece is removed', async () => {
+  test('a disk that fills up during the upload causes SSH-NO-SPACE, and the partial file is removed', async () => {
     await onHost(0, 'install -d -o ddb /srv/full');
     await faultInTest(0, 'smalldisk', '32m', '/srv/full');
     const { file, options } = localFile(30 * MB);
@@ -192,14 +192,14 @@ describe('large files', () => {
     expect(await namesIn(0, '/srv/full')).toBe('other');
   });
 
-  test('a file that became shorter while it was sent is no matter of space', async () => {
+  test('a file shorter than its declared size fails with SSH-HASH, not a disk space error', async () => {
     const { file, options } = localFile(MB);
     const error = await ddb.upload(file, '/srv/deck/cut', { ...options, sizeBytes: 2 * MB }).catch((e) => e);
     expect(error).toMatchObject({ code: 'SSH-HASH' });
     expect(await namesIn(0, '/srv/deck')).not.toContain('cut');
   });
 
-  test('a slow line that needs longer than the keepalive is no loss', async () => {
+  test('an upload over a slow link succeeds even if it outlasts the keepalive timeout', async () => {
     await faultInTest(1, 'slow', '4mbit');
     const connection = await connectAs(1);
     const { file, content, options } = localFile(6 * MB);
@@ -208,7 +208,7 @@ describe('large files', () => {
     connection.close();
   });
 
-  test('a network cut during the upload is SSH-LOST, and nothing of it stays', async () => {
+  test('a network partition during the upload causes SSH-LOST, and the partial file is removed', async () => {
     const connection = await connectAs(1);
     await onHost(1, 'mkdir -p /srv/cut');
     await fault(1, 'slow', '50mbit');
@@ -228,7 +228,7 @@ describe('large files', () => {
     await until(async () => (await namesIn(1, '/srv/cut')) === '', 'piece removed');
   });
 
-  test('cancelling stops the upload and removes the piece', async () => {
+  test('cancelling stops the upload and removes the partial file', async () => {
     await faultInTest(1, 'slow', '50mbit');
     await onHost(1, 'mkdir -p /srv/cancel');
     const connection = await connectAs(1);

@@ -6,7 +6,7 @@ const odd = `printf '%s|' "it's" 'a!b' 'c\\n\\\\0101' '$HOME' "控制" \`echo x\
 lines"`;
 
 test.each(['plain', 'sudo', 'sudo-password'] as const)(
-  'csh and fish can read the line of a command as well (%s)',
+  'a wrapped command contains no characters that csh or fish would misread (%s)',
   (as) => {
     const line = wrap(odd, { nonce: 'deck-1', as, watch: true });
     expect(line).not.toMatch(/[\n!]|\\(?!0[0-7]{3})/);
@@ -14,9 +14,12 @@ test.each(['plain', 'sudo', 'sudo-password'] as const)(
   },
 );
 
-test.each([true, false])('the command arrives as it was written (watched: %s)', (watch) => {
-  const line = wrap(odd, { nonce: 'deck-1', as: 'plain', watch });
-  const [announcement, ...output] = execFileSync('sh', ['-c', line], { encoding: 'utf8' }).split('\n');
-  expect(announcement).toMatch(/^deck-1 \d+ \d+ \d+$/);
-  expect(output.join('\n')).toBe(execFileSync('sh', ['-c', odd], { encoding: 'utf8' }));
-});
+test.each([true, false])(
+  'a wrapped command produces the same output as the original (watched: %s)',
+  (watch) => {
+    const line = wrap(odd, { nonce: 'deck-1', as: 'plain', watch });
+    const [announcement, ...output] = execFileSync('sh', ['-c', line], { encoding: 'utf8' }).split('\n');
+    expect(announcement).toMatch(/^deck-1 \d+ \d+ \d+$/);
+    expect(output.join('\n')).toBe(execFileSync('sh', ['-c', odd], { encoding: 'utf8' }));
+  },
+);

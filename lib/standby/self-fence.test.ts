@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 
-test('a process that was paused past its lease ends before it sends anything', async () => {
+test('a process that was suspended past its lease exits before it sends any more data', async () => {
   let received = '';
   const server = createServer().listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());

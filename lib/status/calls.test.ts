@@ -29,7 +29,7 @@ async function watchedNode() {
   return { node, poll, watch, held: () => heldSessionIds(`${host}:${port}`) };
 }
 
-test('a halted node is noticed in the next round, without the leader and without new connections', async () => {
+test('a frozen node is detected at the next poll, without the leader and without new connections', async () => {
   const { node, poll } = await watchedNode();
   for (let round = 0; round < 5; round++) await poll();
   node.halted = true;

@@ -17,24 +17,24 @@ const silentCall = (times = 2) => ({ call: { result: 'silent' as const, at: now,
 const answers = { call: { result: 'answers' as const, at: now, times: 1 } };
 
 describe('the health of a node', () => {
-  it('is unknown until anything was seen', () => {
+  it('is unknown until something has been observed', () => {
     expect(health({})).toBe('unknown');
   });
 
-  it('is running when the leader says so and nothing speaks against it', () => {
+  it('is running when the leader reports it online and no probe disagrees', () => {
     expect(health(online)).toBe('running');
     expect(health({ ...online, port: port('accepts') })).toBe('running');
   });
 
-  it('is paused for state 2, whatever the port says', () => {
+  it('is paused for state 2, even if the port accepts connections', () => {
     expect(health({ row: { state: 2, from: 'leader' }, port: port('accepts') })).toBe('paused');
   });
 
-  it('is stopped as soon as the port refuses, though the leader has not noticed', () => {
+  it('is stopped as soon as the port refuses connections, even if the leader still reports it online', () => {
     expect(health({ ...online, port: port('refuses', { times: 1, since: now }) })).toBe('stopped');
   });
 
-  it('is running, with a note, when only Deck is refused for long or was never let in', () => {
+  it('is running, with a note, when the leader reports it online but Deck has long been unable to connect', () => {
     const long = port('refuses', { since: now - OWN_EYES_MS - 1 });
     const decision = decide({ now, hostAnswers: true, ...online, port: long });
     expect(decision.health).toBe('running');
@@ -46,39 +46,39 @@ describe('the health of a node', () => {
     expect(barred).toEqual({ health: 'running', evidence: why });
   });
 
-  it('does not change for one lost packet', () => {
+  it('does not change after a single unanswered probe', () => {
     expect(health({ ...online, port: port('silent', { times: 1 }), before: 'running' })).toBe('running');
     expect(health({ ...offline, port: port('silent', { times: 1 }), before: 'stopped' })).toBe('stopped');
   });
 
-  it('is unreachable when the host is silent, unresponsive when only the port is', () => {
+  it('is unreachable when the host does not respond, and unresponsive when only the port does not', () => {
     expect(health({ ...online, port: port('silent') })).toBe('unreachable');
     expect(health({ ...online, port: port('silent'), hostAnswers: true })).toBe('unresponsive');
     expect(health({ ...offline, port: port('silent') })).toBe('unreachable');
     expect(health({ port: port('silent') })).toBe('unreachable');
   });
 
-  it('is unresponsive when the port accepts and calls stay unanswered', () => {
+  it('is unresponsive when the port accepts connections but calls get no response', () => {
     expect(health({ ...online, port: port('accepts'), ...silentCall() })).toBe('unresponsive');
     expect(health({ ...offline, port: port('accepts'), ...silentCall(1) })).toBe('unresponsive');
     expect(health({ port: port('accepts'), ...silentCall(1) })).toBe('unresponsive');
   });
 
-  it('forgives one slow answer while the leader trusts the node', () => {
+  it('stays running after one slow response while the leader reports it online', () => {
     expect(health({ ...online, port: port('accepts'), ...silentCall(1) })).toBe('running');
   });
 
-  it('keeps what it said while it is not yet known why the leader gave the node up', () => {
+  it('keeps its previous value when the leader reports it offline but the port is still open', () => {
     expect(health({ ...offline, port: port('accepts'), before: 'running' })).toBe('running');
     expect(health({ ...offline, port: port('accepts'), before: 'unresponsive' })).toBe('unresponsive');
   });
 
-  it('is starting when it answers but is not in the leader’s table yet', () => {
+  it('is starting when the node is reachable but the leader does not report it online yet', () => {
     expect(health({ ...offline, port: port('accepts'), ...answers })).toBe('starting');
     expect(health({ ...offline, port: port('accepts'), before: 'stopped' })).toBe('starting');
   });
 
-  it('comes from the host’s processes when nobody else can tell', () => {
+  it('is derived from the process state when no controller reports on the node', () => {
     const process = (state: 'running' | 'frozen' | 'none') => ({ process: { state, at: now } });
     expect(health({ port: port('refuses'), ...process('running') })).toBe('starting');
     expect(health({ port: port('refuses'), ...process('none') })).toBe('stopped');
@@ -88,7 +88,7 @@ describe('the health of a node', () => {
     expect(health({ port: port('accepts'), ...process('running') })).toBe('running');
   });
 
-  it('is not that of a stranger who answers at its address', () => {
+  it('is stopped when a different node responds at its address', () => {
     const who = { en: '10.0.0.80:8800 belongs to prod', zh: '10.0.0.80:8800 属于 prod' };
     const other = { call: { result: 'other' as const, who, at: now, times: 1 }, hostAnswers: true };
     for (const row of [{}, offline]) {
@@ -97,30 +97,30 @@ describe('the health of a node', () => {
     }
   });
 
-  it('is not known by an open port alone', () => {
+  it('is not inferred from an open port alone', () => {
     expect(health({ port: port('accepts') })).toBe('unknown');
     expect(health({ port: port('accepts'), before: 'stopped' })).toBe('stopped');
   });
 
-  it('is unresponsive when its process is seen and its port is silent', () => {
+  it('is unresponsive when its process is running but its port does not respond', () => {
     const seen = { process: { state: 'running' as const, at: now }, hostAnswers: true };
     const decision = decide({ now, port: port('silent'), ...seen });
     expect(decision.health).toBe('unresponsive');
     expect(decision.evidence?.en).toMatch(/process is running.*port does not respond/);
   });
 
-  it('does not believe a follower that knows nothing of a node', () => {
+  it('ignores a follower controller that reports the node offline', () => {
     const follower = { row: { state: 0, from: 'controller' as const } };
     expect(health({ ...follower, port: port('accepts'), before: 'running' })).toBe('running');
     expect(health({ ...follower, port: port('accepts'), ...answers, before: 'running' })).toBe('running');
     expect(health({ ...follower, port: port('refuses') })).toBe('stopped');
   });
 
-  it('is stopped when the leader says offline and no port was looked at', () => {
+  it('is stopped when the leader reports it offline and the port was not probed', () => {
     expect(health(offline)).toBe('stopped');
   });
 
-  it('has a sentence in both languages for everything that is not simply running', () => {
+  it('comes with an explanation in both languages when the node is offline or its port probe fails', () => {
     for (const all of [offline, { port: port('silent') }, { ...online, port: port('refuses') }]) {
       const { evidence } = decide({ now, hostAnswers: false, ...all });
       expect(evidence?.en).toBeTruthy();

@@ -31,7 +31,7 @@ const rows = (resolutionS: number) => db().nodeSample.count({ where: { clusterId
 const query = (from: number, to: number) =>
   history({ clusterId, alias: 'd1', metrics: ['cpuUsage'], from: from * 1000, to: to * 1000 });
 
-test('polls become means per minute, then per ten minutes, then nothing', async () => {
+test('polled metrics are averaged per minute, later per ten minutes, and finally deleted', async () => {
   const start = Math.floor(Date.now() / 600_000) * 600 - 7200;
   for (let s = 0; s < 1200; s += 10) poll(start + s, s < 600 ? 10 : 30);
   await keepMinutes();
@@ -50,7 +50,7 @@ test('polls become means per minute, then per ten minutes, then nothing', async 
   expect(await rows(600)).toBe(0);
 });
 
-test('the last minutes are there as polled, before anything is stored', async () => {
+test('recent samples can be queried at full resolution before they are stored', async () => {
   const now = Date.now() / 1000;
   for (let s = 30; s > 0; s--) poll(now - s, s);
   const { at, values } = await query(now - 60, now);
@@ -58,13 +58,13 @@ test('the last minutes are there as polled, before anything is stored', async ()
   expect(values.cpuUsage?.[0]).toBe(30);
 });
 
-test('what no leader confirmed is no history', async () => {
+test('samples that did not come from the leader are not stored', async () => {
   poll(Date.now() / 1000 - 120, 50, 'controller');
   await keepMinutes();
   expect(await rows(60)).toBe(0);
 });
 
-test('a cluster that was removed in the meantime does not keep others from being stored', async () => {
+test('deleting a cluster with pending samples does not prevent other clusters’ samples from being stored', async () => {
   const gone = clusterId;
   poll(Date.now() / 1000 - 120, 1);
   clusterId = await newCluster();

@@ -15,7 +15,7 @@ afterEach(() => {
 });
 
 describe('the link to the leader', () => {
-  it('keeps asking the leader alone, in one session', async () => {
+  it('queries only the leader once it has been found', async () => {
     await begin(true);
     expect(await link.poll()).toMatchObject({ source: 'leader', leader: { alias: 'c1' } });
     controllers.asked = [];
@@ -23,14 +23,14 @@ describe('the link to the leader', () => {
     expect(controllers.asked).toEqual(['c1 getClusterPerf']);
   });
 
-  it('follows within one look when another controller leads', async () => {
+  it('follows a leader change within one poll', async () => {
     await begin(true);
     await link.poll();
     controllers.leader = 3;
     expect(await link.poll()).toMatchObject({ source: 'leader', leader: { alias: 'c3' } });
   });
 
-  it('finds and follows the leader of servers that have no column isLeader', async () => {
+  it('finds and follows the leader on servers that have no isLeader column', async () => {
     await begin(false);
     controllers.leader = 2;
     const inspection = await link.poll();
@@ -40,7 +40,7 @@ describe('the link to the leader', () => {
     expect(await link.poll()).toMatchObject({ source: 'leader', leader: { alias: 'c3' } });
   });
 
-  it('leaves a leader that takes the question and never answers, and says who was silent', async () => {
+  it('falls back to another controller when the leader hangs, and reports which one did not respond', async () => {
     await begin(true);
     await link.poll();
     controllers.silent.add(1);
@@ -52,7 +52,7 @@ describe('the link to the leader', () => {
     expect(await link.poll()).toMatchObject({ source: 'leader', leader: { alias: 'c2' } });
   });
 
-  it('notices a lost session without asking', async () => {
+  it('detects a closed session without polling', async () => {
     await begin(true);
     await link.poll();
     controllers.peers[0]?.close();

@@ -75,7 +75,7 @@ afterAll(async () => {
   controllers.close();
 });
 
-test('the stream begins with its name, all clusters at a glance and the picture, and then sends what changes', async () => {
+test('the stream starts with its ID, the cluster summaries and a status snapshot, then sends only changes', async () => {
   const began = Date.now();
   const reader = new Reader(clusterId);
   await expect.poll(() => reader.picture?.leader?.alias).toBe('c1');
@@ -95,7 +95,7 @@ test('the stream begins with its name, all clusters at a glance and the picture,
   await expect.poll(() => reader.ended).toBe(true);
 });
 
-test('a run’s change is told to every tab', async () => {
+test('a run’s status change is sent to a stream that has no cluster selected', async () => {
   const reader = new Reader();
   const run = await db().run.create({
     data: { kind: 'start', clusterId, status: 'succeeded', plan: {}, requestedBy: 'test' },
@@ -105,7 +105,7 @@ test('a run’s change is told to every tab', async () => {
   reader.stop.abort();
 });
 
-test('rows on screen can be named for a living stream only', async () => {
+test('visible rows can be set only while the stream is open', async () => {
   const reader = new Reader(clusterId);
   await expect.poll(() => reader.of('hello')[0]?.stream).toBeTruthy();
   const stream = reader.of('hello')[0]?.stream ?? '';
@@ -114,11 +114,11 @@ test('rows on screen can be named for a living stream only', async () => {
   await expect.poll(() => setVisible(stream, ['c1'])).toBe(false);
 });
 
-test('other code gets the picture', () => {
+test('statusOf returns the cluster’s current status snapshot', () => {
   expect(statusOf(clusterId)?.quorum).toEqual({ alive: 2, total: 3 });
 });
 
-test('Prometheus gets every node with cluster, alias and role', async () => {
+test('Prometheus metrics label nodes with cluster, alias and role', async () => {
   const text = await metricsText();
   expect(text).toContain('dolphindb_node_up{cluster="fake",node="c1",role="controller"} 1');
   expect(text).toContain('dolphindb_node_is_leader{cluster="fake",node="c3",role="controller"} 1');
@@ -127,11 +127,11 @@ test('Prometheus gets every node with cluster, alias and role', async () => {
   expect(text).toMatch(/^deck_open_alerts 0$/m);
 });
 
-test('healthz says that the engine does not run where it was not started', async () => {
+test('healthz reports the engine as down when it was not started', async () => {
   expect(await healthz()).toEqual({ ok: false, database: true, engine: false, status: true });
 });
 
-test('a deleted cluster leaves the picture of every tab', async () => {
+test('a deleted cluster is reported as gone on the stream, and its status snapshot is dropped', async () => {
   const reader = new Reader();
   await db().cluster.delete({ where: { id: clusterId } });
   const { inventoryChanged } = await import('@/lib/clusters/changes');

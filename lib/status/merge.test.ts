@@ -58,8 +58,8 @@ const observed = (more: Partial<Observed> = {}): Observed => ({
 });
 const refused = { result: 'refuses' as const, at: now, since: now, times: 1, acceptedAt: now - 1000 };
 
-describe('the picture of a cluster', () => {
-  it('names leader, quorum, agents and figures, large ones to the last digit', () => {
+describe('the status snapshot of a cluster', () => {
+  it('includes the leader, quorum, agents and metrics, with large numbers at full precision', () => {
     const picture = mergeStatus(observed());
     expect(picture).toMatchObject({
       source: 'leader',
@@ -72,14 +72,14 @@ describe('the picture of a cluster', () => {
     expect(picture.nodes[2]).toMatchObject({ agent: 'a1', figures: { memoryUsed: '9007199254740993' } });
   });
 
-  it('stays the same object but for its time when nothing changed', () => {
+  it('keeps its sequence number and node list when nothing has changed', () => {
     const before = mergeStatus(observed());
     const after = mergeStatus(observed({ now: now + 1000 }), before);
     expect(after.seq).toBe(before.seq);
     expect(after.nodes).toBe(before.nodes);
   });
 
-  it('counts up, and keeps the other nodes’ objects, when one changed', () => {
+  it('increments its sequence number when a node changes, and reuses the other nodes’ objects', () => {
     const before = mergeStatus(observed());
     const after = mergeStatus(observed({ now: now + 1, ports: new Map([['d1', refused]]) }), before);
     expect(after.seq).toBe(before.seq + 1);
@@ -87,7 +87,7 @@ describe('the picture of a cluster', () => {
     expect(after.nodes[2]).toMatchObject({ health: 'stopped', since: now + 1 });
   });
 
-  it('says of no host that SSH has just answered that it does not answer', () => {
+  it('does not mark a node unreachable if its host has just responded over SSH', () => {
     const silent = { result: 'silent' as const, at: now, since: now - 9000, times: 3 };
     const ports = new Map(spec.map(({ alias }) => [alias, silent]));
     const processes = new Map([
@@ -108,7 +108,7 @@ describe('the picture of a cluster', () => {
     ]);
   });
 
-  it('has no figures for a node without process, and keeps those of one that cannot be asked about', () => {
+  it('clears the metrics of a stopped node, and keeps the last ones when no controller responds', () => {
     const before = mergeStatus(observed());
     const dead = mergeStatus(observed({ ports: new Map([['d1', refused]]) }), before);
     expect(dead.nodes[2]?.figures).toEqual({ cpuUsage: null, memoryUsed: null });
@@ -119,7 +119,7 @@ describe('the picture of a cluster', () => {
     expect(alone.nodes[2]).toMatchObject({ health: 'running', figures: { cpuUsage: 12.5 } });
   });
 
-  it('shows nodes that only one side knows, and says so', () => {
+  it('includes nodes known only to Deck or only to the leader, and reports the mismatch', () => {
     const foreign = [...rows.slice(0, 2), row('x9', 'computenode')];
     const table = { at: now, from: 'leader' as const, rows: foreign, leader: null };
     const picture = mergeStatus(observed({ table }));
@@ -129,7 +129,7 @@ describe('the picture of a cluster', () => {
     );
   });
 
-  it('does not miss the followers that a server before 2.00.7 never lists', () => {
+  it('does not report followers as missing on servers before 2.00.7, which never list them', () => {
     const leader = { host: 'a', port: 8800, alias: 'c1' };
     const statusWith = (isLeader: boolean | null) => {
       const own = [row('c1', 'controller', { isLeader }), row('d1', 'datanode')];
@@ -140,7 +140,7 @@ describe('the picture of a cluster', () => {
     expect(statusWith(true).problems).toHaveLength(1);
   });
 
-  it('leaves out a removed node that the controllers list until they restart, but none that runs', () => {
+  it('hides a removed node that the controllers list until they restart, unless it is still running', () => {
     const seen = (state: number) => {
       const left = [...rows, row('d9', 'datanode', { state, online: state === 1 })];
       const table = { at: now, from: 'leader' as const, rows: left, leader: null };
@@ -150,7 +150,7 @@ describe('the picture of a cluster', () => {
     expect([seen(1).nodes.length, seen(1).problems.length]).toEqual([4, 1]);
   });
 
-  it('marks no leader during an election, and keeps when the last one began', () => {
+  it('marks no leader during an election, and keeps the previous leader’s start time', () => {
     const before = mergeStatus(observed());
     const table = { at: now, from: 'controller' as const, rows, leader: null };
     const picture = mergeStatus(observed({ table, now: now + 500 }), before);
@@ -158,14 +158,14 @@ describe('the picture of a cluster', () => {
     expect(picture.nodes.every(({ isLeader }) => isLeader === null)).toBe(true);
   });
 
-  it('has neither quorum nor leader marks without a Raft group', () => {
+  it('has no quorum and no isLeader flag without a Raft group', () => {
     const picture = mergeStatus(observed({ ha: false }));
     expect(picture.quorum).toBeUndefined();
     expect(picture.nodes[0]?.isLeader).toBeNull();
     expect(picture.leader?.alias).toBe('c1');
   });
 
-  it('carries the revision that a node must be restarted for', () => {
+  it('includes the revision for which a node needs a restart', () => {
     const picture = mergeStatus(observed({ restartFor: new Map([['d1', 4]]) }));
     expect(picture.nodes[2]?.restartFor).toBe(4);
   });

@@ -58,7 +58,7 @@ describe('the live status of an HA cluster', () => {
     changes = [];
   });
 
-  it('shows leader, quorum, version, licence and figures from the leader', async () => {
+  it('shows the leader, quorum, version, licence and metrics reported by the leader', async () => {
     await until('version', () => poller.status?.version);
     expect(poller.status).toMatchObject({
       source: 'leader',
@@ -81,7 +81,7 @@ describe('the live status of an HA cluster', () => {
     expect(health('computenode3')).toBe('running');
   });
 
-  it('tells a halted node from a stopped one, and sees it go on', async () => {
+  it('shows a frozen node as unresponsive rather than stopped, and as running once it resumes', async () => {
     const from = Date.now();
     expect(sandbox.kill(/localSite \S*datanode2/, 'SIGSTOP')).toBe(1);
     await shown('datanode2 unresponsive', from, is('datanode2', 'unresponsive'));
@@ -92,7 +92,7 @@ describe('the live status of an HA cluster', () => {
     expect(changes.some(({ status }) => is('datanode2', 'stopped')(status))).toBe(false);
   });
 
-  it('follows the leader when it dies', async () => {
+  it('switches to the new leader when the old one dies', async () => {
     const from = Date.now();
     const old = cluster.leader;
     const n = old.at(-1);
@@ -104,7 +104,7 @@ describe('the live status of an HA cluster', () => {
     expect(health('datanode1')).toBe('running');
   });
 
-  it('keeps seeing the nodes after the majority has died, without a leader', async () => {
+  it('keeps reporting node health after the controllers lose quorum and have no leader', async () => {
     const from = Date.now();
     const leader = poller.status?.leader?.alias ?? '';
     sandbox.kill(new RegExp(`host${leader.at(-1)}/.*-mode controller`), 'SIGKILL');

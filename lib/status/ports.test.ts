@@ -3,7 +3,7 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { PortWatch } from './ports';
 
-test('a healthy node sees one connection however often it is polled, and its exit is noticed without the leader', async () => {
+test('polling a healthy node reuses one connection, and the node’s exit is detected without the leader', async () => {
   const sockets: Socket[] = [];
   const server = createServer((socket) => void sockets.push(socket));
   await once(server.listen(0, '127.0.0.1'), 'listening');

@@ -8,13 +8,13 @@ const binary = `${dir}/server/dolphindb`;
 const node = (alias: string, role: Role) => ({ dir, alias, role, hostId: 'h', address: 'h', port: 1 });
 const nodes = [node('controller1', 'controller'), node('d1', 'datanode'), node('d2', 'datanode')];
 
-describe.skipIf(!process.env.SANDBOX_HOSTS)('processes of nodes seen over SSH', () => {
+describe.skipIf(!process.env.SANDBOX_HOSTS)('node processes inspected over SSH', () => {
   afterAll(async () => {
     closeProcessConnections();
     await onHost(0, `pkill -9 -x dolphindb; rm -rf ${dir}`);
   });
 
-  it('tells running, halted and missing ones apart', async () => {
+  it('distinguishes running, frozen and missing processes', async () => {
     await onHost(0, `mkdir -p ${dir}/server && cp "$(readlink -f /bin/sh)" ${binary}`);
     const loop = `${binary} -c 'while :; do sleep 0.2; done'`;
     const start = (args: string) => onHost(0, `${loop} ${args} </dev/null >/dev/null 2>&1 & echo $!`);

@@ -4,7 +4,7 @@ import { metricsText } from './prometheus';
 
 afterEach(() => void statusHub().pollers.delete('c'));
 
-test('only meaningful figures are exported, under the old and the conventional names', async () => {
+test('only metrics that apply to a node are exported, under both the legacy and the conventional names', async () => {
   const figures = {
     connectionNum: 77,
     maxConnections: 32,

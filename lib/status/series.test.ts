@@ -11,20 +11,20 @@ const sample = (at: number, cpuUsage?: number): Sample => ({
 });
 const node = (alias: string, figures: NodeStatus['figures']) => ({ alias, figures }) as NodeStatus;
 
-describe('thinning out', () => {
-  it('gives means of what was known, and leaves out what never was', () => {
+describe('downsampling', () => {
+  it('averages the known values and omits metrics that have none', () => {
     expect(meanOf([sample(0, 10), sample(1, 20), sample(2)], 0)).toEqual(sample(0, 15));
     expect(meanOf([sample(0)], 0)).toEqual(sample(0));
   });
 
-  it('puts every sample into the interval that holds its time', () => {
+  it('assigns each sample to the interval that contains its timestamp', () => {
     const means = thinned([sample(599, 1), sample(600, 3), sample(1199, 5), sample(2400, 7)], 600);
     expect(means).toEqual([sample(0, 1), sample(600, 4), sample(2400, 7)]);
   });
 });
 
 describe('a series for a chart', () => {
-  it('has at most as many points as wanted, over the whole time', () => {
+  it('has at most the requested number of points and covers the whole time range', () => {
     const samples = Array.from({ length: 10_000 }, (_, i) => sample(i * 60, i % 100));
     const { at, values } = seriesOf(samples, ['cpuUsage'], 400);
     expect(at.length).toBeLessThanOrEqual(400);
@@ -33,14 +33,14 @@ describe('a series for a chart', () => {
     expect(at.at(-1)! - at[0]!).toBeGreaterThan(0.98 * 10_000 * 60_000);
   });
 
-  it('has a null in a gap and none where polls were only a little late', () => {
+  it('has a null for a gap, but not for slightly late polls', () => {
     const samples = [0, 1, 2, 3.4, 4, 60, 61, 62].map((at) => sample(at, 5));
     const { at, values } = seriesOf(samples, ['cpuUsage'], 400);
     expect(values.cpuUsage?.filter((value) => value === null)).toHaveLength(1);
     expect(at[values.cpuUsage!.indexOf(null)]).toBe(32_000);
   });
 
-  it('draws through the change from means per minute to single polls', () => {
+  it('has no gap where per-minute averages give way to raw samples', () => {
     const samples = [0, 60, 120, 180, 181, 182, 183].map((at) => sample(at, 5));
     expect(seriesOf(samples, ['cpuUsage'], 400).values.cpuUsage).not.toContain(null);
   });
@@ -50,8 +50,8 @@ describe('a series for a chart', () => {
   });
 });
 
-describe('the figures of the last ten minutes', () => {
-  it('are those of the polls, and the oldest go first', () => {
+describe('the metrics of the last ten minutes', () => {
+  it('hold the polled samples and drop the oldest first', () => {
     const recent = new RecentFigures();
     for (let at = 0; at < 700; at++) recent.add([node('a', { cpuUsage: at, avgLoad: null })], at);
     const samples = recent.samples('a', 0);
@@ -61,7 +61,7 @@ describe('the figures of the last ten minutes', () => {
     expect(recent.samples('b', 0)).toEqual([]);
   });
 
-  it('take little memory for a thousand nodes and still reach ten minutes back', () => {
+  it('keep fewer samples per node for a thousand nodes, but still cover about ten minutes', () => {
     const recent = new RecentFigures();
     const nodes = Array.from({ length: 1000 }, (_, i) => node(`n${i}`, { cpuUsage: 1 }));
     for (let at = 0; at <= 600; at++) recent.add(nodes, at);
@@ -70,7 +70,7 @@ describe('the figures of the last ten minutes', () => {
     expect(samples.at(-1)!.at - samples[0]!.at).toBeGreaterThan(550);
   });
 
-  it('forget nodes that are gone', () => {
+  it('are dropped for nodes that no longer exist', () => {
     const recent = new RecentFigures();
     recent.add([node('a', { cpuUsage: 1 })], 0);
     recent.add([node('b', { cpuUsage: 1 })], 1);
@@ -78,7 +78,7 @@ describe('the figures of the last ten minutes', () => {
   });
 });
 
-test('the figures of a cluster come from its data and compute nodes that know them', () => {
+test('cluster metrics are aggregated from the data and compute nodes that report them', () => {
   const own = (role: string, figures: NodeStatus['figures']) =>
     ({ alias: role, role, figures }) as NodeStatus;
   const nodes = [
@@ -91,8 +91,8 @@ test('the figures of a cluster come from its data and compute nodes that know th
   expect(wholeOf(nodes)).toEqual({ alias: WHOLE, figures });
 });
 
-describe('means per minute', () => {
-  it('come once the minute is over, once, with numbers from decimal strings', () => {
+describe('per-minute averages', () => {
+  it('are returned once, after the minute is over, with decimal strings converted to numbers', () => {
     const means = new MinuteMeans();
     means.add('c', [node('a', { cpuUsage: 10, memoryUsed: '9007199254740993', maxConnections: 64 })], 60);
     means.add('c', [node('a', { cpuUsage: 20, memoryUsed: null })], 119);
@@ -104,7 +104,7 @@ describe('means per minute', () => {
     expect(means.take('c', 121)).toEqual([]);
   });
 
-  it('leave out nodes of which nothing was known', () => {
+  it('omit nodes that reported no metrics', () => {
     const means = new MinuteMeans();
     means.add('c', [node('a', { cpuUsage: null })], 0);
     expect(means.take('c', 100)).toEqual([]);

@@ -18,7 +18,7 @@ afterEach(() => {
   statusHub().pollers.delete('c');
 });
 
-test('a tab that asks every ten seconds keeps its cluster looked at as often as an open page, until it asks no more', () => {
+test('a tab that polls every ten seconds counts as watching its cluster until it stops polling', () => {
   for (let n = 0; n < 4; n++) {
     expect(liveNow('c').status).toMatchObject({ clusterId: 'c' });
     for (let s = 0; s < 10; s++) {
@@ -30,7 +30,7 @@ test('a tab that asks every ten seconds keeps its cluster looked at as often as 
   expect(watchers).toBe(0);
 });
 
-test('who asks about no cluster, or about one that is not deployed, has none looked at', () => {
+test('a request with no cluster, or for an undeployed one, returns no status and adds no watcher', () => {
   expect(liveNow(undefined)).not.toHaveProperty('status');
   expect(liveNow('draft')).not.toHaveProperty('status');
   expect(watchers).toBe(0);

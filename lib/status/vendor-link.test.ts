@@ -3,17 +3,17 @@ import { reachableHost, vendorConsoleUrl } from './vendor-link';
 
 const node = { host: '10.0.0.80', port: 8800, publicNames: ['172.17.0.1', 'ddb1.corp.example.com'] };
 
-describe('the address of a node for a viewer', () => {
-  it('is the host name the viewer already uses, when the node has it', () => {
+describe('a node’s address for the user’s browser', () => {
+  it('is the host name that the browser already uses, if the node has that name', () => {
     expect(reachableHost(node, '10.0.0.80')).toBe('10.0.0.80');
     expect(reachableHost(node, 'DDB1.corp.example.com')).toBe('ddb1.corp.example.com');
   });
-  it('is else the name that shares the longest part with it', () => {
+  it('is otherwise the node’s name that most closely matches the browser’s host name', () => {
     expect(reachableHost(node, 'deck.corp.example.com')).toBe('ddb1.corp.example.com');
     expect(reachableHost(node, '10.0.0.7')).toBe('10.0.0.80');
     expect(reachableHost({ ...node, publicNames: ['', ' '] }, 'deck.corp')).toBe('10.0.0.80');
   });
-  it('is what Deck itself reaches for a viewer on the same machine', () => {
+  it('is the address that Deck uses when the browser runs on the same machine as Deck', () => {
     for (const host of ['localhost', '127.0.0.1', '[::1]', ''])
       expect(reachableHost(node, host)).toBe('10.0.0.80');
   });

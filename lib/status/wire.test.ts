@@ -118,8 +118,8 @@ function expectSame(shown: ClusterStatus, real: ClusterStatus, exact: (alias: st
   });
 }
 
-describe('the wire', () => {
-  it('gives the browser the same picture after every event; small clusters exactly', () => {
+describe('the status wire format', () => {
+  it('reproduces a small cluster’s snapshot exactly after every event', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 12 }), fc.array(Change, { maxLength: 40 }), (nodes, changes) => {
         const sender = new WireSender();
@@ -135,7 +135,7 @@ describe('the wire', () => {
     );
   });
 
-  it('gives large clusters exact figures for rows on screen and three digits for the others', () => {
+  it('sends exact metrics for a large cluster’s visible rows, and three significant digits for the rest', () => {
     fc.assert(
       fc.property(fc.array(Change, { minLength: 1, maxLength: 25 }), (changes) => {
         const sender = new WireSender();
@@ -153,7 +153,7 @@ describe('the wire', () => {
     );
   });
 
-  it('holds figures back to the budget, never health, and everyone gets a turn', () => {
+  it('defers metrics over the byte budget until every node has caught up, but never defers health', () => {
     const sender = new WireSender();
     let real = newPicture(1000);
     let shown = receive(undefined, sender.next(real));
@@ -189,13 +189,13 @@ describe('the wire', () => {
     expect(next.nodes[1]).toMatchObject({ health: 'stopped' });
   });
 
-  it('refuses a delta that belongs to another picture', () => {
+  it('rejects a delta for a different cluster or base snapshot', () => {
     const picture = newPicture(1);
     expect(applyDelta(picture, { clusterId: 'c', base: 7, seq: 8, at: 1 })).toBeUndefined();
     expect(applyDelta(picture, { clusterId: 'd', base: 1, seq: 2, at: 1 })).toBeUndefined();
   });
 
-  it('rounds figures to three digits, but not counts', () => {
+  it('rounds metrics to three significant digits, but leaves counts exact', () => {
     expect(quantise('memoryUsed', 123_456)).toBe(123_000);
     expect(quantise('memoryUsed', '9223372036854775807')).toBe(9.22e18);
     expect(quantise('connectionNum', 1234)).toBe(1234);

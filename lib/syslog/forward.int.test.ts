@@ -31,29 +31,32 @@ const hasUnreadData = () =>
     readFileSync('/proc/net/tcp', 'utf8'),
   );
 
-test.each([false, true])('rsyslog parses every entry, whatever it holds (TLS: %s)', async (tls) => {
-  server = await rsyslog({ tls });
-  await write();
-  await saveReceiver(settings(tls), anna);
-  const script = 'a\n<13>1 forged "]\u0000 中文😀';
-  const id = await write({ script });
-  await write({ script: '长'.repeat(20_000), node: 'd1' });
-  expect([await forwardBatch(), await forwardBatch()]).toEqual(['sent', 'idle']);
-  await expect.poll(ids).toEqual([id - 1, id, id + 1]);
-  expect(server.messages().slice(1)).toMatchObject([
-    {
-      ...{ priority: 'audit.notice', app: 'dolphindb-deck', msgid: 'cluster.script' },
-      data: `[meta sequenceId="${id}"]`,
-      entry: { userName: '张三', details: { script } },
-    },
-    { entry: { truncated: true, details: { node: 'd1' } } },
-  ]);
-  expect(JSON.stringify([await db().syslogReceiver.findMany(), await forwardingView()])).not.toContain(
-    'PRIVATE',
-  );
-});
+test.each([false, true])(
+  'rsyslog parses entries with control characters, Unicode or oversized content (TLS: %s)',
+  async (tls) => {
+    server = await rsyslog({ tls });
+    await write();
+    await saveReceiver(settings(tls), anna);
+    const script = 'a\n<13>1 forged "]\u0000 中文😀';
+    const id = await write({ script });
+    await write({ script: '长'.repeat(20_000), node: 'd1' });
+    expect([await forwardBatch(), await forwardBatch()]).toEqual(['sent', 'idle']);
+    await expect.poll(ids).toEqual([id - 1, id, id + 1]);
+    expect(server.messages().slice(1)).toMatchObject([
+      {
+        ...{ priority: 'audit.notice', app: 'dolphindb-deck', msgid: 'cluster.script' },
+        data: `[meta sequenceId="${id}"]`,
+        entry: { userName: '张三', details: { script } },
+      },
+      { entry: { truncated: true, details: { node: 'd1' } } },
+    ]);
+    expect(JSON.stringify([await db().syslogReceiver.findMany(), await forwardingView()])).not.toContain(
+      'PRIVATE',
+    );
+  },
+);
 
-test('nothing is lost while the server is down, hangs, or dies with data in its socket', async () => {
+test('no entry is lost when the server is down, hangs, or dies with unread data in its socket', async () => {
   server = await rsyslog();
   await saveReceiver(settings(false), anna);
   const id = await write();
@@ -76,7 +79,7 @@ test('nothing is lost while the server is down, hangs, or dies with data in its 
   expect(await forwardingView()).toMatchObject({ backlog: 0, lastError: null });
 });
 
-test('history, a late outcome and the end of forwarding all reach the server', async () => {
+test('past entries, an updated outcome and the entry for disabling forwarding all reach the server', async () => {
   server = await rsyslog();
   const id = await write({}, 'begun');
   await saveReceiver({ ...settings(false), sendHistory: true }, anna);
@@ -89,7 +92,7 @@ test('history, a late outcome and the end of forwarding all reach the server', a
   expect(server.messages()[2]).toMatchObject({ priority: 'audit.warning', entry: { outcome: 'failed' } });
 });
 
-test('the test fails unless both sides accept each other', async () => {
+test('the connection test fails unless the client and the server trust each other’s certificates', async () => {
   server = await rsyslog({ tls: true });
   for (const wrong of [{ tls: false }, { ca: '' }, { clientCert: '', clientKey: '' }])
     await expect(testReceiver({ ...settings(true), ...wrong }, anna)).rejects.toThrow('SYSLOG-FAILED');

@@ -11,7 +11,7 @@ test.each([
   '10-1-2-3.pods.local',
   '10.1.2.3.rack.example',
   'node.1',
-])('%s is an address', (text) => {
+])('%s is a valid address', (text) => {
   expect(addressProblem(text)).toBeUndefined();
 });
 
@@ -41,10 +41,10 @@ test.each([
   ['ddb-.example', 'must start and end'],
   ['a'.repeat(254), 'longer than 253'],
   ['', 'empty'],
-])('%s is rejected with its cause', (text, cause) => {
+])('%s is rejected with the reason', (text, cause) => {
   expect(addressProblem(text)?.en).toContain(cause);
 });
 
-test('IPv6 addresses are told from other texts with colons', () => {
+test('IPv6 addresses are distinguished from other strings with colons', () => {
   expect(['::1', 'fd00::a:1', 'db:22', '1:2:3', 'fd00:::1'].filter(isIpv6)).toEqual(['::1', 'fd00::a:1']);
 });

@@ -37,8 +37,8 @@ const sides = (
   inventory: string[] = [far],
 ) => ({ earlier, present: documents, spec, inventory });
 
-describe('bringing back the nodes of a revision', () => {
-  it('removes what was added since, and the list of nodes is byte for byte that of the revision', () => {
+describe('reverting to the nodes of an earlier revision', () => {
+  it('removes nodes added since then, and restores cluster.nodes byte for byte', () => {
     const { nodeChange, left } = nodesBack(sides(first, grown));
     expect(nodeChange).toEqual({ hosts: [], add: [], remove: ['datanode4'] });
     expect(left).toEqual([]);
@@ -47,7 +47,7 @@ describe('bringing back the nodes of a revision', () => {
     expect(back.spec).toEqual(ha);
   });
 
-  it('adds again what was removed since, at its old place and with its own lines of cluster.cfg', () => {
+  it('re-adds nodes removed since then, with their old address and their cluster.cfg lines', () => {
     const before = edited(first, 'cluster.cfg', 'datanode3.volumes', '/data/three');
     const lines = [...ha.nodeSettings, { qualifier: 'datanode3', name: 'volumes', value: '/data/three' }];
     const shrunk = made({ ...ha, nodeSettings: lines }, before, { remove: ['datanode3'] });
@@ -62,7 +62,7 @@ describe('bringing back the nodes of a revision', () => {
     expect(back.spec.nodeSettings).toEqual(lines);
   });
 
-  it('names every other entry that differs and leaves it as it is now', () => {
+  it('lists other settings that differ, and leaves them unchanged', () => {
     const changed = edited(
       edited(grown.documents, 'cluster.cfg', 'maxConnections', '99'),
       'controller.cfg:controller2',
@@ -78,7 +78,7 @@ describe('bringing back the nodes of a revision', () => {
     expect(textOf(back.documents, 'cluster.cfg')).toContain('maxConnections=99');
   });
 
-  it('takes a host in again from the inventory, under the public name that its nodes had', () => {
+  it('re-adds a host from the inventory with the public name that its nodes had', () => {
     const host = { name: 'P4', address: far, publicName: 'four.example.org' };
     const add = suggestHostNodes(ha, far, { controller: 0, datanode: 1, computenode: 0 });
     const wide = made(ha, first, { hosts: [host], add });
@@ -89,7 +89,7 @@ describe('bringing back the nodes of a revision', () => {
     expect(made(narrow.spec, narrow.documents, nodeChange).spec).toEqual(wide.spec);
   });
 
-  it('is refused, with what to do, when the host is not in the inventory any more', () => {
+  it('is rejected with a remedy when the host is no longer in the inventory', () => {
     const add = suggestHostNodes(ha, far, { controller: 0, datanode: 1, computenode: 0 });
     const wide = made(ha, first, { hosts: [{ name: 'P4', address: far }], add });
     const narrow = made(wide.spec, wide.documents, { remove: add.map(({ alias }) => alias) });
@@ -101,7 +101,7 @@ describe('bringing back the nodes of a revision', () => {
     );
   });
 
-  it('is refused when a node stands at another place now', () => {
+  it('is rejected when a node’s address has changed since then', () => {
     const nodes = ha.nodes.map((node) => (node.alias === 'datanode3' ? { ...node, port: 8999 } : node));
     const moved = { spec: { ...ha, nodes }, documents: documentsOfSpec({ ...ha, nodes }) };
     expect(() => nodesBack(sides(first, moved))).toThrow(
@@ -112,13 +112,13 @@ describe('bringing back the nodes of a revision', () => {
     );
   });
 
-  it('is refused when only the list of the leader differs, not the nodes that Deck knows', () => {
+  it('is rejected when only the leader’s node list differs from the revision, and Deck’s does not', () => {
     expect(() => nodesBack(sides(first, { spec: ha, documents: grown.documents }))).toThrow(
       'CONFIG-OTHER-NODES',
     );
   });
 
-  it('keeps the controller of a cluster without high availability, which the list need not name', () => {
+  it('keeps the controller of a non-HA cluster even if cluster.nodes does not list it', () => {
     const plain = defaultHaSpec(hosts(2), { ha: false });
     const unnamed = documentsOfSpec(plain).map((document) =>
       document.kind === 'cluster.nodes'

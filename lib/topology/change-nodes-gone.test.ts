@@ -12,21 +12,21 @@ const rules = (facts: Partial<Parameters<typeof goneFindings>[2]>, spec = ha, re
     (finding) => `${finding.rule} ${forbids(finding) ? 'forbids' : finding.accept}`,
   );
 
-describe('nodes of a host that does not answer', () => {
-  it('leave only when the user accepts that it is gone permanently', () => {
+describe('nodes on an unreachable host', () => {
+  it('can be removed only if the user confirms that the host is permanently gone', () => {
     expect(rules({})).toEqual(['SETUP-HOST-GONE read']);
     expect(rules({ silent: [] })).toEqual([]);
   });
 
-  it('stay when the leader still sees one of them', () => {
+  it('cannot be removed while the leader reports one of them online', () => {
     expect(rules({ online: ['agent3', 'datanode1'] })).toEqual(['SETUP-HOST-LIVES forbids']);
   });
 
-  it('stay while no leader can say that they do not run', () => {
+  it('cannot be removed while there is no leader to confirm that they are down', () => {
     expect(rules({ online: undefined })).toEqual(['SETUP-HOST-UNSEEN forbids']);
   });
 
-  it('all leave when the change has to stop and start the whole cluster', () => {
+  it('must all be removed if the change requires a full cluster restart', () => {
     const five = defaultHaSpec(hosts(5), { controllers: 5 });
     const controllers = ['controller4', 'controller5'];
     const silent = ['10.0.0.84'];

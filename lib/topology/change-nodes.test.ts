@@ -21,7 +21,7 @@ const rules = (spec: ClusterSpec, nodeChange: Partial<NodeChange>, facts = {}) =
     .map(({ rule }) => rule);
 
 describe('defaults', () => {
-  it('give the next alias of the role and the port that its like have, or the next free one', () => {
+  it('suggest the role’s next alias, and its usual port or else the next free one', () => {
     expect(suggestNode(ha, 'datanode', '10.0.0.81')).toEqual({
       alias: 'datanode4',
       role: 'datanode',
@@ -31,7 +31,7 @@ describe('defaults', () => {
     expect(suggestNode(ha, 'agent', '10.0.0.90').port).toBe(8801);
   });
 
-  it('follow the names that the cluster has and never give a used number again', () => {
+  it('follow the cluster’s naming pattern and do not fill gaps in the numbering', () => {
     const pseudo = defaultHaSpec(hosts(1), { ha: true });
     expect(nextAlias(pseudo, 'datanode')).toBe('node4');
     const less = changedSpec(ha, { ...nothing, remove: ['datanode1'] });
@@ -39,7 +39,7 @@ describe('defaults', () => {
     expect(nextAlias(ha, 'computenode', 'orca')).toBe('orca1');
   });
 
-  it('give a joining host its agent and nodes with different aliases and ports', () => {
+  it('give a new host an agent and nodes with distinct aliases and ports', () => {
     const nodes = suggestHostNodes(ha, '10.0.0.90', { controller: 0, datanode: 2, computenode: 1 });
     expect(nodes.map(({ alias, port }) => `${alias}:${port}`)).toEqual([
       'agent4:8801',
@@ -51,15 +51,15 @@ describe('defaults', () => {
   });
 });
 
-describe('how', () => {
+describe('the change method', () => {
   const way = (nodeChange: Partial<NodeChange>) => changeWay(ha, { ...nothing, ...nodeChange }).way;
 
-  it('adds data and compute nodes and agents online and removes compute nodes online', () => {
+  it('is online for adding a data node or removing a compute node', () => {
     expect(way({ add: [suggestNode(ha, 'datanode', '10.0.0.80')] })).toBe('online');
     expect(way({ remove: ['computenode1'] })).toBe('online');
   });
 
-  it('removes data nodes and agents with the restart of every controller', () => {
+  it('is a restart of every controller for removing a data node', () => {
     expect(way({ remove: ['datanode3'] })).toBe('restart');
     expect(controllersToRestart(ha, { ...nothing, remove: ['datanode3'] })).toEqual([
       'controller1',
@@ -68,7 +68,7 @@ describe('how', () => {
     ]);
   });
 
-  it('changes controllers only with the whole cluster stopped', () => {
+  it('is a full cluster stop for adding or removing a controller', () => {
     expect(way({ remove: ['controller3'] })).toBe('full-stop');
     expect(way({ add: [suggestNode(ha, 'controller', '10.0.0.90')], remove: ['datanode1'] })).toBe(
       'full-stop',
@@ -76,8 +76,8 @@ describe('how', () => {
   });
 });
 
-describe('files', () => {
-  it('keep every line of the operator and add one row for a new node', () => {
+describe('config files', () => {
+  it('keep all existing lines and gain one row for a new node', () => {
     const documents = documentsOfSpec(ha).map((document) => ({
       ...document,
       text: `${document.text}# kept\n`,
@@ -94,14 +94,14 @@ describe('files', () => {
     );
   });
 
-  it('widen the header of cluster.nodes for a compute group', () => {
+  it('gain a computeGroup column in cluster.nodes when a node has a compute group', () => {
     const node = { ...suggestNode(ha, 'computenode', '10.0.0.80', { computeGroup: 'orca' }) };
     const after = changedDocuments(documentsOfSpec(ha), ha, { ...nothing, add: [node] });
     expect(textOf(after, 'cluster.nodes').split('\n')[0]).toBe('localSite,mode,computeGroup');
     expect(textOf(after, 'cluster.nodes')).toContain('10.0.0.80:8804:orca1,computenode,orca\n');
   });
 
-  it('take out the rows and the own lines of removed nodes', () => {
+  it('no longer contain the rows and per-node settings of removed nodes', () => {
     const named = {
       ...ha,
       nodeSettings: [...ha.nodeSettings, { qualifier: 'datanode3', name: 'maxMemSize', value: '4' }],
@@ -112,7 +112,7 @@ describe('files', () => {
     expect(changedSpec(named, { ...nothing, remove: ['datanode3'] }).nodeSettings).toEqual(ha.nodeSettings);
   });
 
-  it('make the files of a new host from those of its like, and tell every agent of new controllers', () => {
+  it('are copied from existing nodes for a new host, and list new controllers in the agents’ sites', () => {
     const five = hosts(5);
     const documents = documentsOfSpec(ha).map((document) =>
       document.kind === 'agent.cfg' || document.kind === 'controller.cfg'
@@ -142,7 +142,7 @@ describe('files', () => {
     expect(changedSpec(ha, nodeChange).hosts).toHaveLength(5);
   });
 
-  it('point an agent at a controller that stays', () => {
+  it('point an agent at a remaining controller when others are removed', () => {
     const five = defaultHaSpec(hosts(5), { controllers: 5 });
     const nodeChange = { ...nothing, remove: ['controller1', 'controller5'] };
     const agent = textOf(changedDocuments(documentsOfSpec(five), five, nodeChange), 'agent.cfg:agent2');
@@ -151,7 +151,7 @@ describe('files', () => {
     expect(agent).not.toContain('controller5');
   });
 
-  it('say the same as the spec after the change', () => {
+  it('match the files rendered from the changed spec', () => {
     const nodeChange = {
       hosts: [{ name: 'P4', address: '10.0.0.90', publicName: 'db4.example' }],
       add: suggestHostNodes(ha, '10.0.0.90', { controller: 0, datanode: 1, computenode: 1 }),
@@ -168,7 +168,7 @@ describe('files', () => {
 describe('findings', () => {
   const node = suggestNode(ha, 'datanode', '10.0.0.80');
 
-  it('are none for a sane wish', () => {
+  it('are empty for a valid node change', () => {
     expect(changeFindings(ha, { ...nothing, add: [node] }, { maxNodes: 100 })).toEqual([]);
     expect(changeFindings(ha, { ...nothing, remove: ['computenode2'] })).toEqual([]);
   });
@@ -204,29 +204,29 @@ describe('findings', () => {
     ['an agent whose nodes stay', 'SETUP-AGENT', { remove: ['agent1'] }],
     ['too few data nodes for the copies', 'V-REP-01', { remove: ['datanode1', 'datanode2'] }],
     ['a host without a node', 'SETUP-EMPTY', { hosts: [{ name: 'P4', address: '10.0.0.90' }] }],
-  ])('refuse %s', (_, rule, nodeChange) => {
+  ])('reject %s', (_, rule, nodeChange) => {
     expect(rules(ha, nodeChange)).toContain(rule);
   });
 
-  it('refuse one more controller without Raft', () => {
+  it('reject an additional controller in a cluster without Raft', () => {
     const single = defaultHaSpec(hosts(2), { ha: false });
     expect(rules(single, { add: [suggestNode(single, 'controller', '10.0.0.81')] })).toContain('V-TOP-10');
   });
 
-  it('refuse more data and compute nodes than the licence allows and warn before that', () => {
+  it('reject more data and compute nodes than the licence allows, and warn at the limit', () => {
     const find = (maxNodes: number) => changeFindings(ha, { ...nothing, add: [node] }, { maxNodes })[0];
     expect(find(6)).toMatchObject({ rule: 'V-RES-06', severity: 'error' });
     expect(find(7)).toMatchObject({ rule: 'V-RES-06', severity: 'warning' });
   });
 
-  it('point out an alias outside its compute group, but do not refuse it', () => {
+  it('only warn about an alias that does not match its compute group', () => {
     const add = [{ ...node, role: 'computenode' as const, computeGroup: 'orca' }];
     expect(changeFindings(ha, { ...nothing, add })).toMatchObject([
       { rule: 'V-TOP-19', severity: 'warning' },
     ]);
   });
 
-  it('count the copies of a zone on the nodes of that zone', () => {
+  it('check a zone’s replication factor against the nodes in that zone', () => {
     const zoned = {
       ...ha,
       nodes: ha.nodes.map((each) => ({ ...each, zone: each.alias === 'datanode3' ? 'z2' : 'z1' })),
@@ -240,13 +240,13 @@ describe('findings', () => {
     expect(rules(zoned, { remove: ['datanode2'] })).toEqual(['V-REP-01']);
   });
 
-  it('want one of the existing zones', () => {
+  it('require a new node to be in an existing zone', () => {
     const zoned = { ...ha, nodes: ha.nodes.map((each) => ({ ...each, zone: 'z1' })) };
     expect(rules(zoned, { add: [{ ...node, zone: 'z2' }] })).toEqual(['V-TOP-20']);
     expect(rules(zoned, { add: [{ ...node, zone: 'z1' }] })).toEqual([]);
   });
 
-  it('name rows that the leader and Deck do not share, but not those that the scenario explains', () => {
+  it('list node rows that differ between the leader and Deck, except those that the change explains', () => {
     const rows = textOf(documentsOfSpec(ha), 'cluster.nodes').trim().split('\n').slice(1);
     expect(driftOfRows(ha, nothing, rows)).toEqual([]);
     const foreign = [...rows.slice(1), '10.0.0.80:8804:datanode4,datanode'];

@@ -20,13 +20,13 @@ const taken = (hosts: string[], more: Partial<Claims> = {}): Claims => ({
 });
 
 describe('a new cluster', () => {
-  it('has the ports and the directory of the tutorial where nobody else has them', () => {
+  it('gets the tutorial’s ports and directory when no other cluster uses them', () => {
     const spec = specOn(addresses);
     expect(onFreePorts(spec.nodes, taken(['10.0.0.90']))).toEqual(spec.nodes);
     expect(freeDirectory('/opt/dolphindb', spec, taken(['10.0.0.90']))).toBe('/opt/dolphindb');
   });
 
-  it('moves with all its ports, the same on every host, also when only one host has another cluster', () => {
+  it('shifts all its ports equally on every host, even if only one host has another cluster', () => {
     const spec = specOn(addresses);
     const nodes = onFreePorts(spec.nodes, taken(['10.0.0.81']));
     expect(portsOf(nodes)).toEqual([8810, 8811, 8812, 8813]);
@@ -36,13 +36,13 @@ describe('a new cluster', () => {
     expect(freeDirectory('/opt/dolphindb', spec, taken(['10.0.0.81']))).toBe('/opt/dolphindb-2');
   });
 
-  it('keeps away from a server under any of its addresses', () => {
+  it('avoids ports that are in use on the same server under a different address', () => {
     const spec = specOn(['db1.example']);
     const servers = { 'db1.example': '10.0.0.80', '10.0.0.80': '10.0.0.80' };
     expect(portsOf(onFreePorts(spec.nodes, taken(['10.0.0.80'], { servers })))[0]).toBe(8810);
   });
 
-  it('takes no directory within, above or beside numbered ones of another', () => {
+  it('conflicts with another cluster’s directory, its parents and its children, but not with a sibling', () => {
     const claims = taken(['10.0.0.80']);
     const owner = (dir: string) => directoryOwner(claims, { host: '10.0.0.80', dir })?.owner.name;
     expect(['/opt/dolphindb', '/opt/dolphindb/two', '/opt'].map(owner)).toEqual(['prod', 'prod', 'prod']);
@@ -52,8 +52,8 @@ describe('a new cluster', () => {
   });
 });
 
-describe('the way out of a clash', () => {
-  it('moves a port on all hosts when it is taken on one, and nothing else', () => {
+describe('resolving a port conflict', () => {
+  it('changes a port on all hosts when it is taken on one, and leaves the other ports unchanged', () => {
     const { nodes } = specOn(addresses);
     const claims = {
       ...noClaims,
@@ -65,15 +65,15 @@ describe('the way out of a clash', () => {
     expect(portsOf(withoutClashes(nodes, claims))).toEqual([8801, 8802, 8803, 8820]);
   });
 
-  it('brings one wrong port back to that of the other hosts', () => {
+  it('resets a single conflicting port to the one that the other hosts use', () => {
     const nodes = onFreePorts(specOn(addresses).nodes, taken(addresses));
     const typed = nodes.map((node, at) => (at === 0 ? { ...node, port: 8800 } : node));
     expect(withoutClashes(typed, taken(addresses))).toEqual(nodes);
   });
 });
 
-describe('a draft that gets other hosts', () => {
-  it('moves to ports that are free on all of them, and only the new nodes when its deployment has begun', () => {
+describe('a draft whose hosts change', () => {
+  it('moves to ports that are free on all hosts, but moves only new nodes once deployment has started', () => {
     const one = specOn(['10.0.0.80']);
     const claims = taken(['10.0.0.81']);
     const moved = refreshSpecHosts(one, ['10.0.0.80', '10.0.0.81'], claims);
@@ -83,7 +83,7 @@ describe('a draft that gets other hosts', () => {
     expect(begun.nodes.slice(one.nodes.length).every(({ port }) => port >= 8810)).toBe(true);
   });
 
-  it('keeps what was chosen when no host joins', () => {
+  it('keeps its ports when no host is added', () => {
     const spec = specOn(addresses);
     expect(refreshSpecHosts(spec, addresses, taken(addresses))).toEqual(spec);
   });
@@ -105,7 +105,7 @@ describe('nodes that join a cluster', () => {
     ]);
   });
 
-  it('get free ports on a host that joins', () => {
+  it('get free ports on a newly added host', () => {
     const counts = { controller: 0, datanode: 1, computenode: 1 };
     const ports = (claims: Claims) =>
       suggestHostNodes(spec, '10.0.0.90', counts, claims).map(({ port }) => port);
@@ -113,7 +113,7 @@ describe('nodes that join a cluster', () => {
     expect(ports(taken(['10.0.0.90']))).toEqual([8811, 8812, 8813]);
   });
 
-  it('are refused on a port of another cluster, with a free one named', () => {
+  it('are rejected on another cluster’s port, and a free port is suggested', () => {
     const add = [{ alias: 'datanode4', role: 'datanode' as const, host: '10.0.0.80', port: 8804 }];
     const found = (claims: Claims) => changeFindings(spec, { hosts: [], add, remove: [] }, { claims });
     expect(found(neighbour('10.0.0.81', 8804))).toEqual([]);

@@ -10,8 +10,8 @@ const now = new Date('2026-01-15T12:00:00Z');
 const rulesOf = (files: Record<string, string>) =>
   lintCluster({ files, now }).flatMap(({ rule, severity }) => (severity === 'info' ? [] : rule));
 
-describe('a project for Docker Compose', () => {
-  it('has the same paths and ports inside and outside, and nothing that the linter warns of', () => {
+describe('a Docker Compose project', () => {
+  it('uses the same paths and ports in the container as on the host, and has no lint findings', () => {
     const files = renderContainers(defaultHaSpec(hosts(3)), at);
     expect(Object.keys(files).filter((name) => name.startsWith('P2/'))).toEqual([
       ...['P2/compose.yaml', 'P2/.env', 'P2/config/controller.cfg', 'P2/config/cluster.cfg'],
@@ -31,7 +31,7 @@ describe('a project for Docker Compose', () => {
     expect(rulesOf(files)).toEqual([]);
   });
 
-  it('keeps the installations of a host apart, in one project', () => {
+  it('keeps a host’s installations separate within one project', () => {
     const files = renderContainers(defaultHaSpec(hosts(1), { ha: true }), at);
     const { services } = parse(files['P1/compose.yaml'] ?? '');
     expect(Object.keys(services)).toEqual(['controller-1', 'agent-1', 'controller-2', 'controller-3']);
@@ -40,7 +40,7 @@ describe('a project for Docker Compose', () => {
     expect(rulesOf(files).filter((rule) => rule.startsWith('V-CMP'))).toEqual([]);
   });
 
-  it('mounts what the configuration names elsewhere, on the hosts whose nodes write there', () => {
+  it('mounts configured directories outside the installation on the hosts whose nodes use them', () => {
     const spec = defaultHaSpec(hosts(3));
     spec.nodeSettings.push(
       { name: 'volumes', value: '/ssd/<ALIAS>,/hdd/$x/<ALIAS>' },
@@ -62,7 +62,7 @@ describe('a project for Docker Compose', () => {
   });
 });
 
-describe('the linter on projects that others have written', () => {
+describe('linting third-party Compose projects', () => {
   const project = (agent: string) => ({
     'docker-compose.yml': `services:
   c1: &one
@@ -82,7 +82,7 @@ describe('the linter on projects that others have written', () => {
       rule.startsWith('V-CMP') ? `${rule}:${line}` : [],
     );
 
-  it('names what loses data or keeps nodes from being reached, with the line of the service', () => {
+  it('reports settings that lose data or make nodes unreachable, with the service’s line number', () => {
     const agent = 'entrypoint: "sh -c \'export L=$PWD; ./dolphindb -mode agent\'"\n    ports: ["8908:8910"]';
     expect(found(agent)).toEqual([
       ...['V-CMP-06:2', 'V-CMP-07:2', 'V-CMP-08:2', 'V-CMP-06:7'],
@@ -90,7 +90,7 @@ describe('the linter on projects that others have written', () => {
     ]);
   });
 
-  it('never throws: a file that is no YAML, or one made to be endless, is said to be so', () => {
+  it('reports invalid YAML and a YAML bomb as findings instead of throwing', () => {
     expect(found('entrypoint: [')).toEqual(['V-CMP-01:undefined']);
     const nested = Array.from({ length: 9 }, (_, n) => `a${n}: &a${n} [${`*a${n - 1},`.repeat(n ? 9 : 0)}x]`);
     const bomb = `${nested.join('\n')}\nservices: {x: {command: *a8}}`;

@@ -113,7 +113,7 @@ describe('defaultHaSpec', () => {
     expect(spec.controllerSettings.dfsReplicaReliabilityLevel).toBe('1');
   });
 
-  it('gives one host a single controller and one copy of the data', () => {
+  it('gives a one-host cluster a single controller and a replication factor of 1', () => {
     const spec = defaultHaSpec(hosts(1));
     expect(spec.ha).toBe(false);
     expect(nodesOf(spec, 'controller')).toHaveLength(1);
@@ -122,7 +122,7 @@ describe('defaultHaSpec', () => {
     expect(renderFiles(spec)['P1/agent.cfg']).not.toContain('sites=');
   });
 
-  it('numbers several data nodes of a host through the cluster, on ports of their own', () => {
+  it('numbers data nodes across the cluster, and gives those on the same host distinct ports', () => {
     const spec = defaultHaSpec(hosts(3), { dataNodesPerHost: 2 });
     expect(nodesOf(spec, 'datanode').map(({ alias, port }) => `${alias}:${port}`)).toEqual([
       'datanode1:8802',
@@ -135,7 +135,7 @@ describe('defaultHaSpec', () => {
     expect(nextFreePort(spec, '10.0.0.80')).toBe(8805);
   });
 
-  it('names the files and sites of a host by its name and address', () => {
+  it('uses a host’s name for its file paths and its address for its sites', () => {
     const spec = defaultHaSpec(hosts(3).with(1, { name: 'X', address: '10.0.0.99' }));
     expect(renderFiles(spec)['X/agent.cfg']).toContain('localSite=10.0.0.99:8801:agent2');
     expect(renderFiles(spec)['P1/agent.cfg']).toContain('10.0.0.99:8800:controller2:controller');
@@ -166,7 +166,7 @@ describe('renderFiles', () => {
     ['a rendered key among the settings', { ...spec, controllerSettings: { localSite: 'x' } }],
     ['a port out of range', withFirstNode({ port: 70000 })],
     ['two hosts of one name', { ...spec, hosts: spec.hosts.map((host) => ({ ...host, name: 'same' })) }],
-  ])('refuses %s', (_, bad) => {
+  ])('rejects %s', (_, bad) => {
     expect(() => renderFiles(bad)).toThrow(SpecError);
   });
 });

@@ -5,15 +5,20 @@ import { noClaims } from './claims';
 import { defaultHaSpec } from './defaults';
 import { layoutsFor } from './layouts';
 
-test.each([1, 2, 3, 5])('%i hosts have usual layouts that can be rendered and keep settings', (count) => {
-  const before = defaultHaSpec(hosts(count));
-  before.nodeSettings.push({ name: 'volumes', value: '/ssd/<ALIAS>' });
-  const layouts = layoutsFor(before, noClaims);
-  expect(layouts).toHaveLength(count < 3 ? 2 : 3);
-  for (const { spec } of layouts) {
-    expect(specProblems(spec)).toEqual([]);
-    expect(spec.nodeSettings).toEqual(before.nodeSettings);
-    expect(spec.nodes.filter(({ role }) => role === 'controller')).toHaveLength(spec.ha ? 3 : 1);
-  }
-  expect(layouts.map(({ spec }) => spec.ha).sort()).toEqual(count < 3 ? [false, true] : [false, false, true]);
-});
+test.each([1, 2, 3, 5])(
+  'the standard layouts for %i hosts are valid and keep the existing node settings',
+  (count) => {
+    const before = defaultHaSpec(hosts(count));
+    before.nodeSettings.push({ name: 'volumes', value: '/ssd/<ALIAS>' });
+    const layouts = layoutsFor(before, noClaims);
+    expect(layouts).toHaveLength(count < 3 ? 2 : 3);
+    for (const { spec } of layouts) {
+      expect(specProblems(spec)).toEqual([]);
+      expect(spec.nodeSettings).toEqual(before.nodeSettings);
+      expect(spec.nodes.filter(({ role }) => role === 'controller')).toHaveLength(spec.ha ? 3 : 1);
+    }
+    expect(layouts.map(({ spec }) => spec.ha).sort()).toEqual(
+      count < 3 ? [false, true] : [false, false, true],
+    );
+  },
+);

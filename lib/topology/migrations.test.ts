@@ -22,7 +22,7 @@ function after(spec: ClusterSpec, nodeChange: NodeChange): string[] {
 }
 
 test.each([1, 2])(
-  'pseudo-HA on %i servers ends with a controller, an agent and a data node on each of three',
+  'migrating pseudo-HA from %i servers puts a controller, an agent and a data node on each of three servers',
   (count) => {
     const spec = defaultHaSpec(hosts(count), { ha: true });
     expect(after(spec, spreadOut(spec, hosts(3).slice(count)))).toEqual(
@@ -31,14 +31,14 @@ test.each([1, 2])(
   },
 );
 
-test('two more controllers come without agents', () => {
+test('adding two controllers on new hosts adds no agents', () => {
   expect(after(three, moreControllers(three, hosts(5).slice(3), noClaims)).slice(3)).toEqual([
     'controller4',
     'controller5',
   ]);
 });
 
-test('the nodes of a retired server move; those of a lost one are new, so that nothing is fetched from it', () => {
+test('a retired server’s nodes are moved, while a lost server’s nodes are replaced with new ones', () => {
   expect(after(three, retired(three, '10.0.0.81', fourth))[2]).toBe(
     'agent2, computenode2, controller2, datanode2',
   );
@@ -55,7 +55,7 @@ const days = Array.from({ length: 30 }, (_, day) => `/prices/${day}`);
 const to = (path: string, full?: string[]) =>
   destinationOf({ path, holders: ['datanode1', 'datanode6'] }, placement, full);
 
-test('replicas go to all nodes that stay, but never to a host that has one, nor to a full disk', () => {
+test('replicas are spread over the remaining nodes, except those with a full disk or a replica on their host', () => {
   expect(new Set(days.map((day) => to(`${day}/a`)))).toEqual(
     new Set(['datanode3', 'datanode4', 'datanode5']),
   );

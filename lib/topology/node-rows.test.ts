@@ -12,7 +12,7 @@ const text = [
 const aliases = ['dn1', 'dn2', 'cn1'];
 
 describe('the lines of cluster.cfg', () => {
-  test('each line tells its nodes and where a more specific line wins', () => {
+  test('each line lists the nodes that it matches and the more specific lines that override it', () => {
     const rows = nodeRows(text, aliases).map(({ line, qualifier, name, matches, shadowed }) => ({
       line,
       qualifier,
@@ -28,16 +28,16 @@ describe('the lines of cluster.cfg', () => {
     ]);
   });
 
-  test('of two equal lines the later counts', () => {
+  test('the later of two lines with the same key takes precedence', () => {
     const [first] = nodeRows('workerNum=1\nworkerNum=2\n', ['dn1']);
     expect(first?.shadowed).toEqual([{ alias: 'dn1', line: 2 }]);
   });
 
-  test('a qualifier that means nobody has no match', () => {
+  test('a qualifier for an unknown alias matches no node', () => {
     expect(nodeRows('dn9.workerNum=1\n', aliases)[0]?.matches).toEqual([]);
   });
 
-  test('a node gets its values with the line that decides and those that lose', () => {
+  test('a node’s effective values include the winning line and the overridden lines', () => {
     expect(effectiveRows(text, 'dn1')).toEqual([
       {
         name: 'maxMemSize',
@@ -50,7 +50,7 @@ describe('the lines of cluster.cfg', () => {
     ]);
   });
 
-  test('what is typed into a field cannot become another line or a comment', () => {
+  test('text typed into a field cannot inject another line or a comment', () => {
     expect(fieldText('# dn1.max=3,x:/y\n')).toBe('dn1max3xy');
   });
 });

@@ -98,7 +98,7 @@ const specs: fc.Arbitrary<ClusterSpec> = fc
   });
 
 describe('specFromFiles', () => {
-  it('gives back every sane spec that was rendered', () => {
+  it('round-trips every valid spec through renderFiles', () => {
     fc.assert(
       fc.property(specs, (spec) => {
         expect(specProblems(spec)).toEqual([]);
@@ -110,7 +110,7 @@ describe('specFromFiles', () => {
     );
   });
 
-  it('never throws and never gives a prototype key, whatever the files contain', () => {
+  it('never throws or pollutes the prototype, whatever the files contain', () => {
     const nasty = fc.oneof(
       fc.string({ unit: 'binary' }),
       fc.constantFrom('__proto__=1\n', 'localSite,mode\n\0', '\uFEFFa=b\r\n', 'localSite=a:1:b\n'),
@@ -143,7 +143,7 @@ describe('specFromFiles', () => {
     ['pseudo-HA on one host', 1, { ha: true }],
     ['pseudo-HA on two hosts', 2, { ha: true }],
     ['five controllers', 5, { controllers: 5, dataNodesPerHost: 3 }],
-  ])('gives back the default cluster of %s', (_, count, options) => {
+  ])('round-trips the default spec for %s', (_, count, options) => {
     const hosts = Array.from({ length: count }, (_item, index) => ({
       name: `P${index + 1}`,
       address: `10.0.0.${80 + index}`,

@@ -85,7 +85,7 @@ const told: NodeWork = {
   ],
 };
 
-test('what a node tells is read with its own clock and the users of Deck, without secrets, caches and the question itself', () => {
+test('a node’s workload is parsed with clock correction and Deck user names, without secrets or Deck’s own query', () => {
   const now = 1_000_000_000;
   const clean = (text: string) => text.replace("'b'", '***');
   const work = readWork('d1', told, { now, clean, ownSession: '9', users: new Map([['7', 'anna']]) });

@@ -56,7 +56,7 @@ describe('the lock on the data directory', () => {
     return child;
   }
 
-  test('refuses a second Deck by name, and ends with the first however that ends', async () => {
+  test('rejects a second Deck with the first one’s PID, and is released when the first is killed', async () => {
     const first = await other();
     expect(start()).toEqual({
       status: 1,
@@ -67,7 +67,7 @@ describe('the lock on the data directory', () => {
     expect(start()).toEqual({ status: 0, output: '' });
   });
 
-  test('does not believe process numbers that an earlier version has left', () => {
+  test('ignores PIDs that an earlier version left in the lock file', () => {
     writeFileSync(path.join(dir, 'deck.lock'), `${process.pid}\n1\n`);
     expect(start()).toEqual({ status: 0, output: '' });
     // Other users have no access to anything in the directory.
@@ -76,7 +76,7 @@ describe('the lock on the data directory', () => {
 
   const container = ['unshare', '--pid', '--fork', '--mount-proc'];
   const canUnshare = spawnSync(container[0] as string, [...container.slice(1), 'true']).status === 0;
-  test.skipIf(!canUnshare)('holds between containers, where both are process 1', async () => {
+  test.skipIf(!canUnshare)('works across containers in which both processes have PID 1', async () => {
     const first = await other(...container);
     expect(start(...container)).toEqual({
       status: 1,
@@ -88,7 +88,7 @@ describe('the lock on the data directory', () => {
   });
 });
 
-describe('a start that cannot go well says why in a sentence, and changes nothing', () => {
+describe('startup fails with a clear message and changes nothing', () => {
   const change = (sql: string) => {
     const database = new Database(file);
     database.exec(sql);
@@ -109,30 +109,30 @@ describe('a start that cannot go well says why in a sentence, and changes nothin
     expect(contents()).toEqual(before);
   }
 
-  test('no database at all in the file', () => {
+  test('when the file is not a database', () => {
     writeFileSync(file, 'x'.repeat(10_000));
     refused('is damaged');
   });
 
-  test('a page in the middle that is broken', () => {
+  test('when a database page is corrupt', () => {
     const bytes = readFileSync(file);
     writeFileSync(file, bytes.fill(0xa5, bytes.length / 2, bytes.length / 2 + 4096));
     refused('is damaged');
   });
 
-  test('a migration that was cut off', () => {
+  test('when a migration was interrupted', () => {
     change(
       'UPDATE _prisma_migrations SET finished_at = NULL WHERE migration_name = (SELECT max(migration_name) FROM _prisma_migrations)',
     );
     refused('was interrupted');
   });
 
-  test('a newer version has made it', () => {
+  test('when a newer Deck created the database', () => {
     change("UPDATE _prisma_migrations SET migration_name = '9999_later' WHERE migration_name LIKE '0002%'");
     refused('was made by a newer Deck (9999_later)');
   });
 
-  test('it was emptied, or is gone, beside the key that Deck has made', () => {
+  test('when the database is empty or missing but the key file exists', () => {
     writeFileSync(path.join(dir, 'key'), 'key');
     truncateSync(file);
     refused('is empty');
@@ -142,12 +142,12 @@ describe('a start that cannot go well says why in a sentence, and changes nothin
 
   const mounts = ['unshare', '--mount', 'sh', '-c'];
   const canMount = spawnSync('unshare', ['--mount', 'true']).status === 0;
-  test.skipIf(!canMount)('the disk is read-only', () => {
+  test.skipIf(!canMount)('when the disk is read-only', () => {
     const readOnly = `mount --bind ${dir} ${dir} && mount -o remount,bind,ro ${dir} && exec "$@"`;
     refused(`cannot write to ${dir} (EROFS)`, ...mounts, readOnly, 'sh');
   });
 
-  test('no directory can be made there', () => {
+  test('when the data directory cannot be created', () => {
     const taken = path.join(dir, 'taken');
     writeFileSync(taken, '');
     file = path.join(taken, 'deck.db');
@@ -155,7 +155,7 @@ describe('a start that cannot go well says why in a sentence, and changes nothin
   });
 });
 
-test('a migration that fails or is cut off leaves the database as it was', () => {
+test('a failed migration leaves the database unchanged and removes the leftovers of an interrupted one', () => {
   const database = new Database(file);
   database.exec("DELETE FROM _prisma_migrations WHERE migration_name LIKE '0006%'");
   database.exec("DELETE FROM _prisma_migrations WHERE migration_name LIKE '0002%'");
@@ -171,7 +171,7 @@ test('a migration that fails or is cut off leaves the database as it was', () =>
   expect(existsSync(`${file}.next`)).toBe(false);
 });
 
-test('a database is migrated with all that its last Deck has written, however that ended', () => {
+test('a migration keeps the writes that a killed Deck left in the WAL', () => {
   const write = `const { default: Database } = await import('libsql');
     const database = new Database(${JSON.stringify(file)});
     database.exec('PRAGMA journal_mode=WAL');
@@ -191,7 +191,7 @@ test('a database is migrated with all that its last Deck has written, however th
   expect(start()).toEqual({ status: 0, output: '' });
 });
 
-test('a new data directory is for its user alone', () => {
+test('a new data directory is accessible only to its owner', () => {
   rmSync(dir, { recursive: true });
   mkdirSync(dir, { mode: 0o755 });
   expect(start().status).toBe(0);
@@ -201,12 +201,15 @@ test('a new data directory is for its user alone', () => {
 test.each([
   ['NodeSample', 0],
   ['User', 1],
-])('a large database is checked except for its metrics: damage in %s exits with %i', (table, status) => {
-  const database = new Database(file);
-  const [{ rootpage }] = database.prepare('SELECT rootpage FROM sqlite_master WHERE name = ?').all([table]);
-  database.close();
-  writeFileSync(file, readFileSync(file).fill(0xa5, (rootpage - 1) * 4096, rootpage * 4096));
-  expect(start().output).toContain('is damaged');
-  truncateSync(file, 2 ** 30);
-  expect(start().status).toBe(status);
-});
+])(
+  'the integrity check of a large database skips the metrics: damage in %s exits with %i',
+  (table, status) => {
+    const database = new Database(file);
+    const [{ rootpage }] = database.prepare('SELECT rootpage FROM sqlite_master WHERE name = ?').all([table]);
+    database.close();
+    writeFileSync(file, readFileSync(file).fill(0xa5, (rootpage - 1) * 4096, rootpage * 4096));
+    expect(start().output).toContain('is damaged');
+    truncateSync(file, 2 ** 30);
+    expect(start().status).toBe(status);
+  },
+);

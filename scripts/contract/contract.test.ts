@@ -89,14 +89,14 @@ function check(file: string, source: string) {
   };
 }
 
-describe('what Deck asks of DolphinDB', () => {
+describe('Deck’s use of DolphinDB functions', () => {
   const checked = sources.map(({ file, source }) => check(file, source));
 
-  test('is all in the capability table', () => {
+  test('is fully covered by the capability table', () => {
     expect([...new Set(checked.flatMap(({ problems }) => problems))]).toEqual([]);
   });
 
-  test('leaves no entry of the table unused, or outside every feature', () => {
+  test('includes every entry in the table, and every entry belongs to a feature', () => {
     const called = new Set(checked.flatMap(({ names }) => names));
     const needed = new Set<string>(featureNames.flatMap((name) => features[name].functions));
     expect(Object.keys(capabilities).filter((name) => !called.has(name) || !needed.has(name))).toEqual([]);
@@ -115,17 +115,17 @@ describe('what Deck asks of DolphinDB', () => {
       "const rows = records(await session.run('getConsoleJobs()')); rows.map(({ colour }) => colour)",
       'column colour',
     ],
-  ])('is not covered after adding %s', (source, problem) => {
+  ])('fails the contract check after adding %s', (source, problem) => {
     expect(check('lib/new.ts', source).problems).toEqual([expect.stringContaining(problem)]);
   });
 });
 
 describe('DolphinDB’s function reference', () => {
-  test('has every function of the table, with its argument counts', () => {
+  test('lists every function in the capability table with matching argument counts', () => {
     expect(Object.keys(capabilities).flatMap((name) => againstReference(name, countsOf(name)))).toEqual([]);
   });
 
-  test('names every result column that Deck reads', () => {
+  test('mentions every result column that Deck reads, except those listed as undocumented', () => {
     const read = [
       ...Object.keys(capabilities).flatMap((name) =>
         columnsOf(name).map((column) => [name, column] as const),
@@ -145,7 +145,7 @@ describe('DolphinDB’s function reference', () => {
     ).toEqual([]);
   });
 
-  test('names a way to change every setting that is marked as online', () => {
+  test('documents how to change every setting that is marked as changeable online', () => {
     const online = parameters.map(({ name }) => name).filter((name) => parameter(name)?.onlineEffective);
     expect(online.filter((name) => !(name in onlineSettings) && !mentions('setDynamicConfig', name))).toEqual(
       [],
@@ -154,7 +154,7 @@ describe('DolphinDB’s function reference', () => {
       expect(parameter(name)?.onlineFunction, name).toBe(setter);
   });
 
-  test('takes each setting as the last required argument of a setter that no other setting uses', () => {
+  test('shows each online setting as the last required argument of its own setter', () => {
     const all = Object.entries(onlineSettings);
     expect(new Set(all.map(([, { setter }]) => setter)).size).toBe(all.length);
     for (const [name, { setter, leading = [] }] of all)

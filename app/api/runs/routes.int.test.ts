@@ -43,7 +43,7 @@ const of = (id: string) => ({ params: Promise.resolve({ runId: id }) });
 const get = (query = '', headers: Record<string, string> = {}) =>
   new Request(`http://deck/api/runs/x${query}`, { headers });
 
-test('every route refuses a guest, and asks for the role before it looks at anything', async () => {
+test('every route returns 401 to a guest, even for a run that does not exist', async () => {
   session.requireUser.mockRejectedValue(new AppError('AUTH-REQUIRED', { en: 'Sign in.', zh: '请登录。' }));
   const answers = await Promise.all([
     list(get()),
@@ -52,12 +52,12 @@ test('every route refuses a guest, and asks for the role before it looks at anyt
   expect(answers.map((answer) => answer.status)).toEqual([401, 401, 401, 401, 401]);
 });
 
-test('a run that does not exist is 404 everywhere', async () => {
+test('every route for a single run returns 404 if the run does not exist', async () => {
   const answers = await Promise.all([events, log, run, script].map((route) => route(get(), of('nothing'))));
   expect(answers.map((answer) => answer.status)).toEqual([404, 404, 404, 404]);
 });
 
-test('the run, the list, the script and the log are given', async () => {
+test('the routes return a run, the run list, the script and the log', async () => {
   expect(await (await run(get(), of(runId))).json()).toMatchObject({
     id: runId,
     status: 'succeeded',
@@ -83,7 +83,7 @@ async function firstLog(answer: Response, leave: AbortController) {
   return JSON.parse(/event: log\nid: \d+\ndata: (.*)\n/.exec(text)?.[1] ?? '') as { text: string }[];
 }
 
-test('the event stream is never transformed, goes on after the last line seen, and ends when the browser leaves', async () => {
+test('the event stream sets no-transform, resumes after the last line received, and closes on disconnect', async () => {
   for (const [query, headers, first] of [
     ['?after=41', {}, 'n41'],
     ['?after=3', { 'last-event-id': '46' }, 'n46'],

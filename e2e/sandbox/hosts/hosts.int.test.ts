@@ -30,14 +30,14 @@ const byPassword = (user: string, password: string, line: string) =>
       'code=$?; rm -f $ask; (exit $code)',
   );
 
-test('tells the rung that the tests ran on', async () => {
+test('reports the sandbox capability level (rung) that the tests ran on', async () => {
   const used = await sandbox.env('SANDBOX_RUNG');
   console.log(`hosts.int.test: rung ${used}, capabilities ${await sandbox.env('SANDBOX_CAPABILITIES')}`);
   expect([1, 2]).toContain(Number(used));
   expect(Number(used)).toBe(machineRung);
 });
 
-test("a real sshd answers at the seed's addresses, each a machine of its own", async () => {
+test('a real sshd responds at each sandbox address, and each host is a separate machine', async () => {
   expect(await sandbox.env('SANDBOX_HOSTS')).toBe('10.0.0.80 10.0.0.81');
   for (const host of [80, 81]) {
     const { out } = await byKey(
@@ -51,7 +51,7 @@ test("a real sshd answers at the seed's addresses, each a machine of its own", a
   expect((await sandbox.inHost(81, 'test -e /tmp/mark')).code).toBe(1);
 });
 
-test('process 1 is systemd, and it runs well', async ({ skip }) => {
+test('PID 1 is systemd, and it reports the system as running', async ({ skip }) => {
   if (machineRung !== 1) skip(`no systemd on rung ${machineRung}`);
   expect((await sandbox.inHost(81, 'cat /proc/1/comm')).out).toBe('systemd');
   expect((await sandbox.inHost(81, 'systemctl is-system-running --wait')).out).toBe('running');
@@ -85,7 +85,7 @@ describe('accounts', () => {
     expect(sudo.out).toContain('ops is not in the sudoers file');
   });
 
-  test('dba needs the password again for sudo', async () => {
+  test('dba must re-enter the password for sudo', async () => {
     const silent = await byPassword('dba', 'sandbox-Dba-1', 'sudo -n id -u');
     expect(silent.out).toContain('a password is required');
     const told = await byPassword('dba', 'sandbox-Dba-1', 'echo sandbox-Dba-1 | sudo -S -p "" id -u');
@@ -107,14 +107,14 @@ describe('faults', () => {
     ['freeze', 'thaw', 'timed out'],
     ['firewall 22', 'unfirewall 22', 'Connection timed out'],
     ['firewall 22 reject', 'unfirewall 22', 'Connection refused'],
-  ])('%s cuts the host off and %s brings it back', async (harm, remedy, seen) => {
+  ])('%s makes the host unreachable and %s restores it', async (harm, remedy, seen) => {
     await fault(81, harm);
     expect(await answer()).toContain(seen);
     await fault(81, remedy);
     expect(await answer()).toBe('alive');
   });
 
-  test('a firewall closes its own port alone', async () => {
+  test('a firewall fault blocks only the given port', async () => {
     // Nothing listens there: an open port refuses at once (exit 1), a dropped packet runs into the timeout (124).
     const connect = async () =>
       (await sandbox.run('timeout 2 bash -c "exec 3<>/dev/tcp/10.0.0.81/9999"')).code;
@@ -126,14 +126,14 @@ describe('faults', () => {
     expect(await connect()).toBe(1);
   });
 
-  test('a frozen host still takes TCP connections', async () => {
+  test('a frozen host still accepts TCP connections', async () => {
     await fault(81, 'freeze');
     expect((await sandbox.run('timeout 2 bash -c "exec 3<>/dev/tcp/10.0.0.81/22"')).code).toBe(0);
     await fault(81, 'thaw');
   });
 
   test.each(['kill', 'stop', 'poweroff'])(
-    '%s ends every process; start boots with the files kept',
+    '%s kills every process, and start boots the host with its files intact',
     async (kind) => {
       await sandbox.inHost(81, `echo ${kind} > /root/kept; (sleep 600 &)`);
       await fault(81, kind);
@@ -143,7 +143,7 @@ describe('faults', () => {
     },
   );
 
-  test('a small disk runs full', async () => {
+  test('a small disk runs out of space', async () => {
     await fault(81, 'smalldisk 2m /opt/small');
     expect((await byKey('root', 81, 'head -c 3000000 /dev/zero > /opt/small/x')).out).toContain(
       'No space left',
@@ -151,7 +151,7 @@ describe('faults', () => {
     await fault(81, 'bigdisk /opt/small');
   });
 
-  test('a slow link carries no more than its rate', async () => {
+  test('a slow link limits throughput to its configured rate', async () => {
     await fault(81, 'slow 8mbit');
     const from = Date.now();
     const copy = await sandbox.run(

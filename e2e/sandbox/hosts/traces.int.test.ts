@@ -63,7 +63,7 @@ function processesOf(name: string): string[] {
   });
 }
 
-test('with passes on the exit code, and nothing is left behind', () => {
+test('the "with" command returns its child’s exit code and leaves nothing behind', () => {
   const before = links();
   const { status } = spawnSync('bash', [script, 'with', '1', '--', 'bash', '-c', 'exit 7'], { env: env() });
   expect(status).toBe(7);
@@ -83,7 +83,7 @@ test('two sandboxes with the same addresses run at once, and see neither each ot
   expect(await Promise.all(both.map(({ ended }) => ended))).toEqual([0, 0]);
 });
 
-test('SIGTERM to with ends the command and the hosts before with itself ends', async () => {
+test('on SIGTERM, "with" stops its command and the hosts before it exits', async () => {
   const { child, name, ended } = await startWith('exec sleep 600');
   child.kill('SIGTERM');
   expect(await ended).toBe(143);
@@ -91,14 +91,14 @@ test('SIGTERM to with ends the command and the hosts before with itself ends', a
   expect(processesOf(name)).toEqual([]);
 });
 
-test('a killed with takes its hosts along', async () => {
+test('killing "with" also removes its hosts', async () => {
   const { child, name } = await startWith('exec sleep 600');
   expect(processesOf(name)).not.toEqual([]);
   child.kill('SIGKILL');
   await expect.poll(() => processesOf(name).length === 0 && readdirSync(folder).length === 0).toBe(true);
 });
 
-test('what is left when everything is killed at once is swept by the next one', async () => {
+test('the next sandbox cleans up what is left when all of a sandbox’s processes are killed at once', async () => {
   const { child, name } = await startWith('exec sleep 600');
   const [unshare] = readFileSync(`/proc/${child.pid}/task/${child.pid}/children`, 'utf8')
     .trim()
@@ -133,14 +133,14 @@ test.for([
     `mkdir ${other}; : > ${other}/this-is-a-deck-sandbox; ip link add decksb0 type bridge; ` +
       `ip link set decksb0 alias ${other}; ip addr add 10.0.0.1/24 dev decksb0`,
   ],
-])('up refuses an address range that is not its own: %s', ([, lines], { skip }) => {
+])('"up" rejects an address range that is already in use: %s', ([, lines], { skip }) => {
   if (!isRoot) skip('up needs root');
   const { stderr, status } = inEmptyNetwork(`${lines}; bash ${script} up`);
   expect(stderr).toContain('sandbox: refused: ');
   expect(status).toBe(1);
 });
 
-test('up, status, env and down: three hosts, and then no trace', ({ skip }) => {
+test('"up", "status", "env" and "down" manage three hosts and leave nothing behind', ({ skip }) => {
   if (!isRoot) skip('up needs root');
   const { stdout, stderr, status } = inEmptyNetwork(
     `set -e; bash ${script} up; bash ${script} status; bash ${script} env --json; bash ${script} down; echo left: $(ls "$SANDBOX_TMP") $(ls -d /run/netns 2>/dev/null) $(ip -o link | wc -l)`,

@@ -38,14 +38,14 @@ function entries(file: string): Promise<Entry[]> {
 }
 
 describe('package', () => {
-  test("has the vendor's name for each variant", () => {
+  test('uses DolphinDB’s file name for each variant', () => {
     expect(path.basename(build('2.00.11.3'))).toBe('DolphinDB_Linux64_V2.00.11.3.zip');
     expect(path.basename(build('2.00.11.3', '--variant', 'ABI'))).toBe(
       'DolphinDB_Linux64_V2.00.11.3_ABI.zip',
     );
   });
 
-  test("has the vendor's layout, with empty data and log folders", async () => {
+  test('has DolphinDB’s layout, with empty data and log folders', async () => {
     const names = (await entries(build('2.00.11.3'))).map((entry) => entry.fileName);
     const demo = 'server/clusterDemo';
     expect(names).toEqual(
@@ -71,14 +71,14 @@ describe('package', () => {
     expect(inside).toEqual([`${demo}/data/`, `${demo}/log/`]);
   });
 
-  test('gives nothing the execute bit', async () => {
+  test('sets the execute bit on no file', async () => {
     for (const { fileName, externalFileAttributes } of await entries(build('2.00.11.3'))) {
       const mode = externalFileAttributes >>> 16;
       if (!fileName.endsWith('/')) expect([fileName, mode & 0o111]).toEqual([fileName, 0]);
     }
   });
 
-  test('is built once, and the same inputs give the same bytes', () => {
+  test('is built only once, and the same inputs produce identical bytes', () => {
     const first = build('2.00.12.2');
     const made = statSync(first).mtimeMs;
     expect(statSync(build('2.00.12.2')).mtimeMs).toBe(made);
@@ -91,14 +91,14 @@ describe('package', () => {
     expect(hash(build('2.00.12.2'))).not.toBe(before);
   });
 
-  test('grows by the padding asked for, away from the folder that is served', () => {
+  test('grows by the requested padding, and is then written outside the served folder', () => {
     const padded = build('2.00.11.3', '--pad', '3');
     expect(statSync(padded).size).toBeGreaterThan(3 * 1024 * 1024);
     expect(path.dirname(padded)).not.toBe(path.dirname(build('2.00.11.3')));
   });
 
   test.each([['latest'], ['2.0.1'], ['2.00.11.3', '--variant', 'ARM'], ['2.00.11.3', '--pad', '-1'], []])(
-    'a command that makes no sense is refused: %s %s %s',
+    'an invalid command is rejected: %s %s %s',
     (...words) => {
       const { status } = spawnSync(
         process.execPath,
@@ -114,7 +114,7 @@ describe('licence files', () => {
   const now = Date.UTC(2026, 0, 1);
   const fields = (kind: string) => licenceText(kind, now).split('\n')[0]?.split(',') ?? [];
 
-  test('the community one is as long as the published one', () => {
+  test('the community licence has the same length as the published one', () => {
     expect(Buffer.byteLength(licenceText('community', now))).toBe(387);
     expect(fields('community').slice(0, 5)).toEqual(['2042.01.01', '8', '2', '3', 'Trial Users']);
   });

@@ -75,7 +75,7 @@ beforeEach(async () => {
 });
 
 describe('start scripts', () => {
-  test('start with the documented command line and say nothing', async () => {
+  test('start the processes with the documented command line and print nothing', async () => {
     expect(await inDemo('sh startController.sh; sh startAgent.sh')).toEqual({ code: 0, out: '' });
     await untilRunning(2);
     const { out } = await sandbox.inHost(80, 'ps ax -o args | grep "[/]dolphindb -console"');
@@ -88,20 +88,20 @@ describe('start scripts', () => {
     );
   });
 
-  test('end with 0 even when nothing starts', async () => {
+  test('exit with 0 even when nothing starts', async () => {
     expect(await inDemo('chmod -x ../dolphindb; sh startController.sh')).toEqual({ code: 0, out: '' });
     await untilFileSays('/opt/a/server/clusterDemo/controller.nohup', /Permission denied/);
     expect(await running()).toBe(0);
   });
 
-  test('know no other working directory than clusterDemo', async () => {
+  test('fail when run from outside clusterDemo', async () => {
     await sandbox.inHost(80, 'cd /opt && sh a/server/clusterDemo/startController.sh');
     await untilFileSays('/opt/controller.nohup', /not found|No such file/);
   });
 });
 
 describe('stopAllNode.sh', () => {
-  test('also stops the installations beside its own', async () => {
+  test('also stops the nodes of other installations on the host', async () => {
     await install('b');
     await inDemo('sh startController.sh');
     await inDemo('sh startController.sh', 'b');
@@ -110,7 +110,7 @@ describe('stopAllNode.sh', () => {
     await untilRunning(0);
   });
 
-  test('ends with 123 when there is nothing to stop', async () => {
+  test('exits with 123 when there is nothing to stop', async () => {
     // the shell that calls it must not have the word in its own command line
     await sandbox.inHost(
       80,
@@ -140,7 +140,7 @@ describe('upgrade.sh', () => {
     inDemo(`${before}; printf ${quote(answers)} | bash upgrade.sh`);
   const location = `cp /root/new.zip ${zipName}`;
 
-  test('offline: says each success, replaces the server, keeps configuration, licence and scripts', async () => {
+  test('offline mode prints each success marker, replaces the server, and keeps configuration, licence and scripts', async () => {
     await inDemo(
       'echo mine > ../dolphindb.cfg; echo mine > ../dolphindb.lic; echo mine > config/cluster.cfg; echo old > ../gone.txt',
     );
@@ -176,36 +176,39 @@ describe('upgrade.sh', () => {
     ['an unknown mode', 'y\n7\n', 0, 'input Error! Place input{1|2|3}'],
     ['no package there', `y\n2\n${newer}\n`, 0, 'UpLoadFailure'],
     ['no more answers', 'y\n', 1, 'OfflineUpgrade'],
-  ])('%s: the exit code tells little, the marker all', async (_what, answers, code, text) => {
-    const result = await upgrade(answers);
-    expect(result.code).toBe(code);
-    expect(result.out).toContain(text);
-    expect(result.out).not.toContain('UpgradeSuccess');
-  });
+  ])(
+    '%s: prints the reason and no UpgradeSuccess marker, whatever the exit code',
+    async (_what, answers, code, text) => {
+      const result = await upgrade(answers);
+      expect(result.code).toBe(code);
+      expect(result.out).toContain(text);
+      expect(result.out).not.toContain('UpgradeSuccess');
+    },
+  );
 
-  test('a damaged zip ends it with 9 and without a marker', async () => {
+  test('exits with 9 and no unzip marker when the zip is damaged', async () => {
     const { code, out } = await upgrade(`y\n2\n${newer}\n`, `echo broken > ${zipName}`);
     expect(code).toBe(9);
     expect(out).not.toMatch(/UnzipFailure|UnzipSuccess/);
   });
 
-  test('files of an earlier attempt end it without a marker', async () => {
+  test('exits with 1 and no unzip marker when files from an earlier attempt exist', async () => {
     const { code, out } = await upgrade(`y\n2\n${newer}\n`, `${location}; unzip -q ${zipName} -d v${newer}`);
     expect(code).toBe(1);
     expect(out).not.toMatch(/UnzipFailure|UnzipSuccess/);
   });
 
-  test('a version that the server does not have ends it with 8 and without a marker', async () => {
+  test('exits with 8 and no download marker when the download server lacks the version', async () => {
     const { code, out } = await upgrade('y\n1\n2.00.99.9\n');
     expect(code).toBe(8);
     expect(out).not.toMatch(/DownLoadFailure|DownLoadSuccess/);
   });
 
-  test('without a terminal type it ends at once', async () => {
+  test('fails when TERM is not set', async () => {
     expect((await upgrade('y\n', 'unset TERM')).code).not.toBe(0);
   });
 
-  test('sh instead of bash is a syntax error', async () => {
+  test('fails with a syntax error when run with sh instead of bash', async () => {
     const { code, out } = await inDemo('sh upgrade.sh </dev/null');
     expect(code).toBe(2);
     expect(out).toContain('Syntax error: "(" unexpected');

@@ -39,7 +39,7 @@ describe('an HA cluster driven by the official client', () => {
 
   const followers = (): string[] => CONTROLLERS.filter((site) => site !== siteOf(cluster.leader));
 
-  it('shows the vendor command line over its own executable', () => {
+  it('shows DolphinDB’s command line in the process list', () => {
     const [pid] = sandbox.pids(/host1.*-mode controller/);
     const words = readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0').join(' ').trim();
     expect(words).toBe(
@@ -94,7 +94,7 @@ describe('an HA cluster driven by the official client', () => {
     );
   });
 
-  it('reports live figures in every documented column', async () => {
+  it('reports 43 columns per node, including memory and disk metrics', async () => {
     const rows = await perf(siteOf(cluster.leader));
     const node = rows.find((row) => row.name === 'datanode1')!;
     expect(Object.keys(node)).toHaveLength(43);
@@ -132,7 +132,7 @@ describe('an HA cluster driven by the official client', () => {
       expect(existsSync(join(data, path)), path).toBe(true);
   });
 
-  it('stops a node on request, notices a killed one at once, and accepts the three spellings', async () => {
+  it('stops a node on request, detects a killed one, and accepts host:port, host:port:alias or an alias', async () => {
     const state = async (name: string) =>
       (await perf(siteOf(cluster.leader))).find((row) => row.name === name)?.state;
     await leader.call('stopDataNode', [
@@ -165,7 +165,7 @@ describe('an HA cluster driven by the official client', () => {
     await expect.poll(() => sandbox.pids(/-localSite \S+:datanode2 /).length).toBe(1);
   });
 
-  it('keeps accounts in the group and lets guests do little', async () => {
+  it('shares accounts across the cluster and restricts guests', async () => {
     const guest = await Client.connect(followers()[0] as string, false);
     await expect(guest.call('login', ['admin', 'wrong-secret'])).rejects.toThrow(
       'login("admin", "wrong-secret") => The user name or password is incorrect.',
@@ -189,11 +189,11 @@ describe('an HA cluster driven by the official client', () => {
     for (const client of [user, other, third]) client.close();
   });
 
-  it('answers an unknown function as the server does', async () => {
+  it('rejects an unknown function with the real server’s error', async () => {
     await expect(leader.call('xyz')).rejects.toThrow("Can't recognize function name xyz");
   });
 
-  it('owns cluster.cfg and cluster.nodes after the first start', async () => {
+  it('manages cluster.cfg and cluster.nodes itself after the first start', async () => {
     const config = [...CLUSTER_CFG, 'datanode1.maxMemSize=16', 'datanode%.volumes=/tmp/never/<ALIAS>'];
     await leader.call('saveClusterNodesConfigs', [new DdbVectorString(config)]);
     await leader.call('reloadClusterConfig');
@@ -226,7 +226,7 @@ describe('an HA cluster driven by the official client', () => {
     await until('joined', async () => (await agreedLeader(CONTROLLERS)) === cluster.leader);
   });
 
-  it('adds a node online and takes a compute node out', async () => {
+  it('adds a node online and removes a compute node', async () => {
     await leader.call('addNode', [
       HOSTS[0],
       new DdbInt(8813),
@@ -247,7 +247,7 @@ describe('an HA cluster driven by the official client', () => {
     expect((await perf(siteOf(cluster.leader))).map((row) => row.name)).not.toContain('computenode9');
   });
 
-  it('serves logs by byte range, a data node through its agent', async () => {
+  it('serves a data node’s log by byte range through its agent', async () => {
     const agent = await Client.connect('127.0.0.80:8801');
     const length = await agent.ask<bigint>('getServerLogLength', ['datanode1']);
     expect(length).toBeGreaterThan(100n);
@@ -262,7 +262,7 @@ describe('an HA cluster driven by the official client', () => {
     agent.close();
   });
 
-  it('updates licences on the conditions of the documentation', async () => {
+  it('updates licences online, but rejects a change of client name', async () => {
     expect(await leader.ask('license')).toMatchObject({
       maxNodes: 100,
       clientName: 'Example Bank',
@@ -282,7 +282,7 @@ describe('an HA cluster driven by the official client', () => {
     writeFileSync(join(cluster.hosts[0]!.server, 'dolphindb.lic'), fresh);
   });
 
-  it('answers the JSON API and a page on the same port', async () => {
+  it('serves the JSON API and a web page on the same port', async () => {
     const url = `http://${controllerSite(1)}`;
     const page = await (await fetch(url)).text();
     expect(page).toContain('stand-in');
@@ -297,7 +297,7 @@ describe('an HA cluster driven by the official client', () => {
     });
   });
 
-  it('elects another leader within seconds when the leader dies, and has none without a majority', async () => {
+  it('elects a new leader when the leader dies, and has none without a majority', async () => {
     const dead = cluster.leader;
     sandbox.kill(new RegExp(`host${dead.at(-1)}/.*-mode controller`), 'SIGKILL');
     const rest = followers();

@@ -35,7 +35,7 @@ function read(value: Value): unknown {
   return object.data();
 }
 
-describe('objects as the official client reads them', () => {
+describe('encoding objects for the official client', () => {
   it.each<[string, Value, unknown]>([
     ['void', VOID, undefined],
     ['bool', bool(true), true],
@@ -61,7 +61,7 @@ describe('objects as the official client reads them', () => {
     expect(read(value)).toEqual(expected);
   });
 
-  it('table with every kind of column', () => {
+  it('encodes a table with columns of several types', () => {
     const value = table({
       name: stringVector(['n1', '']),
       kind: symbolVector(['x', 'y']),
@@ -86,7 +86,7 @@ describe('objects as the official client reads them', () => {
   });
 });
 
-describe('objects that the official client writes', () => {
+describe('decoding objects from the official client', () => {
   it.each<[string, DdbObj, unknown]>([
     ['int', new DdbInt(5), 5],
     ['string', new DdbString('x'), 'x'],
@@ -101,14 +101,14 @@ describe('objects that the official client writes', () => {
     expect(toJson(value)).toEqual(expected);
   });
 
-  it('are refused when truncated or unknown, without running over', () => {
+  it('rejects truncated or unknown objects without reading past the end', () => {
     const bytes = Buffer.from(new DdbVectorString(['abc', 'def']).pack());
     for (let n = 0; n < bytes.length; n++) expect(() => decode(bytes.subarray(0, n))).toThrow(RangeError);
     expect(() => decode(Buffer.from([4, 99, 0, 0]))).toThrow(RangeError);
   });
 });
 
-it('survives a round trip of its own', () => {
+it('values survive an encode and decode round trip', () => {
   const values: Value[] = [
     int(1),
     timestamp(5),

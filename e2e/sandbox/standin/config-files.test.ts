@@ -18,7 +18,7 @@ function file(text: string): string {
 }
 
 describe('the command line', () => {
-  it('takes any -key value', () => {
+  it('accepts any -key value pair', () => {
     const args = parseArgs(['-console', '0', '-mode', 'controller', '-maxMemSize', '8', '-volumes', '/a,/b']);
     expect(Object.fromEntries(args)).toEqual({
       console: '0',
@@ -30,7 +30,7 @@ describe('the command line', () => {
 });
 
 describe('cluster.nodes', () => {
-  it('gives its rows without header, comments and CR', () => {
+  it('is parsed into rows without the header, comments or carriage returns', () => {
     expect(readNodesFile(file('localSite,mode\r\n# hosts\r\nh:1:a,agent\r\n'))).toEqual(['h:1:a,agent']);
   });
   it.each([
@@ -53,7 +53,7 @@ describe('cluster.cfg', () => {
     'dn1.maxMemSize=16',
     'cn1.maxMemSize=4',
   ];
-  it('gives a node the general, wildcard and own settings, in that order of weight', () => {
+  it('resolves a node’s settings from general, wildcard and node-specific lines, and the most specific wins', () => {
     expect(Object.fromEntries(nodeSettings(lines, { alias: 'dn1' }))).toEqual({
       maxMemSize: '16',
       volumes: '/hdd/dn1',
@@ -61,7 +61,7 @@ describe('cluster.cfg', () => {
     });
     expect(nodeSettings(lines, { alias: 'dn12' }).get('workerNum')).toBeUndefined();
   });
-  it('accepts <ALIAS> with wildcards and without qualifier only', () => {
+  it('accepts <ALIAS> only on lines with a wildcard qualifier or no qualifier', () => {
     expect(clusterConfigFault([...lines, 'redoLogDir=/redo/<ALIAS>'])).toBeUndefined();
     expect(clusterConfigFault(['dn1.volumes=/hdd/<ALIAS>'])).toContain('dn1.volumes');
     expect(clusterConfigFault(['nonsense'])).toContain('nonsense');
@@ -73,14 +73,14 @@ describe('cluster.cfg', () => {
   });
 });
 
-describe('a site', () => {
-  it.each(['h:1', 'h::a', 'h:99999:a', ':1:a', 'h:1:a:b:c'])('is not %j', (text) => {
+describe('site parsing', () => {
+  it.each(['h:1', 'h::a', 'h:99999:a', ':1:a', 'h:1:a:b:c'])('rejects the invalid site %j', (text) => {
     expect(parseSite(text)).toBeUndefined();
   });
 });
 
-describe('a licence', () => {
-  it('is read by position', () => {
+describe('licence parsing and node counting', () => {
+  it('reads fields by position', () => {
     expect(parseLicence(licenceText(COMMUNITY))).toMatchObject({
       authorization: 'trial',
       expirationText: '2042.01.01',
@@ -89,10 +89,13 @@ describe('a licence', () => {
       maxNodes: 3,
     });
   });
-  it.each(['', 'x', `${COMMUNITY}\n`, `${COMMUNITY}\nAAAA\n`, `2042.13,8,2,3,A,0\n`])('is not %j', (text) => {
-    expect(parseLicence(text)).toBeUndefined();
-  });
-  it('counts every node but agents, the controller once', () => {
+  it.each(['', 'x', `${COMMUNITY}\n`, `${COMMUNITY}\nAAAA\n`, `2042.13,8,2,3,A,0\n`])(
+    'rejects the invalid licence %j',
+    (text) => {
+      expect(parseLicence(text)).toBeUndefined();
+    },
+  );
+  it('counts every node except agents, and the controller only once', () => {
     const rows = nodeRows(['h:1:c,controller', 'h:2:a,agent', 'h:3:d,datanode', 'h:4:n,computenode']);
     expect(countedNodes(rows, 'c')).toBe(3);
     expect(countedNodes(rows.slice(1), 'c')).toBe(3);

@@ -21,7 +21,7 @@ function administrator() {
   return async (name: string, ...args: Value[]) => access[name]?.(args, call);
 }
 
-test('groups have members, who are told with their groups, and both end with either of them', async () => {
+test('group membership is reported for both users and groups, and members, users and groups can be removed', async () => {
   const run = administrator();
   for (const user of ['eve', 'bob'])
     await run('createUser', string(user), string('Reads-data-1'), stringVector([]));

@@ -43,7 +43,7 @@ function predicted(text: string, running: LicenceTerms): LicenceWay | 'garbage' 
   return predictLicence(nodes, candidate, new Date()).nodes[0]?.way ?? 'refused';
 }
 
-describe('what Deck predicts is what a node does, asked by the official client', () => {
+describe('Deck’s licence predictions match node behaviour, checked with the official client', () => {
   let sandbox: Sandbox;
   let number = 0;
   beforeAll(() => {
@@ -115,7 +115,7 @@ describe('what Deck predicts is what a node does, asked by the official client',
     expect(fresh.authorization).toBe(wanted?.authorization);
   });
 
-  it('reads a file without using it, and says when that is no licence', async () => {
+  it('reads a licence file without loading it, and reports an invalid or missing file', async () => {
     const at = await startWith(ENTERPRISE);
     const path = join(at.server, 'candidate.lic');
     writeFileSync(path, licenceText(FREE));

@@ -30,7 +30,7 @@ afterAll(async () => {
   await sandbox?.destroy();
 });
 
-it('takes a node only with a known agent, a free address and alias, and one of the zones', async () => {
+it('adds a node only if it has a known agent, an unused address and alias, and an existing zone', async () => {
   await expect(add(8902, 'dnode2', 'datanode', '', 'z1')).rejects.toThrow('Duplicated node');
   await expect(add(8910, 'dnode1', 'datanode', '', 'z1')).rejects.toThrow('Duplicated node');
   await expect(add(8910, 'dnode2', 'datanode')).rejects.toThrow('zone of node dnode2 must be specified');
@@ -44,7 +44,7 @@ it('takes a node only with a known agent, a free address and alias, and one of t
   expect(await names()).toContain('dnode2');
 });
 
-it('has one agent a host and lets only compute nodes go', async () => {
+it('allows one agent per host and removes only compute nodes', async () => {
   await expect(client.call('addAgentToController', [SMALL_HOST, new DdbInt(8911), 'agent2'])).rejects.toThrow(
     'already exists',
   );

@@ -6,7 +6,7 @@ import { type Installation, logOf, Sandbox } from './testing/cluster.ts';
 import { haFiles } from './testing/ha-cluster.ts';
 import { SMALL_HOST, smallFiles } from './testing/small-cluster.ts';
 
-describe('metadata that does not fit', () => {
+describe('incompatible or corrupt metadata', () => {
   let sandbox: Sandbox;
   let number = 0;
 
@@ -35,7 +35,7 @@ describe('metadata that does not fit', () => {
     );
   }
 
-  it('keeps a Raft controller down: written by a newer release, cut off, or of two states', async () => {
+  it('stops a Raft controller from starting if it is from a newer release, truncated or inconsistent', async () => {
     const raft = (name: string) => ['controller1', 'raft', name];
     const newer = JSON.stringify({ term: 3, votedFor: '', format: 3_00_05 });
     await refused(haFiles(1), raft('raftHardstate1'), newer, '[Raft] incomplete hardstate file');
@@ -43,7 +43,7 @@ describe('metadata that does not fit', () => {
     await refused(haFiles(1), raft('raftWAL1'), '1,1\n2,5\n', '[Raft] incomplete snapshot file');
   });
 
-  it('keeps a controller without Raft down: written by a newer release', () =>
+  it('stops a non-Raft controller from starting if it is from a newer release', () =>
     refused(
       smallFiles(),
       ['DFSMetaLog.0'],
@@ -51,7 +51,7 @@ describe('metadata that does not fit', () => {
       'Invalid data form in ',
     ));
 
-  it('keeps a data node down: garbled, written by a newer release, or naming a chunk that is not there', () => {
+  it('stops a data node from starting if it is corrupt, is from a newer release or refers to a missing chunk', () => {
     const installation = sandbox.install('metadata-node', smallFiles());
     const home = demo(installation, 'data', 'dnode1');
     const folder = join(home, 'meta', 'CHUNK_METADATA');

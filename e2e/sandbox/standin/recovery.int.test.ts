@@ -11,7 +11,7 @@ interface Chunk {
   replicas: string;
 }
 
-describe('a data node that was away while others wrote', () => {
+describe('a data node that is down during writes', () => {
   let sandbox: Sandbox;
   let cluster: HaCluster;
   const chunks = async () =>
@@ -36,7 +36,7 @@ describe('a data node that was away while others wrote', () => {
   });
   afterAll(() => sandbox?.destroy());
 
-  it('does not stop the writers; back again it is RECOVERING until it has caught up, and holds every row then', async () => {
+  it('does not block writers, is RECOVERING after a restart until it catches up, and then holds every row', async () => {
     const client = await Client.connect(dataNodeSite(1));
     await client.script(`db = database("dfs://r", VALUE, 1..6)
       db.createPartitionedTable(table(1..1 as k, 1..1 as v), "t", "k")`);
@@ -80,7 +80,7 @@ describe('a data node that was away while others wrote', () => {
     client.close();
   });
 
-  it('is left out by a writer that finds it dying, and the write succeeds', async () => {
+  it('is skipped if it dies during a write, and the write succeeds', async () => {
     const client = await Client.connect(dataNodeSite(1));
     const before = await client.script<bigint>('exec count(*) from loadTable("dfs://r", "t")');
     const written = 10;

@@ -7,7 +7,7 @@ import { COMMUNITY, ENTERPRISE, licenceText, logOf, Sandbox, until } from './tes
 import { haFiles } from './testing/ha-cluster.ts';
 import { SMALL_HOST, smallFiles } from './testing/small-cluster.ts';
 
-describe('a controller that must not start', () => {
+describe('controller start-up checks', () => {
   let sandbox: Sandbox;
   let number = 0;
   const controller = `${SMALL_HOST}:8900`;
@@ -25,14 +25,14 @@ describe('a controller that must not start', () => {
     expect(output).toContain(line);
   }
 
-  it('names a taken port as a bind error with code 98', async () => {
+  it('reports a port in use as a bind error with code 98', async () => {
     const holder = createServer().listen(8900, SMALL_HOST);
     await new Promise((resolve) => holder.once('listening', resolve));
     await refused('Failed to bind the socket on port 8900 with error code 98');
     holder.close();
   });
 
-  it('calls a nodes file with a blank first line empty', async () => {
+  it('reports a nodes file with a blank first line as empty', async () => {
     const nodes = `\n${smallFiles()['cluster.nodes']}`;
     const path = join(sandbox.root, `refused${number + 1}/server/clusterDemo/config/cluster.nodes`);
     await refused(`Failed to load the nodes file [${path}] with error: The input file is empty.`, {
@@ -40,12 +40,12 @@ describe('a controller that must not start', () => {
     });
   });
 
-  it('stops at a blank first line of controller.cfg', () =>
+  it('exits if the first line of controller.cfg is blank', () =>
     refused('Failed to load the controller configuration file', {
       'controller.cfg': `\n${smallFiles()['controller.cfg']}`,
     }));
 
-  it('does not know a garbled licence', () => refused('Unknown license.', {}, 'not a licence\n'));
+  it('rejects a corrupt licence as unknown', () => refused('Unknown license.', {}, 'not a licence\n'));
 
   it('does not accept an expired licence', () =>
     refused(
@@ -61,24 +61,24 @@ describe('a controller that must not start', () => {
       licenceText('2042.01.01,8,2,9,Example Bank,0,-1,2.00.10,1'),
     ));
 
-  it('counts twelve nodes against the community licence and refuses', () =>
+  it('rejects a cluster with more nodes than the community licence allows', () =>
     refused(
       'The number of nodes [9] exceeds the maximum number of nodes [3]',
       haFiles(1),
       licenceText(COMMUNITY),
     ));
 
-  it('does not take <ALIAS> under an explicit alias', () =>
+  it('rejects <ALIAS> on a line qualified by an explicit alias', () =>
     refused('Invalid configuration [dnode1.volumes=/hdd/<ALIAS>]', {
       'cluster.cfg': 'maxMemSize=8\ndnode1.volumes=/hdd/<ALIAS>\n',
     }));
 
-  it('stops at a defaultJobParallelism out of range', () =>
+  it('exits if defaultJobParallelism is out of range', () =>
     refused('defaultJobParallelism must be an integer between 1 and 64.', {
       'controller.cfg': `${smallFiles()['controller.cfg']}defaultJobParallelism=65\n`,
     }));
 
-  it('stops at a Raft controller that the nodes file does not list', () =>
+  it('exits if it is a Raft controller that the nodes file does not list', () =>
     refused(
       `The local site ${SMALL_HOST}:8900:controller8900 is not defined in the nodes file of the Raft group.`,
       {
@@ -106,7 +106,7 @@ describe('a controller that must not start', () => {
     await until('controller gone', () => sandbox.pids(/./).length === 0);
   });
 
-  it('starts the default cluster with the community licence, in the documented order of markers', async () => {
+  it('starts the default cluster with the community licence, and logs the start-up markers in the documented order', async () => {
     const installation = sandbox.install('default', smallFiles(), licenceText(COMMUNITY));
     sandbox.start(installation, 'controller');
     sandbox.start(installation, 'agent');

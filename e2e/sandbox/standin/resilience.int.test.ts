@@ -35,7 +35,7 @@ describe('controllers under faults', () => {
     });
   });
 
-  it('does not start on a damaged Raft file and says so', async () => {
+  it('fails to start with a damaged Raft file and reports the error', async () => {
     const installations = [1, 2, 3].map((n) => sandbox.install(`host${n}`, haFiles(n)));
     for (const installation of installations) sandbox.start(installation, 'controller');
     await until('a leader', () => agreedLeader([1, 2, 3].map(controllerSite)));
@@ -47,7 +47,7 @@ describe('controllers under faults', () => {
     expect(output).toContain('[Raft] incomplete hardstate file');
   });
 
-  it('starts its nodes by itself after datanodeRestartInterval, except those stopped on request', async () => {
+  it('restarts nodes automatically after datanodeRestartInterval, except those stopped on request', async () => {
     const files = {
       ...smallFiles(),
       'controller.cfg': `${smallFiles()['controller.cfg']}datanodeRestartInterval=1\n`,
@@ -74,7 +74,7 @@ describe('controllers under faults', () => {
     client.close();
   });
 
-  it('tells a client that must log in so, when client authentication is on', async () => {
+  it('requires a login before running scripts when client authentication is on', async () => {
     const files = {
       ...smallFiles(),
       'controller.cfg': `${smallFiles()['controller.cfg']}enableClientAuth=true\n`,

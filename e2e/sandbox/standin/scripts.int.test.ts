@@ -51,7 +51,7 @@ describe("the tutorial's fifth and sixth step on a running cluster", () => {
     expect(new Set(chunks.map((chunk) => chunk.replicaCount))).toEqual(new Set([2]));
   });
 
-  it('leads from the directory of a database to its files, and to the table of a partition', async () => {
+  it('lists a database’s DFS directory and finds the table that a chunk belongs to', async () => {
     type Entry = Record<'filename' | 'chunks' | 'sites', string>;
     const list = (path: string) => once<Entry[]>(siteOf(cluster.leader), 'getDFSDirectoryContent', [path]);
     expect((await list('/testDB')).map(({ filename }) => filename)).toEqual([
@@ -64,7 +64,7 @@ describe("the tutorial's fifth and sixth step on a running cluster", () => {
     expect(await once(holder, 'getTablesByTabletChunk', [chunks])).toEqual(['testTB']);
   });
 
-  it('refuses a guest who reads or creates', async () => {
+  it('denies a guest permission to read a table or create a database', async () => {
     const guest = await Client.connect(dataNodeSite(2), false);
     await expect(guest.script('db = database("dfs://guestDB", VALUE, 1..3)')).rejects.toThrow(
       '<NoPrivilege>',
@@ -75,7 +75,7 @@ describe("the tutorial's fifth and sixth step on a running cluster", () => {
     guest.close();
   });
 
-  it('names an unknown token and an unknown function', async () => {
+  it('reports an unknown token and an unknown function as errors', async () => {
     const client = await Client.connect(dataNodeSite(2));
     await expect(client.script('nosuchvariable')).rejects.toThrow(
       'Cannot recognize the token nosuchvariable',
@@ -84,7 +84,7 @@ describe("the tutorial's fifth and sixth step on a running cluster", () => {
     client.close();
   });
 
-  it('sends prints before the result', async () => {
+  it('sends print output to the client as well as the result', async () => {
     const client = await Client.connect(dataNodeSite(2));
     expect(await client.script('print("hello")\n1 + 2')).toBe(3);
     expect(client.prints.join('')).toContain('hello');
@@ -108,7 +108,7 @@ describe("the tutorial's fifth and sixth step on a running cluster", () => {
     client.close();
   });
 
-  it('hands rows of a stream table to its subscribers, and tells of them until they leave', async () => {
+  it('delivers stream table rows to subscribers, and lists each subscription until it is removed', async () => {
     const client = await Client.connect(dataNodeSite(2));
     const topics = () => client.script('exec topic from getStreamingStat().subWorkers');
     await client.script(`share streamTable(1..1 as x) as ticks
@@ -122,7 +122,7 @@ describe("the tutorial's fifth and sixth step on a running cluster", () => {
     client.close();
   });
 
-  it('sends fixed arguments along to another node, and nothing over a closed connection', async () => {
+  it('runs a partially applied function on another node, and rejects a closed connection', async () => {
     const client = await Client.connect(dataNodeSite(2));
     const [host, port] = dataNodeSite(1).split(':');
     expect(await client.script(`c = xdb("${host}", ${port})\nremoteRun(c, add{1}, 2)`)).toBe(3);

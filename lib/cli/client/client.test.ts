@@ -82,7 +82,7 @@ beforeEach(async () => {
   expect((await deck('config pull', { cluster: 'prod' })).code).toBe(0);
 });
 
-test('an unknown certificate and a redirect end with 5, and a token is not accepted as an argument', async () => {
+test('exits with 5 on an untrusted certificate or a redirect, and rejects a token passed as an argument', async () => {
   const { ca: _, ...untrusting } = connection;
   connection = untrusting;
   expect(await deck('status')).toMatchObject({ code: 5, output: expect.stringContaining('--ca') });
@@ -94,7 +94,7 @@ test('an unknown certificate and a redirect end with 5, and a token is not accep
   await expect(deck('status', { 'token-file': token })).rejects.toThrow(/not the token itself$/);
 });
 
-test('encodings, line endings and comments that the cluster cannot store are no differences', async () => {
+test('diff ignores encodings, line endings and comments that the cluster cannot store', async () => {
   write('cluster.cfg', Buffer.from('\uFEFF# 调优\r\n\r\nworkerNum=4\r\n', 'utf16le'));
   write('agent-agent1.cfg', '\uFEFFmode=agent\nmetricsToken=***\n');
   expect((await deck('config diff')).code).toBe(0);
@@ -103,7 +103,7 @@ test('encodings, line endings and comments that the cluster cannot store are no 
   expect(read('cluster.cfg')).toBe('# 调优\n\nworkerNum=8\n');
 });
 
-test('apply sends only edited files, repeats a lost request with its key, and leaves no secret behind', async () => {
+test('apply sends only edited files, retries with the same idempotency key, and keeps secrets out of files and output', async () => {
   const before = texts['agent.cfg:agent1'];
   write('agent-agent1.cfg', 'mode=agent\nmetricsToken=Fresh-secret\n');
   dropResponses = 1;

@@ -41,7 +41,7 @@ afterAll(async () => {
   rmSync(process.env.DECK_DATA, { recursive: true });
 });
 
-test('schema.prisma and the migrations for PostgreSQL describe the same database', async () => {
+test('schema.prisma matches the PostgreSQL migrations', async () => {
   const env = { ...process.env, DECK_DATABASE_URL: await server.newDatabase() };
   const result = spawnSync(process.execPath, ['prisma/engine/diff-postgresql.mjs'], {
     encoding: 'utf8',
@@ -51,7 +51,7 @@ test('schema.prisma and the migrations for PostgreSQL describe the same database
   expect(result.status).toBe(0);
 });
 
-test('transactions that read and then write lose no update', async () => {
+test('concurrent read-modify-write transactions lose no updates', async () => {
   await set('count', 0);
   const increment = () => db().$transaction(async (tx) => set('count', (await get('count', tx)) + 1, tx));
   await Promise.all(Array.from({ length: 30 }, increment));
@@ -75,7 +75,7 @@ test('a write waits for the transaction of another process, and a read does not'
   expect(await get('shared')).toBe(11);
 });
 
-test('of many simultaneous runs on a cluster one is stored, and of many sign-ins five are tried', async () => {
+test('under concurrency, only one run per cluster is stored and only five sign-in attempts are allowed', async () => {
   const data = { clusterId: await newCluster(), kind: 'stop', plan: {}, requestedBy: 'anna' };
   const passed = async (work: () => Promise<unknown>) =>
     (await Promise.allSettled(Array.from({ length: 20 }, work))).filter(
@@ -104,7 +104,7 @@ test('text, JSON and times behave as in SQLite', async () => {
   expect((await auditPage({ text: 'aNNa' })).rows).toMatchObject([{ userName: 'Anna\uFFFD' }]);
 });
 
-test('one Deck holds the lease, and the writes of the previous one are rejected', async () => {
+test('only one Deck holds the lease, and writes from the previous holder are rejected', async () => {
   const stores = [storeOf(), storeOf()];
   const won = (await Promise.all(stores.map((store) => store.acquire(a, 600_000)))).filter(Boolean);
   expect(won).toHaveLength(1);
@@ -124,7 +124,7 @@ test('one Deck holds the lease, and the writes of the previous one are rejected'
   expect(await store.read()).toMatchObject({ holder: b, isHeld: false });
 });
 
-test('an outage is reported as such, and the client recovers', async () => {
+test('an outage is reported as DATABASE-UNREACHABLE, and the client recovers afterwards', async () => {
   await set('outage', 1);
   await server.stop();
   for (const work of [
@@ -138,7 +138,7 @@ test('an outage is reported as such, and the client recovers', async () => {
   await set('outage', 3);
 });
 
-test('a database that cannot be used is named with the cause, never with the password', async () => {
+test('the error for an unusable database gives the cause but never the password', async () => {
   const wrong = url.replace(encodeURIComponent(POSTGRESQL_PASSWORD), 'Wrong-secret');
   const latin = await server.newDatabase("ENCODING 'LATIN1' LOCALE 'C' TEMPLATE template0");
   const causes = [

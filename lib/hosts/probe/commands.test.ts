@@ -48,7 +48,7 @@ test('new parent directories can be entered even if the umask is 077', () => {
 });
 
 test.each(['NTP synchronized: no', 'System clock synchronized: no'])(
-  'timedatectl without show: %s',
+  'detects an unsynchronised clock when timedatectl has no show command: %s',
   (line) => {
     const timedatectl = `[ $# = 0 ] || exit 1; echo '  NTP enabled: yes'; echo '  ${line}'`;
     expect(parseFacts(run(userScript([]), { timedatectl }).stdout).clock.synchronised).toBe(false);
@@ -66,7 +66,7 @@ test.each([
     '5:cpuset:/x\n4:cpuacct,cpu:/a/b',
     { 'cpu/a/cpu.cfs_quota_us': '150000', 'cpu/a/cpu.cfs_period_us': '50000' },
   ],
-])('the quota of a parent group is found in cgroup version %s', (_, own, files) => {
+])('the CPU quota of a parent cgroup is found in cgroup version %s', (_, own, files) => {
   const dir = dirForTest('deck-cgroup-');
   for (const [path, text] of Object.entries({ ...files, own })) {
     mkdirSync(dirname(`${dir}/${path}`), { recursive: true });

@@ -5,12 +5,12 @@ const whole = ['USER 0 root', 'CLIENT', 'ENGINE 26.1.5 overlay2', 'COMPOSE 2.26.
 const rules = (lines: string[]) => engineFindings(parseEngine(lines.join('\n'))).map(({ rule }) => rule);
 const without = (word: string) => whole.filter((line) => !line.startsWith(word));
 
-test('an engine with Compose v2 that root may use is fine', () => {
+test('a Docker engine with Compose v2, used as root, has no findings', () => {
   expect(parseEngine(whole.join('\n')).engine).toEqual({ version: '26.1.5', driver: 'overlay2' });
   expect(rules(whole)).toEqual([]);
 });
 
-test('what keeps containers from running is named, with what the engine said', () => {
+test('each problem that prevents containers from running gets a finding, and the engine’s error is quoted', () => {
   const refusal = 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock.';
   expect(rules(['USER 0 root'])).toEqual(['H-CNT-01']);
   expect(engineFindings(parseEngine([...without('ENGINE'), refusal].join('\n')))).toMatchObject([

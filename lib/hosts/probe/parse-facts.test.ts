@@ -39,7 +39,7 @@ nas:/export/data                0      0         0     - /mnt/nas share
   directories: 'dir\t/opt/ddb\tdir\tyes\t/data/ddb\t/opt/ddb\tyes\t1000\t\txfs\texec\tserver/x y/',
 });
 
-test('a CentOS 7 host is read', () => {
+test('parses the facts of a CentOS 7 host', () => {
   expect(parseFacts(centos7)).toMatchObject({
     hostname: 'node1',
     kernel: '3.10.0-1160.el7.x86_64',
@@ -66,14 +66,14 @@ test('a CentOS 7 host is read', () => {
   });
 });
 
-test('memory is what a container or slice lets nodes use, not what the machine has', () => {
+test('reports the memory limit of a container or slice instead of the machine’s total memory', () => {
   const machine = 'MemTotal: 67108864 kB\nMemAvailable: 60000000 kB\n';
   const seen = (limit: string) => parseFacts(out({ memory: `${machine}Limit: ${limit}` })).memory;
   expect(seen('8589934592')).toMatchObject({ totalBytes: 8589934592, availableBytes: 8589934592 });
   expect(seen('')).toMatchObject({ totalBytes: 67108864 * 1024 });
 });
 
-test('mounts without data are left out, names with blanks stay whole, inodes are joined', () => {
+test('skips non-data mounts, keeps spaces in mount paths and adds inode counts', () => {
   const mounts = parseFacts(centos7).mounts;
   expect(mounts.map(({ path }) => path)).toEqual(['/', '/mnt/nas share', '/hdd/hdd0']);
   expect(mounts[0]).toMatchObject({
@@ -91,7 +91,7 @@ test('mounts without data are left out, names with blanks stay whole, inodes are
   });
 });
 
-test('what root saw has the last word on ports and processes', () => {
+test('the output collected as root takes precedence for ports and processes', () => {
   const root = out({
     firewalls: 'iptables',
     listening: 'LISTEN 0 128 *:22 *:* users:(("sshd",pid=7,fd=3))',
@@ -118,7 +118,7 @@ test('what root saw has the last word on ports and processes', () => {
   ]);
 });
 
-test('a Debian host with unlimited files and hostname -I, and one with redhat-release only, are read', () => {
+test('parses unlimited open files, hostname -I output and an OS name from redhat-release', () => {
   const debian = parseFacts(
     out({
       limits: 'unlimited\nunlimited',
@@ -139,11 +139,11 @@ test.each([
   ['CPUs that are not plugged in', 'Cpus_allowed_list:\t40-127\nOnline: 0-47', 8],
   ['the lowest quota', 'Cpus_allowed_list:\t0-47\nQuota: 800000 100000\nQuota: 250000 100000', 3],
   ['half a core', 'Quota: 50000 100000', 1],
-])('cores are those that a process may use: %s', (_, cpus, cores) => {
+])('counts only the cores that a process may use: %s', (_, cpus, cores) => {
   expect(parseFacts(out({ host: 'n\n3.10\nx86_64\n48', cpus })).cores).toBe(cores);
 });
 
-test('the output of older ss and df is read', () => {
+test('parses the output of older versions of ss and df', () => {
   const facts = parseFacts(
     out({
       listening: `Recv-Q Send-Q Local Address:Port Peer Address:Port
@@ -159,7 +159,7 @@ LISTEN 0      128       *:8848         *:*      users:(("dolphindb",2203,9))`,
   expect(facts.mounts).toMatchObject([{ device: '/dev/mapper/vg_data-lv_market', path: '/data' }]);
 });
 
-test('no output, however strange, makes the reader fail', () => {
+test('the parsers never throw on arbitrary output', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), fc.nat(centos7.length), (noise, at) => {
       parseFacts(centos7.slice(0, at) + noise + centos7.slice(at), noise);
@@ -169,14 +169,14 @@ test('no output, however strange, makes the reader fail', () => {
 });
 
 describe('the clock', () => {
-  test('dates with and without nanoseconds are read, other text is not', () => {
+  test('parses timestamps with and without nanoseconds and rejects other text', () => {
     expect(readDate('1700000000123456789')).toBeCloseTo(1_700_000_000_123.457, 2);
     expect(readDate('1700000000')).toBe(1_700_000_000_500);
     expect(readDate('1700000000%N')).toBeUndefined();
     expect(readDate('x')).toBeUndefined();
   });
 
-  test('the true offset lies within the uncertainty, whatever the delays', () => {
+  test('the measured offset is within its uncertainty of the true offset for any network delay', () => {
     const delay = fc.integer({ min: 0, max: 2000 });
     fc.assert(
       fc.property(

@@ -46,7 +46,7 @@ const found = (facts: Partial<HostFacts>, use: PlannedUse = {}) =>
 const toolsBut = (missing: string) => healthy.tools.filter((tool) => tool !== missing);
 const dir = (change: Partial<typeof directory>) => ({ directories: [{ ...directory, ...change }] });
 
-test('a healthy host has no findings, also when nothing is planned yet', () => {
+test('a healthy host has no findings, even when no deployment is planned yet', () => {
   expect(found({})).toEqual([]);
   expect(preChecks(healthy)).toEqual([]);
 });
@@ -126,7 +126,7 @@ test.each<[string, Partial<HostFacts>, PlannedUse, string[]]>([
   expect(found(facts, use)).toEqual(expected);
 });
 
-test('servers of this installation block it, also behind a symbolic link; others are mentioned', () => {
+test('a server running in the target directory is an error, even through a symlink; other servers are info only', () => {
   const server = {
     pid: 7,
     user: 'ddb',
@@ -150,13 +150,13 @@ test.each([
   ['sudo: sorry, you must have a tty to run sudo', 'Defaults:ddb !requiretty'],
   ['sudo: a password is required', '“sudo with password”'],
   ['ddb is not in the sudoers file.', 'credential with sudo permissions'],
-])('what sudo said is kept, and the advice fits it: %s', (refusal, advice) => {
+])('the finding quotes sudo’s error and gives a matching remedy: %s', (refusal, advice) => {
   expect(preChecks({ ...healthy, root: 'no', refusal })).toMatchObject([
     { rule: 'H-SUD-01', severity: 'warning', seen: refusal, remedy: { en: expect.stringContaining(advice) } },
   ]);
 });
 
-test('every finding says in both languages what, why and what to do', () => {
+test('every finding has a message, a reason and a remedy in both languages', () => {
   const bad: HostFacts = {
     ...healthy,
     arch: 'riscv64',
@@ -187,7 +187,7 @@ test('every finding says in both languages what, why and what to do', () => {
   );
 });
 
-test('clocks apart by more than their uncertainty are one finding that names the two furthest', () => {
+test('clock skew beyond the uncertainty produces one finding that names the two hosts furthest apart', () => {
   const clocks = {
     a: { offsetMs: -10, uncertaintyMs: 5 },
     b: { offsetMs: 2500, uncertaintyMs: 5 },
@@ -199,7 +199,7 @@ test('clocks apart by more than their uncertainty are one finding that names the
   expect(connectivityFindings({ ...clocks, b: { offsetMs: 2500, uncertaintyMs: 2000 } }, [], {})).toEqual([]);
 });
 
-test('one blocked port is one finding, however many hosts it is blocked for', () => {
+test('a port that is blocked for several hosts produces a single finding', () => {
   const reach = (from: string) => ({
     from,
     to: 'b',

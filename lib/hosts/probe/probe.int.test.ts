@@ -17,7 +17,7 @@ afterAll(() => ddb?.close());
 const rules = (findings: { rule: string }[]) => findings.map(({ rule }) => rule);
 
 describe('facts', () => {
-  test('what was gathered agrees with the host and survives being stored as JSON', async () => {
+  test('gathered facts match the host and survive a JSON round trip', async () => {
     const facts = await gatherFacts(ddb, { directories: ['/opt/dolphindb'] });
     expect(HostFacts.parse(JSON.parse(JSON.stringify(facts)))).toEqual(JSON.parse(JSON.stringify(facts)));
     expect(facts).toMatchObject({
@@ -34,7 +34,7 @@ describe('facts', () => {
     expect(Math.abs(facts.clock.offsetMs)).toBeLessThanOrEqual(facts.clock.uncertaintyMs + 2);
   });
 
-  test('a user without sudo still gets facts, and root is told as not possible', async () => {
+  test('facts are gathered for a user without sudo, and root access is reported as unavailable', async () => {
     const ops = await connectAs(0, 'ops');
     const facts = await gatherFacts(ops);
     expect(facts.root).toBe('no');
@@ -42,7 +42,7 @@ describe('facts', () => {
     ops.close();
   });
 
-  test('sudo that asks for a terminal is told in its own words, with the line that ends it', async () => {
+  test('when sudo requires a terminal, the finding quotes its error and suggests the sudoers line that fixes it', async () => {
     await onHost(0, "echo 'Defaults:ddb requiretty' >/etc/sudoers.d/tty; chmod 440 /etc/sudoers.d/tty");
     afterTest(0, 'rm /etc/sudoers.d/tty');
     expect(preChecks(await gatherFacts(ddb)).find(({ rule }) => rule === 'H-SUD-01')).toMatchObject({
@@ -51,7 +51,7 @@ describe('facts', () => {
     });
   });
 
-  test('running servers are found with installation and mode, and the ports with their owner', async () => {
+  test('detects running servers with their installation and mode, and used ports with their owning process', async () => {
     await onHost(
       0,
       'mkdir -p /srv/inst/server/clusterDemo && cp "$(readlink -f "$(command -v python3)")" /srv/inst/server/dolphindb',
@@ -80,7 +80,7 @@ describe('facts', () => {
 });
 
 describe('remedies', () => {
-  test('the installation directory is made for the user, found writable, and asked again nothing changes', async () => {
+  test('creates a writable installation directory for the user, and the fix is safe to repeat', async () => {
     const installDir = '/opt/deck-fix/dolphindb';
     const check = async () =>
       preChecks(await gatherFacts(ddb, { directories: [installDir] }), { installDir });
@@ -106,7 +106,7 @@ describe('remedies', () => {
     );
   });
 
-  test('values that could harm are refused before anything is sent', async () => {
+  test('rejects unsafe arguments and unknown fixes', async () => {
     for (const installDir of ['/', '/opt/../etc', '/opt/a b', 'opt/x', "/opt/';id", undefined]) {
       await expect(applyFix(ddb, 'create-install-dir', { installDir })).rejects.toMatchObject({
         code: 'HOST-FIX-ARGS',
@@ -118,7 +118,7 @@ describe('remedies', () => {
     await expect(applyFix(ddb, 'rm', {})).rejects.toMatchObject({ code: 'HOST-FIX-UNKNOWN' });
   });
 
-  test('a limit that the host cannot have is not written, so that nobody is locked out; one that it can have works in new connections', async () => {
+  test('raises the open-files limit for new connections if the host allows it, and otherwise writes no limits file', async () => {
     const file = '/etc/security/limits.d/90-dolphindb-deck.conf';
     const possible =
       (await onHost(0, "sh -c 'ulimit -Hn 102400' 2>/dev/null && echo yes || echo no")) === 'yes';
@@ -133,7 +133,7 @@ describe('remedies', () => {
     await onHost(0, `rm -f ${file}`);
   });
 
-  test('unzip that is there is not installed again; without a package source the failure is told', async () => {
+  test('installing unzip succeeds when it is already present, and a missing unzip is a warning with a fix', async () => {
     await applyFix(ddb, 'install-unzip');
     await onHost(0, 'mv /usr/bin/unzip /usr/bin/unzip.away');
     afterTest(0, 'mv /usr/bin/unzip.away /usr/bin/unzip');
@@ -144,14 +144,14 @@ describe('remedies', () => {
     });
   });
 
-  test('where neither firewalld nor ufw is active no port is opened', async () => {
+  test('opening a port fails when neither firewalld nor ufw is active', async () => {
     await expect(applyFix(ddb, 'open-port', { ports: [8800] })).rejects.toMatchObject({
       code: 'HOST-FIX-FAILED',
     });
   });
 });
 
-describe('between hosts', () => {
+describe('connectivity between hosts', () => {
   let hosts: BetweenHost[];
   beforeAll(async () => {
     hosts = await Promise.all(
@@ -168,7 +168,7 @@ describe('between hosts', () => {
   const planned = (ports: number[]) =>
     hosts.flatMap(({ address }) => ports.map((port) => ({ address, port })));
 
-  test('open ports are proven from every other host, clocks agree, and nothing is left listening', async () => {
+  test('verifies open ports from every other host, finds no clock skew and leaves no listeners running', async () => {
     const result = await checkConnectivity(hosts, planned([18800, 18801, 22]), { timeoutMs: 60_000 });
     expect(result.reaches).toHaveLength(18);
     expect(result.reaches.every((reach) => reach.result === 'ok')).toBe(true);
@@ -184,7 +184,7 @@ describe('between hosts', () => {
       ).toBe('');
   });
 
-  test('a port that somebody uses is tried as it is', async () => {
+  test('a port that is already in use is tested against its existing listener', async () => {
     await onHost(0, 'setsid python3 -m http.server 18803 --bind 0.0.0.0 </dev/null >/dev/null 2>&1 &');
     await onHost(1, 'setsid python3 -m http.server 18803 --bind 127.0.0.1 </dev/null >/dev/null 2>&1 &');
     try {
@@ -207,7 +207,7 @@ describe('between hosts', () => {
     }
   });
 
-  test('a port that a packet filter drops or rejects is named with the filter, on the right host', async () => {
+  test('a port that a firewall drops or rejects is reported on the right host, and the firewall is named for a drop', async () => {
     await faultInTest(1, 'firewall', '18800', 'drop');
     await faultInTest(2, 'firewall', '18801', 'reject');
     const result = await checkConnectivity(hosts, planned([18800, 18801]));
@@ -223,13 +223,13 @@ describe('between hosts', () => {
     expect(rejected).toMatchObject({ host: sandboxHost(2) });
   });
 
-  test('ports that may not be listened on are told as not tested', async () => {
+  test('a port that the user may not listen on is reported as not tested', async () => {
     const result = await checkConnectivity(hosts.slice(0, 2), [{ address: sandboxHost(0), port: 999 }]);
     expect(result.reaches).toMatchObject([{ from: sandboxHost(1), behind: 'denied', result: 'unknown' }]);
     expect(rules(result.findings)).toEqual(['H-NET-01']);
   });
 
-  test('a cancelled check ends the listeners that it has started', async () => {
+  test('a cancelled check stops the listeners that it started', async () => {
     await faultInTest(1, 'firewall', '18800', 'drop');
     const stop = new AbortController();
     const listening = () => onHost(1, "ss -Hltn 'sport = :18800'");

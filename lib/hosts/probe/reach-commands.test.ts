@@ -47,7 +47,7 @@ async function listening(ports: number[], seconds: number, tools: string[]) {
 }
 
 test.each(listeners)(
-  'the %s listener tells free from taken ports and can be reached',
+  'the %s listener distinguishes free ports from used ones and accepts connections',
   async (_name, programs) => {
     const [free, closed] = [await freePort(), await freePort()];
     const server = createServer().listen(0, '127.0.0.1');
@@ -70,12 +70,12 @@ test.each(listeners)(
   },
 );
 
-test.each(listeners)('the %s listener ends when its time is over', async (_name, programs) => {
+test.each(listeners)('the %s listener exits when its time limit expires', async (_name, programs) => {
   const { ended } = await listening([await freePort()], 1, programs);
   expect(await ended).toEqual([null, 'SIGALRM']);
 });
 
-test('a host without any tool says so', () => {
+test('the listen and connect scripts exit with status 81 on a host with no suitable tool', () => {
   const env = only('sh');
   expect(() => execFileSync('/bin/sh', ['-c', listen([1], 1)], { env })).toThrow(
     expect.objectContaining({ status: 81 }),

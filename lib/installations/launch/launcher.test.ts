@@ -77,11 +77,11 @@ test.each([
     [row(5, 1, 'python3'), self()],
     '',
   ],
-])('an agent in %s', (_, unit, shown, rows, role) => {
+])('classifies the systemd unit of an agent running in %s', (_, unit, shown, rows, role) => {
   expect(roleIn(unit, shown, rows)).toBe(role);
 });
 
-test('rc-local, cron, ssh and login sessions are never the unit of a node', () => {
+test('rc-local, cron, ssh and login sessions are never treated as a node’s own systemd unit', () => {
   const names = [
     'rc-local.service',
     'crond.service',
@@ -93,7 +93,7 @@ test('rc-local, cron, ssh and login sessions are never the unit of a node', () =
   expect(names.filter(canBeOwnUnit)).toEqual(['sshfs-ddb.service']);
 });
 
-test('units are read from both cgroup versions, and user units with their user', () => {
+test('parses systemd units from cgroup v1 and v2, including the uid of a user unit', () => {
   const cgroups = [
     '1:name=systemd:/system.slice/a.service',
     '0::/user.slice/user-7.slice/user@7.service/app.slice/b.service',
@@ -109,7 +109,7 @@ test('units are read from both cgroup versions, and user units with their user',
   ]);
 });
 
-test('supervisord is a blocker when its stop would hit another node or skip the safe shutdown', () => {
+test('supervisord is a blocker when stopping through it would stop another node or skip the safe shutdown', () => {
   const blocked = (config: string, stopped: string[] = []) => {
     const stop = parseStopSettings(`[program:other]\nstopsignal=KILL\n[program:ddb]\n${config}`, ['ddb']);
     const supervision = { program: 'ddb', reachable: true, child: self(), ...stop };
@@ -147,7 +147,7 @@ test('a moved node keeps its command line, with its new address and directory', 
   });
 });
 
-test('a new node takes the environment and umask of a peer, but not its command line, output or session', () => {
+test('a new node inherits a peer’s environment and umask, but not its command line, output file or session', () => {
   const settings = settingsFor(agent, { record, source: 'peer' });
   expect(settings).toMatchObject({
     environment: ['TZ=Asia/Shanghai', 'LD_LIBRARY_PATH=/oracle:/opt/dolphindb/server'],
@@ -158,6 +158,6 @@ test('a new node takes the environment and umask of a peer, but not its command 
   expect(settings.stdout).toBeUndefined();
 });
 
-test("Deck's unit limits open files with a number, which systemd 219 does not lower", () => {
+test('Deck’s systemd unit sets a numeric open-files limit, which systemd 219 does not lower', () => {
   expect(unitFile(agent, 'ddb')).toContain('\nLimitNOFILE=1048576\n');
 });

@@ -51,7 +51,7 @@ test('a process starts with exactly the recorded variables, whatever their names
   expect(output.split('\0').filter(Boolean).sort()).toEqual(environment.toSorted());
 });
 
-test('no value of a variable is on a command line', () => {
+test('environment variable values never appear on a command line', () => {
   const settings = {
     cwd: '/',
     command: ['true'],
@@ -67,7 +67,7 @@ test('no value of a variable is on a command line', () => {
   ]);
 });
 
-test('limits and umask apply, and an output file that cannot be written falls back to the usual one', async () => {
+test('applies limits and umask, and falls back to the default output file if the recorded one is not writable', async () => {
   const command = ['/bin/cat', '/proc/self/status', '/proc/self/limits'];
   const output = await replayed(
     { command, umask: '0027', limits: { nofile: ['300', '400'] }, stdout: '/proc/none/out' },
@@ -77,7 +77,7 @@ test('limits and umask apply, and an output file that cannot be written falls ba
   expect(output).toMatch(/^Max open files +300 +400/m);
 });
 
-test('limits that a login may not raise are named and lowered', () => {
+test('limits above the login’s hard limits are listed and capped', () => {
   const wanted = {
     nofile: ['2000', '4096'],
     core: ['0', 'unlimited'],
@@ -110,7 +110,7 @@ test('the settings and the time zone of a running process are read from /proc', 
   expect(parseOffsets(sh(offsetCommand(pid)))).toEqual({ [pid]: '+08:00' });
 });
 
-test('a link to the installation is recorded, and created again where it is missing', async () => {
+test('a symlink to the installation is recorded, and recreated if it is missing', async () => {
   const dir = tempDir();
   mkdirSync(`${dir}/2.00.11/server`, { recursive: true });
   symlinkSync('2.00.11', `${dir}/current`);
@@ -123,7 +123,7 @@ test('a link to the installation is recorded, and created again where it is miss
   expect([readlinkSync(`${dir}/current`), readlinkSync(`${dir}/other`)]).toEqual([`${dir}/2.00.11`, '/usr']);
 });
 
-test('variables that a data node would not get from its agent are named without their values', async () => {
+test('lists the variables that a data node would not inherit from its agent, without their values', async () => {
   const agent = await sleeper({ TZ: 'UTC', HOME: '/a' });
   const worker = await sleeper({
     TZ: 'Asia/Shanghai',

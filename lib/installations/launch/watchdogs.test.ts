@@ -42,16 +42,16 @@ test.each([
   ['a script that only reports', `* * * * * ${root}/alarm.sh`, undefined],
   ['the controller', `* * * * * cd ${work} && sh startController.sh`, undefined],
   ['another installation', `* * * * * cd ${root}/ddb_2/server/clusterDemo && sh startAgent.sh`, undefined],
-])('a cron job with %s', (_, line, rule) => {
+])('classifies a cron job with %s', (_, line, rule) => {
   expect(found(line)[0]?.rule).toBe(rule);
 });
 
-test('the finding names the line but not its command', () => {
+test('the finding identifies the crontab line without showing its command', () => {
   expect(found(`\n* * * * * PASSWORD=s3cret ${root}/watch.sh`)[0]?.seen).toBe(`${root}/crontab:2: * * * * *`);
 });
 
 test.each(['bash', 'sh'])(
-  'a %s script that restarts the node in a loop is a blocker, one that only waits is not',
+  'a %s script that restarts the node in a loop is a blocker, but one that only waits is not',
   async (shell) => {
     const run = async (name: string, text: string) => {
       writeFileSync(`${root}/${name}`, `DIR=${work}\necho ready\n${text}\n`);

@@ -21,7 +21,7 @@ const rows = (...processes: string[][]) =>
   ].join('\n');
 
 describe('processes', () => {
-  test('belong to the installation of their executable, although all have the same command line', () => {
+  test('are matched to an installation by their executable, even when their command lines are identical', () => {
     const scan = parseScan(
       rows(
         ['10', '500', WORK, BINARY, controller],
@@ -32,12 +32,12 @@ describe('processes', () => {
     expect(belongingTo(scan).map(({ pid }) => pid)).toEqual([10]);
   });
 
-  test('of a replaced executable still belong to it', () => {
+  test('still match their installation after the executable is replaced', () => {
     const scan = parseScan(rows(['10', '500', '/', '/data/ddb/server/dolphindb (deleted)', controller]));
     expect(belongingTo(scan)).toHaveLength(1);
   });
 
-  test('of an interpreted executable are known by their first words and working directory', () => {
+  test('that run under an interpreter are matched by their leading arguments and working directory', () => {
     const scan = parseScan(
       rows(
         ['10', '500', WORK, '/usr/bin/node', interpreted],
@@ -48,7 +48,7 @@ describe('processes', () => {
     expect(belongingTo(scan).map(({ pid }) => pid)).toEqual([10]);
   });
 
-  test('are told apart by mode and, for data and compute nodes, by the whole alias', () => {
+  test('are identified by mode, and data nodes also by their exact alias', () => {
     const node = (pid: string, alias: string) => [
       pid,
       '1',
@@ -66,7 +66,7 @@ describe('processes', () => {
 });
 
 describe('ports', () => {
-  test('listeners of both address families are read, with their owner where it is visible', () => {
+  test('listening ports are parsed, with the owning process where it is visible', () => {
     const listeners = parseListeners('LISTEN\t2260\t0\t111\nLISTEN\t0016\t0\t112\nnoise');
     expect(listeners.map(({ port }) => port)).toEqual([8800, 22]);
     const owners = parseOwners(listeners, 'OWNER\t42\tsocket:[111]\tpython3 -m http.server 8800 \n');

@@ -29,8 +29,8 @@ beforeEach(() => {
   mkdirSync(pathsOf({ dir }).log, { recursive: true });
 });
 
-describe('the output of the present start', () => {
-  test('has no line of an earlier process, not even when the present one could not write any', () => {
+describe('the output of the current start', () => {
+  test('excludes lines from an earlier process, even when the current one has logged nothing', () => {
     writeFileSync(log(), begins(-900) + ended(-600));
     expect(sh(startOutputCommand(node(), { startedAt: ticks }))).toBe('');
     writeFileSync(log(), begins(-900) + ended(-600) + begins(3));
@@ -39,13 +39,13 @@ describe('the output of the present start', () => {
     expect(diagnose(output)).toBeUndefined();
   });
 
-  test('has the lines of the present process, those without a time too', () => {
+  test('includes the current process’s lines, even those without a timestamp', () => {
     const own = `${at(4)} <ERROR> :Failed to write [\nNo space left on device]\n`;
     writeFileSync(log(), `${ended(-600)}torn line\n${own}`);
     expect(sh(startOutputCommand(node(), { startedAt: ticks }))).toBe(own);
   });
 
-  test('has what the process printed beside its log, unless that file is older than the process', () => {
+  test('includes the process’s console output, unless that file is older than the process', () => {
     writeFileSync(errors(), 'terminate called: std::bad_alloc\n');
     const output = () => sh(startOutputCommand(node(), { startedAt: ticks }));
     expect(output()).toContain('std::bad_alloc');
@@ -53,7 +53,7 @@ describe('the output of the present start', () => {
     expect(output()).toBe('');
   });
 
-  test('begins where the files ended before the start, or again where one was written again', () => {
+  test('starts at the file offset recorded before the start, or at the top if the file was truncated', () => {
     const old = begins(-900) + ended(-600);
     writeFileSync(log(), old + begins(1));
     const since = (size: number) =>
@@ -62,7 +62,7 @@ describe('the output of the present start', () => {
     expect(since(old.length * 5)).toBe(old + begins(1));
   });
 
-  test('of a process that is gone begins after the end of the one before; its own end stays', () => {
+  test('for an exited process, starts after the previous shutdown and includes its own shutdown', () => {
     writeFileSync(log(), begins(-900) + ended(-600) + begins(-60));
     expect(sh(startOutputCommand(node(), {}))).toBe(begins(-60));
     writeFileSync(log(), begins(-900) + ended(-600) + begins(-60) + ended(-30));
@@ -71,13 +71,13 @@ describe('the output of the present start', () => {
     expect(diagnose(output)?.code).toBe('START-STOPPED');
   });
 
-  test('is empty and no failure where there are no files', () => {
+  test('is empty, without an error, when the files do not exist', () => {
     for (const observed of [{}, { startedAt: ticks }, { offsets: new Map<string, number>() }])
       expect(sh(startOutputCommand(node(), observed))).toBe('');
   });
 });
 
-describe('full disks', () => {
+describe('the full-disk check', () => {
   /** Replaces the host's `df` with a stub that prints these lines. */
   function answered(kilobytes: string, inodes: string): string[] {
     const bin = join(dir, 'bin');
@@ -88,7 +88,7 @@ describe('full disks', () => {
   }
   const roomy = '/dev/a 1000 10 990 1% /';
 
-  test('are those without room or without an inode, by their mount points, each once', () => {
+  test('lists each mount point that is out of space or inodes once', () => {
     expect(answered(roomy, roomy)).toEqual([]);
     expect(answered('/dev/b 9000 9000 0 100% /big data', '/dev/b 900 900 0 100% /big data')).toEqual([
       '/big data',
@@ -96,11 +96,11 @@ describe('full disks', () => {
     expect(answered(roomy, '/dev/b 900 900 0 100% /data')).toEqual(['/data']);
   });
 
-  test('are not those that count no inodes', () => {
+  test('ignores file systems that report no inode count', () => {
     expect(answered(roomy, '/dev/b 0 0 0 - /data')).toEqual([]);
   });
 
-  test('are looked for without failing where directories are missing', () => {
+  test('does not fail when directories are missing', () => {
     expect(parseFullDisks(sh(fullDisksCommand({ ...node(), dir: '/nowhere' })))).toEqual([]);
   });
 });

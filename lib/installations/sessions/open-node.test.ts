@@ -47,14 +47,14 @@ afterEach(() => {
   see(undefined);
 });
 
-test('a node is taken for the expected one by alias and home directory, without a look at its host', async () => {
+test('identifies the expected node by alias and home directory, without inspecting its host', async () => {
   const { node, asked } = await peer('controller1', `${ours}/`);
   (await openNode(node, 2000)).close();
   expect(asked).toEqual(['getNodeAlias', 'getHomeDir']);
   expect(checks).toEqual([]);
 });
 
-test('another cluster’s node at the same address is named and asked nothing more, also with the same alias', async () => {
+test('rejects another cluster’s node with the same address and alias, names that cluster and sends no more queries', async () => {
   see(true, 'prod');
   const { node, asked } = await peer('controller1', '/opt/prod/server/clusterDemo/data');
   await expect(openNode(node, 2000)).rejects.toMatchObject({
@@ -64,27 +64,27 @@ test('another cluster’s node at the same address is named and asked nothing mo
   expect(asked).toEqual(['getNodeAlias', 'getHomeDir']);
 });
 
-test('a directory whose name only begins alike is another installation', async () => {
+test('a directory that only shares a name prefix counts as a different installation', async () => {
   see(false);
   const { node } = await peer('controller1', '/opt/solo2/server/clusterDemo/data');
   await expect(openNode(node, 2000)).rejects.toMatchObject({ code: 'DDB-OTHER-NODE' });
 });
 
-test('another node of the same installation is not the expected one', async () => {
+test('rejects a different node of the same installation', async () => {
   see(true);
   const { node } = await peer('datanode1', `${ours}/datanode1`);
   await expect(openNode(node, 2000)).rejects.toMatchObject({ code: 'DDB-OTHER-NODE' });
   expect(checks).toEqual([]);
 });
 
-test('an installation behind a symbolic link is known by the process behind the port, looked at once', async () => {
+test('identifies an installation behind a symlink by the process on its port, and checks only once', async () => {
   see(true);
   const { node } = await peer('controller1', '/data/solo/server/clusterDemo/data');
   for (let i = 0; i < 2; i++) (await openNode(node, 2000)).close();
   expect(checks).toEqual([DIR]);
 });
 
-test('where guests are told no directory the process behind the port decides, for every connection', async () => {
+test('checks the process on the port for every connection when guests cannot query the home directory', async () => {
   const { node } = await peer('controller1', undefined);
   see(true);
   for (let i = 0; i < 2; i++) (await openNode(node, 2000)).close();
@@ -93,7 +93,7 @@ test('where guests are told no directory the process behind the port decides, fo
   await expect(openNode(node, 2000)).rejects.toMatchObject({ code: 'DDB-OTHER-NODE' });
 });
 
-test('a node that nobody can tell is not believed, and the error says what to do', async () => {
+test('rejects a node whose identity cannot be verified, and suggests a remedy', async () => {
   const { node } = await peer('controller1', undefined);
   await expect(openNode(node, 2000)).rejects.toMatchObject({
     code: 'DDB-OTHER-NODE',

@@ -6,7 +6,7 @@ import { encode } from '../../../e2e/sandbox/standin/codec';
 import { string } from '../../../e2e/sandbox/standin/script/values';
 import { forgetVerified, verifyOnce } from './verified-process';
 
-test('a process is checked over SSH once, and the next one on its port again', async () => {
+test('a process is verified over SSH only once, and a new process on the same port is verified again', async () => {
   const sockets: WebSocket[] = [];
   const { host, port } = await testPeer(
     () => ok(encode(string('c1'))),

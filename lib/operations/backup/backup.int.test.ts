@@ -94,7 +94,7 @@ beforeAll(async () => {
 });
 
 describe('a backup', () => {
-  test('of running nodes is refused where they must be stopped, and otherwise whole although clients write all the time, with every hash right, in the directory that was set', async () => {
+  test('of running nodes is rejected in stopped mode, but succeeds under writes in quiet mode, in the chosen directory', async () => {
     expect(codes(await run(backupStages(context(), options('b-run'))))).toEqual(['BACKUP-RUNNING']);
     const baseDir = '/opt/dolphindb-backups';
     const change = { consistency: 'quiet', settings: settings(baseDir) } as const;
@@ -109,7 +109,7 @@ describe('a backup', () => {
     expect(listed.map(({ id }) => id)).toEqual(['b-quiet']);
   });
 
-  test('brings back metadata, programs and rows after later writes and damage; what was newer is kept aside', async () => {
+  test('restores metadata, binaries and rows after later writes and damage, and moves the newer files aside', async () => {
     await stop();
     held = await Promise.all(addresses.map((_, host) => metadata(host)));
     const taken = await run(backupStages(context(), options('b-1', { programs: true })));
@@ -161,7 +161,7 @@ describe('a backup', () => {
     expect(await count()).toBe(12);
   });
 
-  test('is restored as a whole run while everything is up, what was there is backed up before, and one that does not fit stops nothing', async () => {
+  test('is restored to a running cluster in one run that takes a backup first, and is rejected if its paths differ', async () => {
     const backup = { ...listed.find(({ id }) => id === 'b-1'), verification: null, createdAt: '' };
     const facts = (documents: BackupPaths['documents'] = []) => ({
       backup: backup as unknown as BackupView,
@@ -182,7 +182,7 @@ describe('a backup', () => {
     expect(listed.at(-1)).toMatchObject({ id: 'case', kind: 'restore', consistency: 'stopped' });
   });
 
-  test('is put back by the script that lies in it, without Deck, and not while a node runs', async () => {
+  test('can be restored without Deck by its bundled script, but not while a node is running', async () => {
     const byHand = (host: number) => onHost(host, `sh ${locations('b-1')}/restore.sh 2>&1 || echo refused`);
     expect(await byHand(0)).toMatch(/a node runs\nrefused$/);
     await stop();
@@ -190,7 +190,7 @@ describe('a backup', () => {
     expect(await metadata(0)).toEqual(held[0]);
   });
 
-  test('is noticed when one byte of it was changed, and then not restored; whole ones are proven', async () => {
+  test('passes a test restore when intact, but fails verification and is not restored after one byte changes', async () => {
     expect((await verify('b-1', 'proof')).errors).toEqual([]);
     expect(await onHost(0, 'ls /opt/dolphindb/.deck/backups')).not.toContain('.part');
     const file = `${locations('b-1')}/files/controller1.raft/raftHardstate1`;
@@ -210,7 +210,7 @@ describe('a backup', () => {
     expect(await metadata(0)).toBe(before);
   });
 
-  test('that does not fit on the disk leaves nothing that looks like a backup, and is whole when resumed', async () => {
+  test('that runs out of disk space leaves no manifest, is not listed and completes when resumed', async () => {
     await stop();
     await fault(2, 'smalldisk', '2m', '/opt/dolphindb/.deck/backups');
     const full = await run(backupStages(context(), options('b-full', { programs: true })));
@@ -223,7 +223,7 @@ describe('a backup', () => {
     expect([...resumed.steps.values()]).toEqual(['skipped', 'skipped', 'applied', 'applied']);
   });
 
-  test('that was cut off while copying is not taken for whole, and its half copy goes with the next attempt', async () => {
+  test('that was interrupted while copying is taken again, and the partial copy is removed', async () => {
     await onHost(
       0,
       `mkdir -p ${locations('b-cut')}.part/files && echo half > ${locations('b-cut')}.part/files/x`,
@@ -235,7 +235,7 @@ describe('a backup', () => {
     );
   });
 
-  test('of which one host is down fails, says which, and is not listed; with the host back only its part is taken', async () => {
+  test('fails, names the host and is not listed when a host is down; a retry backs up only that host', async () => {
     const [address = ''] = addresses.slice(2);
     await fault(2, 'kill');
     const { errors } = await run(backupStages(context(), options('b-down')));

@@ -17,7 +17,7 @@ const file = (path: string, sha256 = hash('a'), mode = '644'): BackupEntry => ({
 });
 
 describe('differences from a manifest', () => {
-  test('are named by file: changed content, changed mode, missing, and not in the backup', () => {
+  test('are listed per file: changed content, changed mode, missing, or not in the backup', () => {
     const wanted = [file('a'), file('b'), file('c'), file('d')];
     const seen = [file('a'), file('b', hash('b')), file('c', hash('a'), '755'), file('e')];
     expect(differences(wanted, seen)).toEqual([
@@ -30,8 +30,8 @@ describe('differences from a manifest', () => {
   });
 });
 
-describe('the list of a directory', () => {
-  test('joins entries and hashes, also of names with blanks', () => {
+describe('parsing a directory listing', () => {
+  test('matches entries to their hashes, including names with spaces', () => {
     const text = `d\t755\t4096\tx\t\nf\t600\t3\tx/a b\t\nl\t777\t1\tlink\tx\n${hash('c')} *./x/a b\n`;
     expect(parseEntries(text)).toEqual([
       { path: 'link', type: 'link', mode: '777', size: 0, target: 'x' },
@@ -39,16 +39,16 @@ describe('the list of a directory', () => {
       { path: 'x/a b', type: 'file', mode: '600', size: 3, sha256: hash('c') },
     ]);
   });
-  test('leaves out a file that came after the entries were listed, but no name with a tab', () => {
+  test('skips a file created after the listing, but rejects a name that contains a tab', () => {
     const text = `f\t600\t3\ta\t\n${hash('c')} *./a\n${hash('d')} *./a.tmp\n`;
     expect(parseEntries(text)?.map(({ path }) => path)).toEqual(['a']);
     expect(() => parseEntries(`f\t600\t3\ta\tb\t\n${hash('c')} *./a\tb\n`)).toThrow('BACKUP-ODD-FILE');
   });
-  test('tells a missing directory from an empty one', () => {
+  test('distinguishes a missing directory from an empty one', () => {
     expect(parseEntries('none\n')).toBeUndefined();
     expect(parseEntries('')).toEqual([]);
   });
-  test('refuses what a copy would lose: sockets, names with line ends or backslashes', () => {
+  test('rejects entries that a copy would lose: sockets, and names with newlines or backslashes', () => {
     const code = (text: string) => {
       try {
         parseEntries(text);
@@ -63,14 +63,14 @@ describe('the list of a directory', () => {
   });
 });
 
-test('a manifest that is cut off or of another form is no manifest', () => {
+test('a manifest that is truncated or in an unknown format is rejected', () => {
   expect(parseManifest('{"form":1,"id":"b1"')).toBeUndefined();
   expect(parseManifest('{"form":2}')).toBeUndefined();
 });
 
 describe('new data since a backup', () => {
   const state = (database: string, chunks: number, versions: number) => ({ database, chunks, versions });
-  test('is what was written, created or dropped; the probe’s own database does not count', () => {
+  test('includes databases that were written to, created or dropped, except the probe’s own database', () => {
     const before = { databases: [state('dfs://a', 2, 5), state('dfs://b', 1, 1), state('dfs://p', 1, 1)] };
     const now = { databases: [state('dfs://a', 2, 7), state('dfs://c', 1, 1), state('dfs://p', 4, 9)] };
     expect(newDataSince(before, now, ['dfs://p'])).toEqual([
@@ -80,7 +80,7 @@ describe('new data since a backup', () => {
     ]);
     expect(newDataSince(before, before)).toEqual([]);
   });
-  test('is also a partition that was written while another one was dropped, although all figures are the same', () => {
+  test('is detected when one partition was written and another dropped, even though the counts are unchanged', () => {
     const of = (identity?: number) => ({
       databases: [{ ...state('dfs://a', 2, 5), ...(identity !== undefined && { identity }) }],
     });
@@ -90,13 +90,13 @@ describe('new data since a backup', () => {
   });
 });
 
-test('the directory for backups is absolute, and no directory of the system', () => {
+test('the backup directory must be an absolute path and not a system directory', () => {
   const ok = (baseDir: string) => BackupSettings.safeParse({ baseDir }).success;
   expect([ok(''), ok('/data/backups')]).toEqual([true, true]);
   expect([ok('/opt'), ok('data/x'), ok('/a/../b'), ok('/a b/c')]).toEqual([false, false, false, false]);
 });
 
-test('a backup counts as intact or proven only when every one of its places was looked at', () => {
+test('a backup counts as intact or test-restored only after all of its locations were checked', () => {
   const at = (address: string) => ({ address, path: '/b' });
   const places = ['h1', 'h2'].map((address) => at(address) as BackupLocation);
   const verdict = (seen: { address: string; ok: boolean }[], how: 'hashes' | 'proof' = 'hashes') =>

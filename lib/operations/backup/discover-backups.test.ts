@@ -6,7 +6,7 @@ import { dirForTest } from '@/lib/testing/temp-dir';
 import { type BackupStore, setBackupStore } from './backup-store';
 import { discoverBackups } from './discover-backups';
 
-test('backups from before a change of hosts are listed, with the parts that can no longer be reached', async () => {
+test('backups taken before the hosts changed are listed, with their unreachable parts marked as missing', async () => {
   const base = dirForTest('deck-recall-');
   const at = (host: string, name: string) => ({ hostId: host, address: host, dir: join(base, host, name) });
   const [first, left, added, gone] = [at('a', 'ddb_1'), at('a', 'ddb_2'), at('b', 'ddb_2'), at('c', 'ddb_1')];

@@ -69,12 +69,12 @@ const remove = (at: { id: string; place: string }) =>
   outcome(deleteBackup.apply(localContext(), { dir: base, ...at }));
 
 describe('a deletion', () => {
-  test('removes the backup, also one whose manifest is damaged', async () => {
+  test('removes the backup even if its manifest is damaged', async () => {
     writeFileSync(join(place, 'manifest.json'), '{');
     expect(await remove({ id, place })).toBe('done');
     expect(existsSync(place)).toBe(false);
   });
-  test('leaves alone whatever is not this backup, by its manifest or by its name', async () => {
+  test('does not remove a directory whose manifest or name does not match the backup', async () => {
     expect(await remove({ id: 'b-2', place })).toBe('BACKUP-OTHER');
     const data = join(base, 'data');
     mkdirSync(data);
@@ -83,7 +83,7 @@ describe('a deletion', () => {
   });
 });
 
-test('a backup whose files and manifest were changed together is damaged', async () => {
+test('a backup is reported as damaged when both its files and its manifest were changed', async () => {
   const manifestSha256 = sha256(readFileSync(join(place, 'manifest.json')));
   const verify = () =>
     outcome(verifyBackup.apply(localContext(), { id, dir: base, place, how: 'hashes', manifestSha256 }));
@@ -93,7 +93,7 @@ test('a backup whose files and manifest were changed together is damaged', async
   expect(noted.map(({ ok }) => ok)).toEqual([true, false]);
 });
 
-test('where a rolling upgrade never came to there is no backup to verify; where it did, its absence is found', async () => {
+test('a missing backup fails verification only if the rolling upgrade reached that installation', async () => {
   const version = '2.00.11.3';
   const pack = { fileName: 'old.zip', version, variant: '', sha256: 'x', binarySha256: 'x' };
   writeFileSync(
@@ -112,7 +112,7 @@ test('where a rolling upgrade never came to there is no backup to verify; where 
   expect(await verify({ untouched: version })).toBe('BACKUP-GONE');
 });
 
-test('new rows are found behind any number of checkpoints that a start alone has changed', async () => {
+test('the rollback check detects new rows among many checkpoints that changed only because the node started', async () => {
   const path = join(base, 'CHUNK_METADATA');
   mkdirSync(path);
   const names = Array.from({ length: 40 }, (_, at) => `checkpoint.${at}`);

@@ -41,19 +41,19 @@ function taken(
 const pathOf = (all: TakeBackupArgs[], key: string) =>
   all.flatMap(({ items }) => items).find((item) => item.key === key)?.path;
 
-describe('where chunk metadata is backed up', () => {
-  test('is the node’s own storage without a setting', () => {
+describe('the chunk metadata path to back up', () => {
+  test('defaults to the node’s own storage directory', () => {
     expect(pathOf(taken(), 'datanode1.chunkMeta')).toBe(
       '/opt/dolphindb/server/clusterDemo/data/datanode1/storage/CHUNK_METADATA',
     );
   });
-  test('is the first volume, with the alias put in, never the default', () => {
+  test('is on the first volume, with the alias substituted, when volumes is set', () => {
     const all = taken((spec) =>
       spec.nodeSettings.push({ name: 'volumes', value: '/ssd0/<ALIAS>,/ssd1/<ALIAS>' }),
     );
     expect(pathOf(all, 'datanode2.chunkMeta')).toBe('/ssd0/datanode2/CHUNK_METADATA');
   });
-  test('is chunkMetaDir before volumes, and the line of one node before that for all', () => {
+  test('prefers chunkMetaDir to volumes, and a per-node setting to a cluster-wide one', () => {
     const all = taken((spec) =>
       spec.nodeSettings.push(
         { name: 'volumes', value: '/ssd0/<ALIAS>' },
@@ -66,14 +66,14 @@ describe('where chunk metadata is backed up', () => {
       '/opt/dolphindb/server/clusterDemo/data/datanode1/near/CHUNK_METADATA',
     );
   });
-  test('follows the document that is in force, not what was once rendered', () => {
+  test('follows the current config file, not the originally generated one', () => {
     const all = taken(undefined, [{ key: 'cluster.cfg', text: 'datanode%.chunkMetaDir=/later/<ALIAS>\n' }]);
     expect(pathOf(all, 'datanode3.chunkMeta')).toBe('/later/datanode3/CHUNK_METADATA');
   });
 });
 
-describe('what a controller’s backup holds', () => {
-  test('with Raft: raft, dfsMeta and sysmgmt below its home, or dfsMetaDir where it is set', () => {
+describe('a controller’s backup', () => {
+  test('with Raft, includes raft, dfsMeta and sysmgmt from its home directory, and uses dfsMetaDir if set', () => {
     const home = '/opt/dolphindb/server/clusterDemo/data/controller1';
     expect(pathOf(taken(), 'controller1.raft')).toBe(`${home}/raft`);
     expect(pathOf(taken(), 'controller1.dfsMeta')).toBe(`${home}/dfsMeta`);
@@ -81,7 +81,7 @@ describe('what a controller’s backup holds', () => {
     const moved = [{ key: 'controller.cfg:controller1', text: 'dfsMetaDir=/meta/<ALIAS>/dfs\n' }];
     expect(pathOf(taken(undefined, moved), 'controller1.dfsMeta')).toBe('/meta/controller1/dfs');
   });
-  test('without Raft: the metadata files only, although they lie among all the nodes’ homes', () => {
+  test('without Raft, includes only the metadata files from the directory that holds all node homes', () => {
     const [first] = taken(undefined, [], false);
     const item = first?.items.find(({ key }) => key === 'controller1.dfsMeta');
     expect(item).toMatchObject({
@@ -90,14 +90,14 @@ describe('what a controller’s backup holds', () => {
     });
     expect(first?.items.some(({ kind }) => kind === 'raft')).toBe(false);
   });
-  test('a dfsMetaDir that has the homes below it is never taken as a whole', () => {
+  test('never includes all of a dfsMetaDir that contains the node homes', () => {
     const wide = [{ key: 'controller.cfg:controller1', text: 'dfsMetaDir=..\n' }];
     const [first] = taken(undefined, wide);
     expect(first?.items.find(({ key }) => key === 'controller1.dfsMeta')?.only).toBeDefined();
   });
 });
 
-test('configuration that lies among other files is taken by the names of its own', () => {
+test('config files that share a directory with other files are backed up by name', () => {
   const [at] = clusterContext(input()).installations;
   if (!at) throw new Error('no installation');
   const home = '/srv/ddb';
@@ -114,7 +114,7 @@ test('configuration that lies among other files is taken by the names of its own
   ]);
 });
 
-test('containers are backed up with their project, and without the programs of their image', () => {
+test('a container backup includes the Compose project but not the image’s binaries', () => {
   const dir = '/opt/dolphindb';
   const asked = { mode: 'stopped' as const, programs: true, note: '' };
   const it = caseOf(input(), asked, seen);
@@ -130,7 +130,7 @@ test('containers are backed up with their project, and without the programs of t
   expect(items.find(({ only }) => only?.includes('.env'))).toMatchObject({ path: dir });
 });
 
-test('programs leave out clusterDemo, dolphindb.cfg, the licence, and nodes’ files that lie beside the programs', () => {
+test('a backup of binaries excludes clusterDemo, dolphindb.cfg, the licence and node data in the same directory', () => {
   const [first] = taken((spec) =>
     spec.nodeSettings.push({ name: 'volumes', value: '/opt/dolphindb/server/vol/<ALIAS>' }),
   );
@@ -138,7 +138,7 @@ test('programs leave out clusterDemo, dolphindb.cfg, the licence, and nodes’ f
   expect(programs?.except).toEqual(['clusterDemo', 'dolphindb.cfg', 'dolphindb.lic', 'vol']);
 });
 
-test('no directory that the configuration lets nodes write to is taken for programs, whichever setting names it', () => {
+test('a backup of binaries excludes every directory that nodes write to, whichever setting defines it', () => {
   const location = '/opt/dolphindb/server';
   const [first] = taken((spec) =>
     spec.nodeSettings.push(
@@ -153,7 +153,7 @@ test('no directory that the configuration lets nodes write to is taken for progr
   expect(programs?.except?.slice(3).sort()).toEqual(['TSDBMeta', 'redo', 'second', 'tsdb']);
 });
 
-test('a backup never lies within what it holds, nor where a later one with programs would', () => {
+test('the backup directory cannot be inside a directory that gets backed up, including the binaries directory', () => {
   const at = (baseDir: string) => () => taken(undefined, [], true, baseDir);
   expect(at('/opt/dolphindb/server/backups')).toThrow('BACKUP-INSIDE');
   expect(at('/opt/dolphindb/server/clusterDemo/config/old')).toThrow('BACKUP-INSIDE');
@@ -162,7 +162,7 @@ test('a backup never lies within what it holds, nor where a later one with progr
   expect(at('/opt/dolphindb/server/clusterDemo/kept')).not.toThrow();
 });
 
-test('a restore asks for the kinds wanted only, on the hosts wanted only', () => {
+test('a restore covers only the selected kinds of files on the selected hosts', () => {
   const stages = restoreStages(clusterContext(input()), {
     id: 'b1',
     settings: { ha: true, documents: [] },
@@ -175,7 +175,7 @@ test('a restore asks for the kinds wanted only, on the hosts wanted only', () =>
   expect([...new Set(items?.map(({ kind }) => kind))]).toEqual(['configuration']);
 });
 
-test('a deletion takes the backup off the list only after its files are gone', () => {
+test('a deletion removes the backup from the list only after deleting its files', () => {
   const places = [{ hostId: 'h1', address: 'a', dir: '/d', path: '/d/.deck/backups/b1' }];
   const facts = { backup: { id: 'b1', places }, needed: [] };
   const plan = parsePlan(decide(remove, caseOf(input(), { id: 'b1' }, facts)).plan);
@@ -185,7 +185,7 @@ test('a deletion takes the backup off the list only after its files are gone', (
   ]);
 });
 
-test('with the cluster stopped for it, all is stopped in order, nodes that came up again too, and started again after the backup is listed', () => {
+test('a backup that stops the cluster does so in order, and restarts it after the backup is recorded', () => {
   const request = { mode: 'stop' as const, programs: false, note: '' };
   const { findings, plan } = decide(backup('manual'), caseOf(input(), request, seen));
   expect(findings).toMatchObject([{ rule: 'OPERATE-CONFIRM', accept: 'word' }]);
@@ -202,7 +202,7 @@ test('with the cluster stopped for it, all is stopped in order, nodes that came 
   expect(keys.at(-1)).toBe('nodes-ready');
 });
 
-test('a copy that fails does not keep older backups from being removed', () => {
+test('old backups are pruned before the copy to another host, so a failed copy cannot prevent pruning', () => {
   const copyTo = { hostId: 'vault', address: '10.0.0.90', dir: '/vault' };
   const facts = { ...seen, prune: [{ id: 'old', places: [] }], copyTo };
   const request = { mode: 'running' as const, programs: false, note: '' };

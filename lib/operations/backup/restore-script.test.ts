@@ -41,7 +41,7 @@ const programs = (): BackupItem => ({
   except: ['dolphindb.lic'],
 });
 
-test('what is asked for comes back, newer state is moved aside, all else stays as it is', () => {
+test('restores the requested items, moves newer files aside and leaves everything else unchanged', () => {
   write('old', 'ddb', 'data', 'raft', 'a b');
   write('v1', 'ddb', 'server', 'dolphindb');
   const outside: BackupItem = { key: 'd1.chunkMeta', kind: 'chunkMeta', path: at('ssd', 'META') };
@@ -66,7 +66,7 @@ test('what is asked for comes back, newer state is moved aside, all else stays a
   expect(restore().stdout).toContain('by-hand/c1.raft.2');
 });
 
-test('a copy that was changed is named, and nothing is touched', () => {
+test('reports a modified backup file and restores nothing', () => {
   write('old', 'ddb', 'data', 'raft', 'log');
   backup([raft()]);
   write('new', 'ddb', 'data', 'raft', 'log');

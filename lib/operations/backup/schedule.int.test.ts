@@ -107,7 +107,7 @@ async function upgrade(id: string, state: string): Promise<void> {
 }
 
 describe('the schedule', () => {
-  test('takes a backup of metadata at once and then once an interval, never two at a time', async () => {
+  test('backs up metadata immediately and then once per interval, never running two backups at once', async () => {
     await schedule({ everyHours: 6 });
     const [runId = ''] = await takeDueBackups();
     const run = await db().run.findUniqueOrThrow({ where: { id: runId } });
@@ -123,7 +123,7 @@ describe('the schedule', () => {
     expect(await takeDueBackups(soon(6.1))).toHaveLength(1);
   });
 
-  test('keeps to the time of day that was set, whenever the last one was taken', async () => {
+  test('keeps to the configured time of day, regardless of when the last backup ran', async () => {
     const at = (hours: number) => soon(hours).toISOString();
     await schedule({ everyHours: 24, startAt: at(2) });
     expect(await takeDueBackups(soon(1.9))).toEqual([]);
@@ -134,7 +134,7 @@ describe('the schedule', () => {
     expect(await takeDueBackups(soon(26.1))).toHaveLength(1);
   });
 
-  test('is off unless somebody switches it on, and waits while an upgrade is unfinished', async () => {
+  test('does not run while it is disabled or an upgrade is running', async () => {
     await schedule({ enabled: false });
     expect(await dueClusters(new Date())).toEqual([]);
     await schedule();
@@ -144,7 +144,7 @@ describe('the schedule', () => {
     expect(await dueClusters(new Date())).toEqual([clusterId]);
   });
 
-  test('does not take away the way on of a run that has failed', async () => {
+  test('does not prevent an earlier failed run from being resumed', async () => {
     const plan = json({ version: 1, kind: 'start', title: { en: '', zh: '' }, stages: [] });
     const make = (kind: string, hours: number) =>
       db().run.create({
@@ -160,7 +160,7 @@ describe('the schedule', () => {
 });
 
 describe('retention', () => {
-  test('takes the oldest scheduled backups only, after the new one is listed, and none that an upgrade needs', async () => {
+  test('deletes only the oldest scheduled backups, after the new one is recorded, and none that an upgrade needs', async () => {
     await listed('new', 'scheduled', 1);
     await listed('mine', 'manual', 90);
     await listed('middle', 'scheduled', 20);
@@ -175,7 +175,7 @@ describe('retention', () => {
     expect(keys.indexOf('record-backup')).toBeLessThan(keys.findIndex((key) => key.startsWith('delete')));
   });
 
-  test('leaves a host alone that Deck no longer knows, so that the backup can still leave the list', async () => {
+  test('skips a host that was removed from Deck, so the backup can still be removed from the list', async () => {
     await listed('old', 'scheduled', 40);
     const left = defaultHaSpec(spec.hosts.slice(0, 2));
     await db().cluster.update({ where: { id: clusterId }, data: { spec: json(left) } });
@@ -191,7 +191,7 @@ describe('retention', () => {
   });
 });
 
-test('a backup is deleted only with the name typed, and never while an upgrade could be rolled back with it', async () => {
+test('deleting a backup requires typing the cluster name, and is blocked while a rollback could need it', async () => {
   await listed('b', 'upgrade', 1);
   expect(await outcome(removal('b', 'Demo'))).toBe('BACKUP-TYPED');
   for (const state of ['running', 'verify-needed', 'rolling-back']) {
@@ -203,7 +203,7 @@ test('a backup is deleted only with the name typed, and never while an upgrade c
   expect(await outcome(removal('b', 'demo'))).toBe('done');
 });
 
-test('a directory of one’s own holds clusters, hosts and installations apart, so that it may be a network drive', async () => {
+test('a custom backup directory has subdirectories per cluster, host and installation, so it can be shared', async () => {
   await schedule({ baseDir: '/data/backups/' });
   const [runId = ''] = await takeDueBackups();
   const steps = (await planOf(runId)).stages.flatMap((stage) => stage.steps);
@@ -213,7 +213,7 @@ test('a directory of one’s own holds clusters, hosts and installations apart, 
   );
 });
 
-test('a backup that is still being taken is never in the plan of another one as something left behind', async () => {
+test('a backup in progress is never cleaned up as a leftover by another backup', async () => {
   const request = { clusterId, mode: 'running' as const, programs: false, note: '' };
   const first = await take(request);
   expect(deleted(await planNow(request))).toEqual([]);
@@ -223,7 +223,7 @@ test('a backup that is still being taken is never in the plan of another one as 
   expect(deleted(await planNow(request))).toHaveLength(1);
 });
 
-test('what an upgrade has left on hosts before its backup was whole goes with the first backup after its end', async () => {
+test('an upgrade’s partial backup is removed by the first backup after the upgrade is finalised', async () => {
   const request = { clusterId, mode: 'running' as const, programs: false, note: '' };
   await upgrade('whole', 'running');
   const plan = await planNow(request);
@@ -248,7 +248,7 @@ test('what an upgrade has left on hosts before its backup was whole goes with th
   expect(await next()).toEqual([]);
 });
 
-test('what a failed backup has left on hosts goes with the next one; a listed backup does not', async () => {
+test('the next backup removes the leftovers of a failed backup, but not a successful backup', async () => {
   const request = { clusterId, mode: 'running' as const, programs: false, note: '' };
   const failed = await take(request);
   await ended(failed, 'failed');

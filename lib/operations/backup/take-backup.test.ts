@@ -56,8 +56,8 @@ function args(change: Partial<TakeBackupArgs>): TakeBackupArgs {
 }
 const manifest = (): BackupManifest => JSON.parse(readFileSync(join(location(), 'manifest.json'), 'utf8'));
 
-describe('a part of many files', () => {
-  test('is backed up whole and compared whole: its list is longer than a connection keeps', async () => {
+describe('a backup item with many files', () => {
+  test('is backed up and compared in full, even when its listing exceeds the connection’s output limit', async () => {
     // Use long paths instead of very many files. A listing of 400 of them is 1.3 MB.
     const folder = join(...Array.from({ length: 7 }, () => 'd'.repeat(200)));
     mkdirSync(at('part', folder), { recursive: true });
@@ -76,7 +76,7 @@ describe('a part of many files', () => {
   });
 });
 
-test('a backup of stopped nodes that have run again since is taken again, until their programs are being replaced', async () => {
+test('a backup is retaken if the stopped nodes have run since, unless replacing their binaries has started', async () => {
   const [take, check] = [
     () => takeBackup.apply(localContext(), args({})),
     () => takeBackup.check?.(localContext(), args({})),
@@ -92,12 +92,12 @@ test('a backup of stopped nodes that have run again since is taken again, until 
   expect(await check()).toBe('done');
 });
 
-describe('a part that nodes write to while it is copied', () => {
+describe('a backup item that nodes write to during the copy', () => {
   const take = () => takeBackup.apply(localContext(), args({ consistency: 'quiet' }));
 
   const copyOf = (name: string) => readFileSync(join(location(), 'files', 'd1.chunkMeta', name), 'utf8');
 
-  test('is kept when its files only grow: as they were when they were copied, with the hash of what was kept', async () => {
+  test('is saved if its files are only appended to, with the size and hash of the copied content', async () => {
     writeFileSync(at('part', 'checkpoint.0'), 'stands still');
     writeFileSync(at('part', 'editlog.0'), 'begin\n');
     meanwhile('echo more >> editlog.0');
@@ -112,7 +112,7 @@ describe('a part that nodes write to while it is copied', () => {
   test.each([
     ['are written anew', 'date +%N > busy'],
     ['are replaced by longer ones', 'echo "$(date +%N) $(cat busy)" > new; mv new busy'],
-  ])('is not kept when files %s each time', async (_how, line) => {
+  ])('fails the backup when files %s on every attempt', async (_how, line) => {
     writeFileSync(at('part', 'busy'), 'begin\n');
     meanwhile(line);
     await expect(take()).rejects.toMatchObject({ code: 'BACKUP-BUSY' });

@@ -18,7 +18,7 @@ const elsewhere = '10.0.0.99:8804:datanode4';
 const removed = list((text) => removeEntry('cluster.nodes', text, '10.0.0.80:8802:datanode1'));
 const otherRole = list((text) => setEntry('cluster.nodes', text, '10.0.0.80:8802:datanode1', 'computenode'));
 
-test('nothing is called the same that could not be read', () => {
+test('a file that could not be read is not reported as having no drift', () => {
   const problem = { en: 'Somebody else answers there.', zh: '该地址由其他集群应答。' };
   const file = { key: 'controller.cfg:controller1', source: 'file' } as const;
   expect(noDrift([file]).code).toBe('CONFIG-NO-DRIFT');
@@ -30,19 +30,19 @@ test('nothing is called the same that could not be read', () => {
   });
 });
 
-describe('writing the stored documents back', () => {
+describe('restoring the stored config files', () => {
   test.each([
     ['has a node more', added(known)],
     ['has a node less', removed],
     ['has a node of another role', otherRole],
-  ])('is refused when the list of nodes there %s, and leads to Nodes Setup', (_, present) => {
+  ])('is rejected when the cluster’s node list %s, and points to Nodes Setup', (_, present) => {
     expect(restoreRefusal(spec, stored, present)).toMatchObject({
       code: 'CONFIG-DRIFT-NODES',
       detail: { remedy: { en: expect.stringMatching(/Click “Adopt”.*Nodes Setup/) } },
     });
   });
 
-  test('leads to the place of the change when the node is on a host that cannot be adopted', () => {
+  test('points to the tool that made the change when the node is on a host that cannot be adopted', () => {
     expect(restoreRefusal(spec, stored, added(elsewhere))).toMatchObject({
       code: 'CONFIG-DRIFT-NODES',
       detail: {
@@ -57,13 +57,13 @@ describe('writing the stored documents back', () => {
     ['comments in the list', list((text) => `# by hand\n${text}`)],
     ['a list without any row', list(() => 'localSite,mode\n')],
     ['other documents', stored.filter(({ key }) => key !== 'cluster.nodes')],
-  ])('is allowed over %s', (_, present) => {
+  ])('is allowed when it overwrites %s', (_, present) => {
     expect(restoreRefusal(spec, stored, present)).toBeUndefined();
   });
 });
 
-describe('taking over what is there', () => {
-  test('is refused when the list has a node on a host that the cluster does not have', () => {
+describe('adopting the cluster’s config files', () => {
+  test('is rejected when the node list has a node on a host outside the cluster', () => {
     expect(adoptRefusal(spec, stored, added(elsewhere))).toMatchObject({
       code: 'CONFIG-DRIFT-HOST',
       text: { en: expect.stringContaining('10.0.0.99'), zh: expect.stringContaining('10.0.0.99') },
@@ -71,7 +71,7 @@ describe('taking over what is there', () => {
     });
   });
 
-  test('is refused when no nodes can be read out of it', () => {
+  test('is rejected when the node list cannot be parsed', () => {
     const broken = added('10.0.0.80:8804:data node');
     expect(adoptRefusal(spec, stored, broken)).toMatchObject({ code: 'CONFIG-DRIFT-UNREADABLE' });
   });
@@ -84,7 +84,7 @@ describe('taking over what is there', () => {
     expect(adoptRefusal(spec, stored, after)).toBeUndefined();
   });
 
-  test('of other documents is allowed although the list was taken over with such a node before', () => {
+  test('is allowed for other files when a node on an outside host was already adopted', () => {
     const before = added(elsewhere);
     const after = before.map((each) =>
       each.key === 'cluster.cfg' ? { ...each, text: `${each.text}workerNum=7\n` } : each,

@@ -40,7 +40,7 @@ function changed(added: Record<string, string>, request: object = {}, seen: Part
 }
 const keys = (stages: PlanStage[]) => stages.map(({ key }) => key);
 
-test('a change goes through the leader and to the files, and is recorded only once it was read back', () => {
+test('a change is saved through the leader and to the files, and is recorded only after it is read back', () => {
   const { rules, stages } = changed({ 'cluster.cfg': 'workerNum=3', 'agent.cfg:agent1': 'workerNum=3' });
   expect(rules).toEqual([]);
   expect(keys(stages)).toEqual(['verify-base', 'save-group', 'save-files', 'read-back', 'record']);
@@ -49,7 +49,7 @@ test('a change goes through the leader and to the files, and is recorded only on
   ]);
 });
 
-test('nodes that restart are judged and restarted as by a rolling restart of their own', () => {
+test('restarts after a config change use the same checks and stages as a rolling restart', () => {
   const seen = { leader: 'controller1', controllersUp: all, online: all, lone: { count: 1, examples: [] } };
   const rolling = { aliases: ['datanode1'], seen };
   const request = { restart: 'rolling' };
@@ -58,7 +58,7 @@ test('nodes that restart are judged and restarted as by a rolling restart of the
   expect(keys(stages).slice(-2)).toEqual(['rolling-datanodes', 'rolling-settle']);
 });
 
-test('nothing is written without a change, over another one, or into what could not be read', () => {
+test('writes nothing if nothing changed, another change conflicts, or the files could not be read', () => {
   expect(changed({})).toEqual({ rules: ['CONFIG-UNCHANGED'], stages: [] });
   const wanted = { 'cluster.cfg': 'workerNum=3' };
   const review = { conflicts: [{ key: 'cluster.cfg' }] } as never;

@@ -65,7 +65,7 @@ beforeEach(() => {
 });
 
 describe('saving through the leader', () => {
-  test('saves once and has the leader check it', async () => {
+  test('saves once and has the leader validate the config', async () => {
     await saveGroupConfig.apply(ctx, args);
     expect(group).toEqual(WANTED);
     expect(calls).toEqual([
@@ -75,14 +75,14 @@ describe('saving through the leader', () => {
     ]);
   });
 
-  test('whose answer is lost after it was carried out is confirmed by the next leader and not repeated', async () => {
+  test('confirms the save with the next leader instead of repeating it when the response is lost', async () => {
     faults = [{ call: 'saveClusterNodesConfigs', when: 'after', error: lost }];
     await saveGroupConfig.apply(ctx, args);
     expect(saves()).toEqual(['controller1 saveClusterNodesConfigs']);
     expect(messages.join()).toContain('confirmed by controller2');
   });
 
-  test('whose answer is lost is checked by the next leader, and put back when that refuses it', async () => {
+  test('reverts the save when the response is lost and the next leader rejects the config', async () => {
     faults = [
       { call: 'saveClusterNodesConfigs', when: 'after', error: lost },
       { call: 'reloadClusterConfig', when: 'before', error: refusal },
@@ -91,7 +91,7 @@ describe('saving through the leader', () => {
     expect(group).toEqual(BEFORE);
   });
 
-  test('whose call never arrived is said to be not saved and saved again', async () => {
+  test('reports that nothing was saved and saves again when the request never arrived', async () => {
     faults = [{ call: 'saveClusterNodesConfigs', when: 'before', error: lost }];
     await saveGroupConfig.apply(ctx, args);
     expect(group).toEqual(WANTED);
@@ -100,7 +100,7 @@ describe('saving through the leader', () => {
     );
   });
 
-  test('that nobody can confirm ends as unknown, and a resume finds it done', async () => {
+  test('fails with an unknown outcome when no leader can confirm the save, and a resume does not save again', async () => {
     faults = [
       { call: 'saveClusterNodesConfigs', when: 'after', error: lost },
       { call: 'loadClusterNodesConfigs', when: 'before', error: lost },
@@ -117,7 +117,7 @@ describe('saving through the leader', () => {
     expect(saves()).toHaveLength(1);
   });
 
-  test('that the leader refuses puts the old list back and fails with its words', async () => {
+  test('restores the old config and fails with the leader’s error when the leader rejects the new one', async () => {
     faults = [{ call: 'reloadClusterConfig', when: 'before', error: refusal }];
     await expect(saveGroupConfig.apply(ctx, args)).rejects.toMatchObject({
       code: 'CONFIG-REFUSED',
@@ -126,7 +126,7 @@ describe('saving through the leader', () => {
     expect(group).toEqual(BEFORE);
   });
 
-  test('that is refused while the connection breaks is put back by the next try', async () => {
+  test('reverts a rejected config on the next attempt if the connection broke during the revert', async () => {
     faults = [
       { call: 'reloadClusterConfig', when: 'before', error: refusal },
       { call: 'reloadClusterConfig', when: 'before', error: refusal },
@@ -146,13 +146,13 @@ describe('saving through the leader', () => {
     expect(group).toEqual(BEFORE);
   });
 
-  test('goes without the check on a server that has none', async () => {
+  test('skips validation on a server without reloadClusterConfig', async () => {
     faults = [{ call: 'reloadClusterConfig', when: 'before', error: noFunction }];
     await saveGroupConfig.apply(ctx, args);
     expect(group).toEqual(WANTED);
   });
 
-  test('writes nothing when the group holds something third', async () => {
+  test('writes nothing when the Raft group’s config matches neither the old nor the new version', async () => {
     group = ['maxMemSize=9', 'workerNum=4'];
     await expect(saveGroupConfig.apply(ctx, args)).rejects.toMatchObject({
       code: 'CONFIG-CHANGED',

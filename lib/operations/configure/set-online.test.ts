@@ -45,8 +45,8 @@ beforeEach(() => {
   vi.mocked(onNode).mockImplementation((_node, _account, _ms, work) => work({ call } as never));
 });
 
-describe('a value set in a running node', () => {
-  test('is given in the type that the server expects', async () => {
+describe('a value set on a running node', () => {
+  test('is sent as the type that the server expects', async () => {
     await set('maxMemSize', '16');
     reads = ['false', 'true'];
     await set('enableMultiThreadMerge', '1');
@@ -56,13 +56,13 @@ describe('a value set in a running node', () => {
     ]);
   });
 
-  test('goes through the setter of its own on servers without setDynamicConfig', async () => {
+  test('uses its dedicated setter on servers without setDynamicConfig', async () => {
     names = undefined;
     await set('maxMemSize', '16');
     expect(changes).toEqual([['setMaxMemSize', 16]]);
   });
 
-  test('counts when only the leader’s node list shows it', async () => {
+  test('counts as applied when only the leader’s node list shows it', async () => {
     reads = ['8'];
     const listing = (maxMemSize: number) =>
       ({ leader: {}, nodes: [{ alias: 'dn1', online: true, maxMemSize }] }) as never;
@@ -77,7 +77,7 @@ describe('a value set in a running node', () => {
   test.each([
     ['another value', ['8', '2', '8']],
     ['an error', ['8', failure('DDB-ERROR'), '8']],
-  ])('is restored when the read-back gives %s', async (_, answers) => {
+  ])('is reverted when the read-back returns %s', async (_, answers) => {
     reads = answers;
     await expect(set('maxMemSize', '16')).rejects.toMatchObject({
       code: 'CONFIG-ONLINE-UNSEEN',
@@ -86,7 +86,7 @@ describe('a value set in a running node', () => {
     expect(changes.map((change) => change.at(-1))).toEqual([16, 8]);
   });
 
-  test('is not reported as restored while the node still has another one', async () => {
+  test('is not reported as reverted while the node still has a different value', async () => {
     reads = ['8', '2'];
     await expect(set('maxMemSize', '16')).rejects.toMatchObject({
       detail: { remedy: { en: expect.stringContaining('Restart dn1') } },
@@ -99,7 +99,7 @@ describe('a value set in a running node', () => {
     ['raftElectionTick', '900'],
     ['maxConnections', '4'],
   ])(
-    'is refused in the review and in the run, with nothing sent: %s=%s on a data node',
+    'is rejected in both the review and the run, and nothing is sent: %s=%s on a data node',
     async (name, value) => {
       expect(await setOnlineAction.preflight?.(ctx, args(name, value))).toMatchObject([
         { rule: 'CONFIG-NOT-ONLINE', severity: 'error', alias: 'dn1' },
@@ -109,7 +109,7 @@ describe('a value set in a running node', () => {
     },
   );
 
-  test('is left to the next start of a node that is down, when it was stored', async () => {
+  test('is deferred to the next start if the node is down and the value was saved', async () => {
     vi.mocked(onNode).mockRejectedValue(failure('DDB-UNREACHABLE'));
     await expect(set('maxMemSize', '16', true)).resolves.toBeUndefined();
     await expect(set('maxMemSize', '16')).rejects.toMatchObject({ code: 'DDB-UNREACHABLE' });

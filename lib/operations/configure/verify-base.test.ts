@@ -28,12 +28,12 @@ const verify = (now: string) => {
   return verifyBase.apply(ctx, args);
 };
 
-test('a file that is as reviewed, or written already, is let pass', async () => {
+test('accepts a file that is unchanged since the review or already has the new content', async () => {
   await verify(base);
   await verify(wanted);
 });
 
-test('a file that somebody changed after the review is told with what it says and what it was to say', async () => {
+test('rejects a file that changed after the review, and reports its current and intended values', async () => {
   await expect(verify('workerNum=9\nmaxConnections=64\n')).rejects.toMatchObject({
     code: 'CONFIG-CHANGED',
     detail: { seen: 'workerNum: now 9, wanted 6\nmaxConnections: now 64, wanted (none)' },

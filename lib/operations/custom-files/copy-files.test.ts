@@ -86,11 +86,11 @@ beforeEach(() => {
   write('old/server', { 'dolphindb.lic': 'old licence', 'clusterDemo/config/agent.cfg': 'old agent' });
 });
 
-test('an installation that equals its package has nothing to report', async () => {
+test('reports nothing for an installation that matches its package', async () => {
   expect(await arrive('node2')).toEqual({});
 });
 
-test('plugins, modules, calendars and edits are listed and copied, but no configuration, data or logs', async () => {
+test('lists and copies plugins, modules, calendars and edited files, but not config files, data or logs', async () => {
   const own = {
     'dolphindb.dos': 'edit',
     'plugins/kafka/libPluginKafka.so': 'kafka',
@@ -118,7 +118,7 @@ test('plugins, modules, calendars and edits are listed and copied, but no config
   expect(text('new/server/clusterDemo/config/agent.cfg')).toBe('new agent');
 });
 
-test('links are followed, except into data, and names in GBK keep their bytes', async () => {
+test('follows symlinks except those to data directories, and preserves GBK file names', async () => {
   write('shared', { 'modules/a.dos': 'a', 'volume/CHUNKS/x': 'rows' });
   symlinkSync(at('shared/modules'), at('old/server/modules'));
   symlinkSync(at('shared/volume'), at('old/server/disk'));
@@ -130,7 +130,7 @@ test('links are followed, except into data, and names in GBK keep their bytes', 
   expect(existsSync(at('new/server/disk'))).toBe(false);
 });
 
-test('a new node gets what its settings name in the home of its model, and the certificate', async () => {
+test('a new node gets the certificate and the files that its settings refer to from the source node’s home', async () => {
   write('old/server/clusterDemo/data', {
     'node1/boot.dos': 'boot',
     'keys/server.crt': 'crt',
@@ -148,7 +148,7 @@ test('a new node gets what its settings name in the home of its model, and the c
   expect(seen).toHaveProperty('SETUP-FILES-CERTIFICATE');
 });
 
-test('other installations, their data and huge directories are named and left out', async () => {
+test('other installations, their data and very large directories are reported and not copied', async () => {
   write('old/server', { 'server.bak/dolphindb': 'x', 'local8848/sysmgmt/acl': 'x', 'export/ticks.csv': '' });
   truncateSync(at('old/server/export/ticks.csv'), 3 * 1024 ** 3);
   const names = ['export', 'local8848', 'server.bak'];
@@ -158,7 +158,7 @@ test('other installations, their data and huge directories are named and left ou
   expect(names.filter((name) => existsSync(at(`new/server/${name}`)))).toEqual([]);
 });
 
-test('an installation that is in use gets missing files and keeps those that differ', async () => {
+test('an installation in use receives missing files but keeps its own version of files that differ', async () => {
   write('old/server', { 'dolphindb.dos': 'edit', 'modules/a.dos': 'a' });
   expect((await arrive('node1', { fresh: false }))['SETUP-FILES-DIFFER']).toEqual([
     'new/server/dolphindb.dos',
@@ -166,7 +166,7 @@ test('an installation that is in use gets missing files and keeps those that dif
   expect([text('new/server/dolphindb.dos'), text('new/server/modules/a.dos')]).toEqual(['init', 'a']);
 });
 
-test('libraries of another build are not put beside the executable of the package', async () => {
+test('the executable and libraries of a different build do not overwrite those from the package', async () => {
   write('old/server', {
     dolphindb: 'other binary',
     'libDolphinDB.so': 'other library',

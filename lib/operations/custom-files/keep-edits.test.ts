@@ -111,7 +111,7 @@ test.each(['on the host', 'in Deck'])('an upgrade keeps edits, with the old pack
   ]);
 });
 
-test('a replacement that was interrupted after the merge applies no edit twice', async () => {
+test('retrying a replacement that was interrupted after the merge does not apply edits twice', async () => {
   write({ 'dolphindb.dos': 'v1\na\nb\nmine\nc\n' });
   const marker = readFileSync(at('.deck.json'));
   await upgrade();
@@ -120,7 +120,7 @@ test('a replacement that was interrupted after the merge applies no edit twice',
   expect(text('dolphindb.dos')).toBe('v2\na\nb\nmine\nc\n');
 });
 
-test('a second upgrade that unpacks nothing beforehand, as upgrade.sh does online, keeps edits too', async () => {
+test('a second upgrade keeps edits even when nothing is unpacked first, as with upgrade.sh in online mode', async () => {
   await upgrade();
   const second = { dir, from: '2', to: '3', dirs: [dir] };
   expect(await saveEdits.check?.(ctx(), second)).toBe('needed');
@@ -130,20 +130,20 @@ test('a second upgrade that unpacks nothing beforehand, as upgrade.sh does onlin
   expect(text('dolphindb.dos')).toBe('v3\na\nb\nc\ndef mine(){}\n');
 });
 
-test('edits are not saved again once their replacement has begun', async () => {
+test('edits are not saved again once file replacement has started', async () => {
   writeFileSync(at('marker'), readFileSync(at('.deck.json')));
   await upgrade();
   renameSync(at('marker'), at('.deck.json'));
   expect(await saveEdits.check?.(ctx(), { dir, from: '1', to: '2', dirs: [dir] })).toBe('done');
 });
 
-test('a conflict in the init script ends the run before anything is replaced', async () => {
+test('a conflict in the init script fails the run before anything is replaced', async () => {
   write({ 'dolphindb.dos': 'mine\na\nb\nc\n' });
   await expect(upgrade()).rejects.toMatchObject({ code: 'UPGRADE-EDIT-CONFLICT' });
   expect(text('dolphindb')).toBe('old binary');
 });
 
-test('without the old package the new init script is used, the old one is saved, and no date is lost', async () => {
+test('without the old package, uses the new init script, saves the old one and keeps custom holiday dates', async () => {
   rmSync(at('dolphindb.zip'));
   await upgrade();
   expect(text('dolphindb.dos')).toBe(NEW['dolphindb.dos']);

@@ -34,7 +34,7 @@ describe('a deployment to three hosts', () => {
     expect(nodes.filter(({ isLeader }) => isLeader)).toHaveLength(1);
   });
 
-  test('carried out again skips every step that changes something, starts no process and writes no file', async () => {
+  test('skips all modifying steps when run again, and starts no process and writes no file', async () => {
     const before = await footprints();
     const outcome = await runPlan(planDeploy(deployInput()), { connect });
     expect(outcome.errors).toEqual([]);
@@ -51,7 +51,7 @@ describe('a deployment to three hosts', () => {
     expect(await footprints()).toEqual(before);
   });
 
-  test('of another cluster is refused and names the one that is there', async () => {
+  test('is rejected when another cluster is already installed there, and names that cluster', async () => {
     const before = await footprints();
     const outcome = await runPlan(planDeploy(deployInput({ id: 'c2', name: 'other' })), { connect });
     expect(outcome.errors).toHaveLength(3);
@@ -62,7 +62,7 @@ describe('a deployment to three hosts', () => {
     expect(await footprints()).toEqual(before);
   });
 
-  test('with other cluster files is refused, because the group owns them since its first start', async () => {
+  test('is rejected if the cluster config files differ, because the Raft group owns them after its first start', async () => {
     const input = deployInput();
     input.cluster.spec.nodeSettings.push({ name: 'logLevel', value: 'INFO' });
     const outcome = await runPlan(planDeploy(input), { connect });
@@ -73,7 +73,7 @@ describe('a deployment to three hosts', () => {
     });
   });
 
-  test('starts a controller and a data node that have died meanwhile, and nothing else', async () => {
+  test('restarts only a crashed controller and data node when run again', async () => {
     const kill = (pattern: string) => crash(`pgrep -f '${pattern}'`);
     const before = await footprints();
     await onHost(2, `${kill('mode [c]ontroller')}; ${kill('[d]atanode3 ')}`);

@@ -49,7 +49,7 @@ const licence = async (maxMemoryPerNodeGb: number) => {
   return db().licence.create({ data: { ...about, sha256, details, content: Buffer.from('x') } });
 };
 
-test('settings of a draft fit its hosts from the start, and its licence once that is chosen; those that somebody typed stay', async () => {
+test('a draft’s settings are sized for its hosts and then for its licence, but values that the user entered are kept', async () => {
   const id = await createDraft({ name: 'fits', hostIds }, actor);
   const memory = async () =>
     (await getCluster(id)).spec.nodeSettings.find(({ name }) => name === 'maxMemSize')?.value;
@@ -67,7 +67,7 @@ test('settings of a draft fit its hosts from the start, and its licence once tha
   expect(await memory()).toBe('4');
 });
 
-test('a draft is laid out for containers once it has an image, and for its hosts again with a package', async () => {
+test('a draft switches to a container layout when an image is chosen, and back when a package is chosen', async () => {
   const id = await createDraft({ name: 'contained', hostIds }, actor);
   const chosen = async (packageId: string) => {
     const { revision } = await getCluster(id);

@@ -28,7 +28,7 @@ async function explained(nodes: number) {
   }
 }
 
-test('a cluster with one controller is deployed to one host, whose nodes have another address than SSH', async () => {
+test('deploys a single-controller cluster to a host whose node address differs from its SSH address', async () => {
   const forNodes = address.replace(/\d+$/, '180');
   const device = await onHost(0, `ip -o -4 address show to ${address} | awk '{print $2}'`);
   await onHost(0, `ip address add ${forNodes}/24 dev ${device}`);
@@ -43,7 +43,7 @@ test('a cluster with one controller is deployed to one host, whose nodes have an
   }
 });
 
-test('a cluster is stopped without a trace of its processes, started again, and both are skipped where it is already so', async () => {
+test('stopping a cluster leaves no processes, it can be started again, and a repeated stop or start is skipped', async () => {
   const input = deployInput({ spec: defaultHaSpec([{ name: 'P1', address }], { ha: false }) });
   expect((await runPlan(planDeploy(input), { connect })).errors).toEqual([]);
   const stop = () => runPlan(planStop(input), { connect });

@@ -18,8 +18,8 @@ function input(change: Partial<DeployInput> = {}): DeployInput {
 
 const stepsOf = (given: DeployInput) => planDeploy(given).stages.flatMap(({ steps }) => steps);
 
-describe('the plan of the tutorial’s cluster', () => {
-  test('goes from checks over files to controllers, agents, nodes and the proof', () => {
+describe('the deployment plan for the tutorial cluster', () => {
+  test('runs checks, copies files, starts controllers, agents and nodes, then verifies the cluster', () => {
     expect(planDeploy(input()).stages.map(({ key, steps }) => [key, steps.length])).toEqual([
       ['check', 3],
       ['send', 1],
@@ -37,7 +37,7 @@ describe('the plan of the tutorial’s cluster', () => {
     ]);
   });
 
-  test('names an action for every step, with arguments that it takes and a preview', () => {
+  test('gives every step a known action, valid arguments and a command preview', () => {
     const known = new Map(allActions.map((action) => [action.name, action]));
     for (const step of stepsOf(input())) {
       const action = known.get(step.action);
@@ -47,7 +47,7 @@ describe('the plan of the tutorial’s cluster', () => {
     }
   });
 
-  test('gives every step its own key and both languages', () => {
+  test('gives every step a unique key and a title in both languages', () => {
     const steps = stepsOf(input());
     expect(new Set(steps.map(({ key }) => key)).size).toBe(steps.length);
     expect(steps.find(({ key }) => key === 'start-controller@10.0.0.80')).toMatchObject({
@@ -66,7 +66,7 @@ describe('the plan of the tutorial’s cluster', () => {
     expect(planDeploy(structuredClone(input()))).toEqual(plan);
   });
 
-  test('brings the four files of each host', () => {
+  test('writes the four config files on each host', () => {
     const configs = stepsOf(input())
       .filter(({ action }) => action === 'write-config')
       .map(({ args }) => args as ConfigArgs);
@@ -85,7 +85,7 @@ describe('the plan of the tutorial’s cluster', () => {
     }
   });
 
-  test('starts data and compute nodes through the controllers, in one order', () => {
+  test('starts all data and compute nodes through the controllers in a single step', () => {
     const step = stepsOf(input()).find(({ key }) => key === 'start-nodes');
     const { controllers, nodes } = (step?.args ?? {}) as LedNodesArgs;
     expect(controllers.map(({ alias }) => alias)).toEqual(['controller1', 'controller2', 'controller3']);
@@ -95,12 +95,12 @@ describe('the plan of the tutorial’s cluster', () => {
   });
 });
 
-describe('a step of the wizard', () => {
+describe('a wizard step', () => {
   type Asked = Parameters<typeof deploy.validate>[0];
   const decided = (until: Asked['input']['until'], facts: Partial<Asked['facts']> = {}) =>
     decide(deploy, caseOf(input(), { until }, { ...input(), findings: [], ...facts }));
 
-  test('ends the plan, and only the last one makes a cluster of the draft', () => {
+  test('determines the plan’s last stage, and only the final step turns the draft into a cluster', () => {
     const ends = (['download', 'licence', 'configuration', 'start'] as const).map((until) => {
       const { plan } = decided(until);
       return [plan.stages.at(-1)?.key, plan.complete];
@@ -113,7 +113,7 @@ describe('a step of the wizard', () => {
     ]);
   });
 
-  test('plans nothing before its choices are made and its errors are gone', () => {
+  test('plans nothing while required choices are missing or errors remain', () => {
     const error = { rule: 'V-LIC-01', severity: 'error' as const, message: { en: 'over', zh: '过期' } };
     expect(decided('download', { licence: null }).findings).toEqual([]);
     for (const [{ findings, plan }, rule] of [
@@ -128,7 +128,7 @@ describe('a step of the wizard', () => {
 });
 
 describe('variants', () => {
-  test('several installations on a host have directories of their own and one zip', () => {
+  test('installations on the same host get separate directories and share one zip file', () => {
     const spec = defaultHaSpec(hosts(1), { ha: true });
     const steps = stepsOf(input({ cluster: { ...input().cluster, spec } }));
     const unpack = steps.filter(({ action }) => action === 'unpack-package');
@@ -141,7 +141,7 @@ describe('variants', () => {
     expect(steps.filter(({ action }) => action === 'upload-package')).toHaveLength(1);
   });
 
-  test('a package of some size crosses Deck’s line once, a small one is not worth the detour', () => {
+  test('a large package is uploaded once and copied between hosts, but a small one is uploaded to each host', () => {
     const [sent, ...spread] = stepsOf(input()).filter(({ action }) => action === 'upload-package');
     expect(sent?.args.near).toBeUndefined();
     const near = { hostId: sent?.hostId, address: '10.0.0.80', zip: sent?.args.zip };
@@ -150,7 +150,7 @@ describe('variants', () => {
     expect(small.stages[1]).toMatchObject({ key: 'distribute', steps: { length: 3 } });
   });
 
-  test('hosts download a package whose hash nobody knows, and then it is compared', () => {
+  test('when the package hash is unknown, hosts download the package and their copies are compared', () => {
     const { sha256: _, ...pkg } = input().package;
     const plan = planDeploy(
       input({ package: { ...pkg, source: 'download', url: 'https://www.dolphindb.cn/downloads/x.zip' } }),
@@ -162,7 +162,7 @@ describe('variants', () => {
     });
   });
 
-  test('a file name with blanks and brackets becomes a plain one on the host', () => {
+  test('spaces, brackets and shell characters in the package file name are replaced on the host', () => {
     const step = stepsOf(input({ package: { ...input().package, fileName: "DolphinDB (1)';x.zip" } })).find(
       ({ action }) => action === 'unpack-package',
     );
@@ -174,7 +174,7 @@ describe('in containers', () => {
   const image = pulledImage.fileName;
   const contained = (change: Partial<DeployInput> = {}) => inContainers(input(change));
 
-  test('every host pulls the image and gets a project for each installation, which starts its services', () => {
+  test('every host pulls the image and gets one Compose project per installation, which starts its services', () => {
     const plan = planDeploy(contained());
     expect(plan.stages.slice(0, 5).map(({ key, steps }) => [key, steps.length])).toEqual([
       ['check', 6],
@@ -194,7 +194,7 @@ describe('in containers', () => {
     });
   });
 
-  test('arguments are taken by their actions, also of a saved image and without a licence', () => {
+  test('every step has valid arguments, even with an uploaded image and no licence', () => {
     const known = new Map(allActions.map((action) => [action.name, action]));
     const uploaded = contained({ licence: { id: '', sha256: '' } });
     const given = { ...uploaded, package: { ...uploaded.package, source: 'upload' as const } };
@@ -204,7 +204,7 @@ describe('in containers', () => {
     expect(stepsOf(given).map(({ action }) => action)).not.toContain('place-licence');
   });
 
-  test('several installations of a host are projects of their own', () => {
+  test('installations on the same host get separate Compose projects', () => {
     const spec = defaultHaSpec(hosts(1), { ha: true });
     const steps = stepsOf(contained({ cluster: { ...input().cluster, spec } }));
     const projects = steps.filter(({ action }) => action === 'write-project');
@@ -214,7 +214,7 @@ describe('in containers', () => {
   });
 });
 
-describe('is refused', () => {
+describe('planning rejects', () => {
   const inDirectory = (installDir: string) => () =>
     planDeploy(input({ cluster: { ...input().cluster, installDir } }));
 
@@ -241,14 +241,14 @@ describe('is refused', () => {
     );
   });
 
-  test('a download without an address', () => {
+  test('a download without a URL', () => {
     expect(() => planDeploy(input({ package: { ...input().package, source: 'download' } }))).toThrow(
       /PLAN-NO-URL/,
     );
   });
 });
 
-test('the password of a new cluster is set before the proof, is in no plan, and is not the published one', () => {
+test('a new cluster’s password is set before verification, is not stored in the plan and cannot be the default', () => {
   const asked = { clusterId: 'c1', until: 'start' as const, password: 'Not-in-a-plan' };
   const { plan } = decide(deploy, caseOf(input(), asked, { ...input(), findings: [], renewed: 'admin' }));
   expect(plan.stages.slice(-2).map(({ key }) => key)).toEqual(['set-password', 'verify']);
@@ -256,7 +256,7 @@ test('the password of a new cluster is set before the proof, is in no plan, and 
   expect(deploy.input.safeParse({ ...asked, password: '123456' }).success).toBe(false);
 });
 
-test('a password that an earlier attempt may have set is settled by the next one', () => {
+test('a retry reuses the password that an earlier attempt may have set', () => {
   const it = caseOf(input(), { until: 'start' as const }, { ...input(), findings: [], pending: true });
   const { plan, findings } = decide(deploy, it);
   expect(plan.stages.map(({ key }) => key)).toContain('set-password');

@@ -22,7 +22,7 @@ const untouched = async (host: number) => expect(await onHost(host, 'ls -A /opt'
 afterEach(() => emptyHosts());
 
 describe('before anything is changed', () => {
-  test('a directory with something else in it is refused with what was found, and left alone', async () => {
+  test('a non-empty directory is rejected with a list of its contents and left unchanged', async () => {
     await onHost(1, 'mkdir -p /opt/dolphindb/data; echo precious > /opt/dolphindb/data/file');
     const outcome = await deploy(deployInput(), 'distribute');
     expect(errorOf(outcome, second)).toMatchObject({ code: 'DEPLOY-OCCUPIED', seen: 'data' });
@@ -35,7 +35,7 @@ describe('before anything is changed', () => {
     expect((await deploy(deployInput(), 'distribute')).errors).toEqual([]);
   });
 
-  test('a planned port that another process holds is refused, and its owner is named', async () => {
+  test('a planned port that is in use is rejected, and the process using it is named', async () => {
     await takePort(2, 8802, '--bind 127.0.0.1');
     const outcome = await deploy(deployInput(), 'distribute');
     await onHost(2, 'pkill -f [h]ttp.server');
@@ -48,7 +48,7 @@ describe('before anything is changed', () => {
     expect(errorOf(outcome, third)?.text).toContain('datanode3');
   });
 
-  test('a disk that cannot take the package is refused with the figures', async () => {
+  test('a disk too small for the package is rejected, with the free and required space', async () => {
     await fault(0, 'smalldisk', '300k', '/opt');
     const outcome = await deploy(deployInput(), 'distribute');
     await untouched(0);
@@ -57,7 +57,7 @@ describe('before anything is changed', () => {
     expect(errorOf(outcome, first)?.text).toMatch(/\d+ MB free\. Deck needs \d+ MB/);
   });
 
-  test('a host without a tool that is needed is refused by the name of the tool', async () => {
+  test('a host that lacks a required tool is rejected, and the tool is named', async () => {
     await onHost(0, 'mv /usr/bin/unzip /usr/bin/unzip.away');
     const outcome = await deploy(deployInput(), 'distribute');
     await onHost(0, 'mv /usr/bin/unzip.away /usr/bin/unzip');
@@ -65,8 +65,8 @@ describe('before anything is changed', () => {
   });
 });
 
-describe('while files are placed', () => {
-  test('a disk that becomes full during unpacking is named, nothing half unpacked stays, and the next run goes on from there', async () => {
+describe('while files are being installed', () => {
+  test('a disk that fills up during unpacking is reported, no partial files remain, and the next run resumes', async () => {
     await fault(0, 'smalldisk', '8m', '/opt');
     const outcome = await runPlan(planDeploy(deployInput()), {
       connect,
@@ -90,7 +90,7 @@ describe('while files are placed', () => {
     await fault(0, 'bigdisk', '/opt');
   });
 
-  test('hosts can download the package themselves, and all must have got the same', async () => {
+  test('hosts can download the package themselves, and all copies must be identical', async () => {
     const { sha256, ...pkg } = deployInput().package;
     const url = `${process.env.SANDBOX_DOWNLOADS}${pkg.fileName}`;
     const input: DeployInput = { ...deployInput(), package: { ...pkg, source: 'download', url } };
@@ -104,7 +104,7 @@ describe('while files are placed', () => {
     expect((await deploy(input, 'unpack')).errors).toEqual([]);
   });
 
-  test('an address that has no package ends in an error with the answer of the server', async () => {
+  test('a URL with no package fails with the server’s response', async () => {
     const pkg = deployInput().package;
     const url = `${process.env.SANDBOX_DOWNLOADS}DolphinDB_Linux64_V9.99.9.zip`;
     const outcome = await deploy(
@@ -119,7 +119,7 @@ describe('while files are placed', () => {
 
   const otherPackage = `sed -i 's/"sha256": "[0-9a-f]*"/"sha256": "${'0'.repeat(64)}"/' /opt/dolphindb/.deck.json`;
 
-  test('a package of another version may be replaced as long as it was never started', async () => {
+  test('a different package can be replaced only if it has never been started', async () => {
     expect((await deploy(deployInput(), 'licence')).errors).toEqual([]);
     const before = await onHost(0, 'stat -c %i /opt/dolphindb/server');
     await onHost(0, otherPackage);
@@ -132,8 +132,8 @@ describe('while files are placed', () => {
   });
 });
 
-describe('after a run that was cut off while it wrote a file', () => {
-  test('the half files are gone once the next run has written the licence and the configuration', async () => {
+describe('after a run was interrupted while writing a file', () => {
+  test('the next run removes the partial files when it writes the licence and configuration', async () => {
     expect((await deploy(deployInput(), 'licence')).errors).toEqual([]);
     const server = '/opt/dolphindb/server';
     const halves = `${server}/.dolphindb.lic.deck-0a1b2c3d ${server}/clusterDemo/config/.cluster.cfg.deck-4e5f6a7b`;
@@ -146,7 +146,7 @@ describe('after a run that was cut off while it wrote a file', () => {
 describe('for users other than root', () => {
   const users = ['ddb', 'dba', 'ops'] as const;
 
-  test('without sudo, a directory below the root of the system is refused before anything is sent; with one of its own, and elsewhere with sudo, each user has the directory and all that runs', async () => {
+  test('an unwritable directory is rejected without sudo; once deployed, each user owns the directory and processes', async () => {
     const pairs = users.map(
       async (user, at) => [`host-${addresses[at]}`, await connectAs(at, user)] as const,
     );

@@ -21,8 +21,8 @@ const edits = withPart(noEdits, 'download', stored, elsewhere);
 /** Returns a value as the tab restores it after a reload. */
 const reloaded = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
-describe('edits of the wizard', () => {
-  it('are unsaved until they are stored or typed back', () => {
+describe('wizard edits', () => {
+  it('count as unsaved until they are saved or changed back', () => {
     expect(unsavedParts(noEdits)).toEqual([]);
     expect(unsavedParts(edits)).toEqual(['download']);
     expect(edits.download?.value).toEqual(elsewhere);
@@ -30,18 +30,18 @@ describe('edits of the wizard', () => {
     expect(withoutPart(edits, 'download')).toBe(noEdits);
   });
 
-  it('have a package proposed only while none is chosen, not for one that the list does not have yet', () => {
+  it('get a suggested package only if none is selected, even when the selected one is not listed yet', () => {
     expect(withProposed({ ...choice, packageId: '' }, 'p1')).toEqual(choice);
     expect(withProposed({ ...choice, packageId: 'just-added' }, 'p1').packageId).toBe('just-added');
     expect(withProposed({ ...choice, packageId: '' }, undefined).packageId).toBe('');
   });
 
-  it('remain after the page was left and opened again on the same draft', () => {
+  it('are kept after leaving the page and reopening the same draft', () => {
     expect(settledPart(reloaded(edits), 'download', stored)).toEqual(edits);
     expect(isOvertaken(reloaded(edits), 'download', stored)).toBe(false);
   });
 
-  it('end with their save, also while the page still shows the draft of before', () => {
+  it('are cleared by saving, even while the page still shows the previous draft', () => {
     const after = afterSave(edits, 'download', elsewhere, 4);
     expect(unsavedParts(after)).toEqual([]);
     expect(settledPart(after, 'download', stored)).toBe(after);
@@ -49,7 +49,7 @@ describe('edits of the wizard', () => {
     expect(settledPart(after, 'download', { revision: 4, value: elsewhere })).toBe(noEdits);
   });
 
-  it('remain where something was typed while the save was under way', () => {
+  it('are kept if they were typed while a save was in progress', () => {
     const typed = withPart(edits, 'download', stored, { ...elsewhere, packageId: 'p2' });
     const after = afterSave(typed, 'download', elsewhere, 4);
     expect(unsavedParts(after)).toEqual(['download']);
@@ -58,14 +58,14 @@ describe('edits of the wizard', () => {
     expect(settledPart(after, 'download', shown).download?.value.packageId).toBe('p2');
   });
 
-  it('go on untouched when another part of the draft was stored', () => {
+  it('are kept when another part of the draft is saved', () => {
     const newer = { revision: 4, value: { ...choice } };
     expect(isOvertaken(edits, 'download', newer)).toBe(false);
     const after = settledPart(edits, 'download', newer);
     expect(after.download).toEqual({ base: choice, value: elsewhere, revision: 4 });
   });
 
-  it('tell when somebody else has stored the same part, and go on only as edits of that', () => {
+  it('conflict when another user saves the same part, and can be rebased onto that version', () => {
     const theirs = { revision: 4, value: { ...choice, hostIds: ['a'] } };
     expect(settledPart(edits, 'download', theirs)).toBe(edits);
     expect(isOvertaken(edits, 'download', theirs)).toBe(true);
@@ -75,11 +75,11 @@ describe('edits of the wizard', () => {
     expect(unsavedParts(kept)).toEqual(['download']);
   });
 
-  it('end when somebody else has stored the same values', () => {
+  it('are cleared when another user saves the same values', () => {
     expect(settledPart(edits, 'download', { revision: 4, value: { ...elsewhere } })).toBe(noEdits);
   });
 
-  it('keep a script that differs from the tutorial, and not as something to save', () => {
+  it('keep a script that differs from the tutorial’s, without counting it as unsaved', () => {
     const typed = withScript(edits, 'count', 'select 1', 'select count(*)');
     expect(typed.scripts).toEqual({ count: 'select 1' });
     expect(unsavedParts(withoutPart(typed, 'download'))).toEqual([]);

@@ -17,7 +17,7 @@ const host = (hostId: string, maxNodes: number): HostLicence => ({
   file: { name: 'dolphindb.lic', sha256: String(maxNodes), terms: upTo(maxNodes) },
 });
 
-test('marks the odd node, the odd file, and a node that has not taken up its file', () => {
+test('flags a node or file whose licence differs from the rest, and a node that has not loaded its file', () => {
   const nodes = [node('a', 'h1', 9), node('b', 'h2', 9), node('c', 'h3', 3), node('d', 'h1')];
   const found = withDifferences(nodes, [host('h1', 9), host('h2', 20), host('h3', 9)]);
   expect(found.nodes.map(({ differs, pending }) => [differs, pending])).toEqual([
@@ -29,7 +29,7 @@ test('marks the odd node, the odd file, and a node that has not taken up its fil
   expect(found.hosts.map(({ differs }) => differs)).toEqual([undefined, true, undefined]);
 });
 
-test('says nothing of a node as its file where the file is no licence or was not seen', () => {
+test('marks a node as unverified when its licence file is invalid or could not be read', () => {
   const unread: HostLicence = { hostId: 'h2', address: 'h2', dir: '/d', kept: [] };
   const garbage: HostLicence = { ...unread, hostId: 'h3', file: { name: 'dolphindb.lic', sha256: 'x' } };
   const nodes = [node('a', 'h1', 9), node('b', 'h2', 9), node('c', 'h3', 9)];
@@ -37,7 +37,7 @@ test('says nothing of a node as its file where the file is no licence or was not
   expect(found.nodes.map(({ unproven }) => unproven)).toEqual([undefined, true, true]);
 });
 
-test('marks nothing when all is alike or nothing is known', () => {
+test('flags nothing when all licences match or there is no data', () => {
   expect(withDifferences([], [])).toEqual({ nodes: [], hosts: [] });
   const { nodes, hosts } = withDifferences([node('a', 'h1', 9)], [host('h1', 9)]);
   expect([...nodes, ...hosts].some(({ differs }) => differs)).toBe(false);

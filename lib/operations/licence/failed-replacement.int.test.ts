@@ -21,15 +21,15 @@ async function replacement(licenceId: string, status: string, kind = 'licence'):
   return id;
 }
 
-describe('a replacement that did not come to its end', () => {
-  test('is named with its licence, and can be resumed until a newer run has changed the cluster', async () => {
+describe('an unfinished licence replacement', () => {
+  test('is reported with its licence, and can be resumed until a newer run changes the cluster', async () => {
     const runId = await replacement('l1', 'failed');
     expect(await failedReplacement(clusterId)).toEqual({ runId, licenceId: 'l1', canResume: true });
     await replacement('l1', 'succeeded', 'start');
     expect(await failedReplacement(clusterId)).toEqual({ runId, licenceId: 'l1', canResume: false });
   });
 
-  test('is over once a later one has succeeded', async () => {
+  test('is no longer reported after a later replacement succeeds', async () => {
     await replacement('l1', 'interrupted');
     await replacement('l1', 'succeeded');
     expect(await failedReplacement(clusterId)).toBeUndefined();

@@ -17,7 +17,7 @@ const online: LicencePrediction = {
   nodes: seen.nodes.map(({ alias }) => ({ alias, way: 'online', reasons: [] })),
 };
 
-test('nodes that use the licence of their image need a restart for a file, and that of the whole cluster', () => {
+test('nodes that use their image’s licence need a full cluster restart to switch to a licence file', () => {
   const prediction = inContainers(online, seen);
   expect(prediction.nodes.map(({ way }) => way)).toEqual(['restart', 'online']);
   expect(oneByOneFindings(prediction, seen)).toMatchObject([{ rule: 'LICENCE-IMAGE', alias: 'dn-h1' }]);

@@ -93,7 +93,7 @@ beforeAll(async () => {
   });
 });
 
-test('a better licence is loaded by every node without a restart, the old file kept; done again nothing happens', async () => {
+test('every node loads a larger licence without a restart, the old file is kept, and a rerun skips the update', async () => {
   const before = await processes();
   const at = '2026-01-02T03:04:05.000Z';
   const planned = await plan('better', at);
@@ -119,7 +119,7 @@ test('a better licence is loaded by every node without a restart, the old file k
     ).toMatch(new RegExp(`^${sha256(enterprise())}(?!.*licence-)`, 's'));
 });
 
-test('a node that does not answer stops the run, which says who has which licence; carried on it finishes', async () => {
+test('an unresponsive node fails the run, the error lists each node’s licence status, and a resume completes it', async () => {
   const planned = await plan('longer', '2026-01-02T03:04:06.000Z');
   const frozen = nodes.find(({ alias }) => alias === 'datanode2') as NodeArgs;
   const signal = (name: string) => onHost(1, `kill -${name} $(pgrep -f 'localSite [^ ]*:datanode2 ')`);
@@ -141,7 +141,7 @@ test('a node that does not answer stops the run, which says who has which licenc
   expect(await haveNow('longer')).not.toContain(false);
 });
 
-test('a host that dies between the files and the online update leaves a way on: start its nodes, which read the new file, and plan the same again', async () => {
+test('if a host dies before the online update, starting its nodes and replanning completes the replacement', async () => {
   const planned = await plan('longest', '2026-01-02T03:04:07.000Z');
   const { errors } = await runPlan(planned, {
     connect,
@@ -172,7 +172,7 @@ test('a host that dies between the files and the online update leaves a way on: 
   expect(await haveNow('longest')).not.toContain(false);
 });
 
-test('a node that is down is left down, and has the new licence once it is started', async () => {
+test('a stopped node stays stopped and loads the new licence when it starts', async () => {
   const asleep = nodes.find(({ alias }) => alias === 'datanode2') as NodeArgs;
   const operate = async (operation: 'stop' | 'start') => {
     const planned = await allowedOperation({ operation, aliases: [asleep.alias] });
@@ -186,7 +186,7 @@ test('a node that is down is left down, and has the new licence once it is start
   expect(await haveNow('longer')).not.toContain(false);
 });
 
-test('putting back the old, smaller one restarts the nodes, and all of them have it then', async () => {
+test('reverting to the old, smaller licence restarts the nodes, and they all load it', async () => {
   const planned = await plan('enterprise', '2026-01-02T03:04:10.000Z');
   expect(planned.stages.some(({ key }) => key === 'update-licences')).toBe(false);
   const before = await processes();

@@ -20,7 +20,7 @@ function plan(way: LicenceWay, change: Record<string, LicenceWay> = {}, restart:
 const keys = (stages: PlanStage[]) => stages.map(({ key }) => key);
 
 describe('licenceStages', () => {
-  test('has a node of every installation read the file, replaces it everywhere, updates, and reads back', () => {
+  test('inspects the file on every installation, replaces it everywhere, updates the nodes and verifies them', () => {
     const stages = plan('online');
     expect(keys(stages)).toEqual([
       'inspect-licence',
@@ -34,7 +34,7 @@ describe('licenceStages', () => {
     expect(stages[2]?.steps[0]?.args.nodes).toHaveLength(12);
   });
 
-  test('checks a restart before the first write and restarts after the files', () => {
+  test('runs the restart checks before the first write, and restarts after replacing the files', () => {
     const stages = plan('restart', {}, [stageOf('check'), stageOf('rolling-datanodes')]);
     expect(keys(stages)).toEqual([
       'inspect-licence',
@@ -46,7 +46,7 @@ describe('licenceStages', () => {
     ]);
   });
 
-  test('asks nothing of nodes that are away, and does not wait for them', () => {
+  test('skips offline nodes in the update and does not wait for them', () => {
     const stages = plan('online', { datanode1: 'start' });
     const update = stages.find(({ key }) => key === 'update-licences')?.steps[0]?.args as UpdateLicenceArgs;
     const verify = stages.find(({ key }) => key === 'verify-licences')?.steps[0]?.args as VerifyLicenceArgs;
@@ -55,7 +55,7 @@ describe('licenceStages', () => {
     expect(keys(plan('start'))).toEqual(['replace-licence', 'verify-licences', 'record-licence']);
   });
 
-  test('names the kept file by the time of the plan, the same in every resume', () => {
+  test('names the saved old file after the plan’s time, so a resume uses the same name', () => {
     expect(keptName('2026-01-02T03:04:05.678Z')).toBe('dolphindb.lic.20260102T030405Z');
     const kept = plan('online')[1]?.steps.map(({ args }) => args.kept);
     expect(new Set(kept)).toEqual(new Set(['dolphindb.lic.20260102T030405Z']));

@@ -28,7 +28,7 @@ const rules = ({ findings }: LicencePrediction, severity = 'error') =>
 const wayOf = (candidate: Partial<LicenceTerms>, change: Partial<PredictedNode> = {}) =>
   ask(candidate, change).nodes[0]?.way;
 
-describe('the way of a running node to another licence', () => {
+describe('applying a new licence to a running node', () => {
   test.each<[string, Partial<LicenceTerms>, LicenceWay]>([
     ['longer', {}, 'online'],
     ['larger', { maxNodes: 20, maxMemoryPerNodeGb: 128, maxCoresPerNode: 32 }, 'online'],
@@ -51,7 +51,7 @@ describe('the way of a running node to another licence', () => {
   });
 
   test.each(['trial', 'test', 'site'])(
-    'is a restart for the kind %s, which is never updated online',
+    'requires a restart for a %s licence, which is never updated online',
     (kind) => {
       const loaded = { ...running, authorization: kind };
       expect(wayOf({ authorization: kind }, { loaded })).toBe('restart');
@@ -59,11 +59,11 @@ describe('the way of a running node to another licence', () => {
     },
   );
 
-  test('is its next start when it does not answer', () => {
+  test('is deferred to the next start when the node does not respond', () => {
     expect(wayOf({}, { loaded: undefined })).toBe('start');
   });
 
-  test('has its reason in both languages wherever it is not online', () => {
+  test('gives a reason in both languages when it cannot be done online', () => {
     for (const candidate of [
       { client: 'X' },
       { maxNodes: 9 },
@@ -77,7 +77,7 @@ describe('the way of a running node to another licence', () => {
   });
 });
 
-describe('a licence is refused before anything is touched', () => {
+describe('checking a licence before making changes', () => {
   const codes = (candidate: Partial<LicenceTerms>, change: Partial<PredictedNode> = {}) =>
     rules(ask(candidate, change));
 
@@ -85,11 +85,11 @@ describe('a licence is refused before anything is touched', () => {
     ['LICENCE-EXPIRED', { expiration: '2026-01-14' }, {}],
     ['LICENCE-VERSION', { version: '2.00' }, {}],
     ['LICENCE-MEMORY', { maxMemoryPerNodeGb: 8 }, { memoryGb: 32 }],
-  ])('%s', (code, candidate, change) => {
+  ])('rejects it with %s', (code, candidate, change) => {
     expect(codes(candidate, change)).toEqual([code]);
   });
 
-  test('when it counts fewer nodes than the cluster has, agents left out', () => {
+  test('rejects it if it allows fewer nodes than the cluster has, not counting agents', () => {
     const nodes = [node(), node({ alias: 'dn2' }), node({ alias: 'agent1', role: 'agent' })];
     const two = predictLicence(nodes, { ...running, maxNodes: 2 }, now);
     expect(rules(two)).toEqual([]);
@@ -98,18 +98,18 @@ describe('a licence is refused before anything is touched', () => {
     expect(one.nodes.map(({ way }) => way)).toEqual(['refused', 'refused', 'refused']);
   });
 
-  test('but not when memory was capped by the running licence already', () => {
+  test('accepts it if the current licence already caps the node’s memory', () => {
     expect(codes({}, { memoryGb: 128 })).toEqual([]);
   });
 
-  test('and warned of when it ends soon, earlier than the running one, or has fewer cores than workers', () => {
+  test('warns if it expires soon, expires before the current licence, or allows fewer cores than workers', () => {
     const found = ask({ expiration: '2026-01-20', maxCoresPerNode: 4 }, { workers: 8 });
     expect(rules(found)).toEqual([]);
     expect(rules(found, 'warning')).toEqual(['LICENCE-SOON', 'LICENCE-CORES', 'LICENCE-SHORTER']);
   });
 });
 
-test('what a licence does not say does not tell two apart, and the most common terms win', () => {
+test('licence comparison ignores unspecified terms, and commonTerms returns the most frequent terms', () => {
   const other = { ...running, client: 'Other' };
   expect(sameTerms(running, { ...running, bindCpu: null, modules: 15 })).toBe(true);
   expect(sameLicence(running, { ...running, modules: null })).toBe(true);

@@ -22,10 +22,10 @@ const predicted = (...ways: LicenceWay[]) => ({
   nodes: ways.map((way, n) => ({ alias: `n${n}`, way, reasons: [] })),
 });
 
-describe('while a host is unreachable a replacement', () => {
+describe('a licence replacement with an unreachable host', () => {
   const hosts = [host('h1'), host('h2', 'SSH-TIMEOUT')];
 
-  test('may go on without it when nothing runs there, after its address was typed', () => {
+  test('can skip the host after a typed confirmation if no node is running there', () => {
     const [finding] = unreachableFindings(
       hosts,
       [node('h1', true), node('h2', false)],
@@ -37,14 +37,14 @@ describe('while a host is unreachable a replacement', () => {
     ]);
   });
 
-  test('waits when a node runs there, or when others have to be restarted', () => {
+  test('is blocked if a node is running there or other nodes need a restart', () => {
     const running = unreachableFindings(hosts, [node('h2', true)], predicted('online'));
     const restarts = unreachableFindings(hosts, [node('h2', false)], predicted('restart', 'start'));
     expect([...running, ...restarts].map(({ accept }) => accept)).toEqual([undefined, undefined]);
   });
 });
 
-test('a host without a licence file gets one', () => {
+test('a host without a licence file is still included in the replacement', () => {
   const hosts = [host('h1', 'LICENCE-MISSING')];
   expect(unreachableFindings(hosts, [], predicted('start'))).toEqual([]);
   expect(reachable([{ hostId: 'h1', dir: '/d' }], hosts)).toHaveLength(1);

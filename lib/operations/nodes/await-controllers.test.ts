@@ -22,7 +22,7 @@ const change = (absent?: string[], timeoutMs = 40) =>
     { clusterId: 'c', controllers, ...(absent && { absent }) },
   );
 
-test('nodes do not change while a controller is away that would keep the old list', async () => {
+test('a node change is blocked while a controller is down, because it would keep the old node list', async () => {
   away(['controller2']);
   await expect(change()).rejects.toMatchObject({
     code: 'SETUP-CONTROLLER-DOWN',
@@ -30,14 +30,14 @@ test('nodes do not change while a controller is away that would keep the old lis
   });
 });
 
-test('the change goes on when the controller is back, and at once when it leaves permanently', async () => {
+test('the change continues when the controller is back, or immediately if that controller is being removed', async () => {
   away(['controller2'], []);
   await change(undefined, 600_000);
   away(['controller2']);
   await change(['controller2']);
 });
 
-test('the review names it also while the others elect a leader, but not where the whole cluster is stopped', () => {
+test('the review reports an offline controller even during a leader election, but not if the cluster is stopped', () => {
   const known = knownCluster();
   const cluster = resolveLayout(known.cluster, known.hosts);
   const down = (...reachable: boolean[]) => {

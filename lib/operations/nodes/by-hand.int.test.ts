@@ -68,7 +68,7 @@ beforeAll(async () => {
   await giveProgram(id);
 });
 
-test('a cluster that was set up by hand gets a node, and a new server for an old one, in its own directories and by its own commands', async () => {
+test('a manually installed cluster can add a node, move nodes to a new server and restart without losing rows', async () => {
   const table = 't = table(1..8 as id, double(1..8) as v); pt = createPartitionedTable(db, t, "pt", "id")';
   await ask(second, `db = database("dfs://kept", VALUE, 1..8); ${table}; pt.append!(t)`);
   const { spec } = await setupView(id);
@@ -83,7 +83,7 @@ test('a cluster that was set up by hand gets a node, and a new server for an old
   expect((await setupView(id)).spec.hosts.map(({ address }) => address)).toEqual([first, third]);
 });
 
-test('old copies are not deleted while the node that moved is down, nor in a directory that has gone to another cluster', async () => {
+test('old copies are not deleted while the moved node is down, or if their directory belongs to another cluster', async () => {
   await turn('stop', 'P2-NODE1');
   expect(rulesOf(await review(finalizeMoves, { clusterId: id }))).toEqual(['SETUP-OFFLINE']);
   await turn('start', 'P2-NODE1');
@@ -92,7 +92,7 @@ test('old copies are not deleted while the node that moved is down, nor in a dir
   expect(await onHost(1, 'ls /DolphinDB/server/data')).toContain('P2-NODE1.deck-moved');
 });
 
-test('a data node with the only replicas leaves in one run, but only while it can hand them over', async () => {
+test('a data node with the only replicas is removed in one run, but only while it is online to transfer them', async () => {
   await change({ add: [{ alias: 'heir', role: 'datanode', host: third, port: 8970 }] });
   const nodeChange = { remove: ['P2-NODE1'] };
   await turn('stop', 'P2-NODE1');
@@ -105,7 +105,7 @@ test('a data node with the only replicas leaves in one run, but only while it ca
   expect(await ask(third, 'exec sum(v) from loadTable("dfs://kept", "pt")', 8970)).toBe(36);
 });
 
-test('a server that took last replicas with it leaves once somebody has given them up', async () => {
+test('a dead server that held the last replicas can be removed once the user accepts the data loss', async () => {
   await fault(2, 'kill');
   await expect.poll(async () => (await setupView(id)).online).toEqual(['master']);
   const { spec } = await setupView(id);

@@ -20,7 +20,7 @@ const decided = (nodeChange: Partial<NodeChange>, of = known) => {
   return { rules: findings.map(({ rule }) => rule), steps };
 };
 
-test('a new host gets the image and a project of its own', () => {
+test('a new host gets the image and its own Compose project', () => {
   const nodes = suggestHostNodes(spec, '10.0.0.83', { controller: 0, datanode: 1, computenode: 0 });
   const { steps } = decided({ hosts: [{ name: 'P4', address: '10.0.0.83' }], add: nodes });
   const there = steps.filter(({ host }) => host === '10.0.0.83').map(({ action }) => action);
@@ -28,7 +28,7 @@ test('a new host gets the image and a project of its own', () => {
   expect(there).not.toContain('unpack-package');
 });
 
-test('nodes on known hosts need nothing of Docker, but only what their container shares', () => {
+test('adding a node on an existing host needs no Compose change, but its paths must be mounted in the container', () => {
   const add = [suggestNode(spec, 'datanode', '10.0.0.80')];
   expect(decided({ add }).steps.map(({ action }) => action)).not.toContain('write-project');
   const elsewhere = structuredClone(known);
@@ -36,7 +36,7 @@ test('nodes on known hosts need nothing of Docker, but only what their container
   expect(decided({ add }, elsewhere).rules).toEqual(['CONTAINER-PLACE']);
 });
 
-test('controllers that join agents get a service beside theirs', () => {
+test('a controller added to an agent’s host gets a service in the same Compose project', () => {
   const { steps } = decided(withHighAvailability(spec, [second!, third!]));
   const written = steps.filter(({ action }) => action === 'write-project');
   expect(written.map(({ host }) => host)).toEqual(['10.0.0.81', '10.0.0.82']);
@@ -44,7 +44,7 @@ test('controllers that join agents get a service beside theirs', () => {
   expect(steps.map(({ action }) => action)).not.toContain('disable-unit');
 });
 
-test('programs of hosts are of no use to containers', () => {
+test('a zip package cannot be used to add a host to a container cluster', () => {
   const { image: _, ...zip } = known.package;
   const nodes = suggestHostNodes(spec, '10.0.0.83', { controller: 0, datanode: 1, computenode: 0 });
   const nodeChange = { hosts: [{ name: 'P4', address: '10.0.0.83' }], add: nodes };

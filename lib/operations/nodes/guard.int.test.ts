@@ -24,7 +24,7 @@ async function cutOffIn(stage: string): Promise<string> {
   return clusterId;
 }
 
-test('nothing starts once the controllers know of other places for nodes that move, unless the change has come to its end', async () => {
+test('starting the cluster is blocked once a move has saved the new node addresses, until the move is recorded', async () => {
   await expect(requireOwnFiles(await cutOffIn('before-backup'), 'start')).resolves.toBeUndefined();
   const clusterId = await cutOffIn('save');
   for (const kind of ['start', 'delete-backup'] as const)

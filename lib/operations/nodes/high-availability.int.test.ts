@@ -68,7 +68,7 @@ beforeAll(async () => {
   );
 });
 
-test('a rehearsal that was cut off keeps the cluster from being started half, goes on, and leaves the single controller leading', async () => {
+test('an interrupted rehearsal blocks a cluster start, can be resumed and ends with the single controller leading', async () => {
   cancelAt(rebuildMetadata);
   const cut = await turnOn(true);
   expect(cut.status, JSON.stringify(cut.error)).toBe('cancelled');
@@ -82,7 +82,7 @@ test('a rehearsal that was cut off keeps the cluster from being started half, go
   expect((await spec()).ha).toBe(false);
 });
 
-test('a Raft group takes over with every row and user and outlives its leader; taken back, the single controller has all of it too', async () => {
+test('enabling HA keeps the data and survives losing the leader, and reverting keeps the data and users', async () => {
   const on = await turnOn(false);
   expect(on.error).toBeUndefined();
   expect(await spec()).toMatchObject({ ha: true, hosts: [{}, {}, { address: third }] });

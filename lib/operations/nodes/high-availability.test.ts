@@ -22,7 +22,7 @@ const nodeChange = withHighAvailability(spec, [second!, third!]);
 const keys = (input = {}) =>
   parsePlan(decideNodes(known, nodeChange, { input }).plan).stages.map(({ key }) => key);
 
-test('three new controllers take the place of the single one, with other names and its port', () => {
+test('three controllers with new names replace the single controller and reuse its port number', () => {
   expect(nodeChange.add.map(({ alias, host, port }) => `${alias} ${host}:${port}`)).toEqual([
     'controller2 10.0.0.80:8800',
     'controller3 10.0.0.81:8800',
@@ -36,7 +36,7 @@ test('three new controllers take the place of the single one, with other names a
   ]);
 });
 
-test('every file says what a Raft group needs, and metadata of old and new controllers never meets', () => {
+test('config files get the Raft settings, and new controllers do not share the old metadata directory', () => {
   const documents = documentsOfSpec(spec).map((document) =>
     document.kind === 'controller.cfg'
       ? { ...document, text: `${document.text}dfsMetaDir=/ssd/meta\nmaxLogSize=77\n` }
@@ -59,7 +59,7 @@ test('every file says what a Raft group needs, and metadata of old and new contr
   expect(after.get('cluster.nodes')).not.toContain('controller1,');
 });
 
-test('what the cluster holds is noted and backed up first, and compared after a restart of everything', () => {
+test('the cluster’s contents are recorded and backed up first, then compared after a full restart', () => {
   const order = [
     'note-contents',
     'stop-controllers',
@@ -87,12 +87,12 @@ test('what the cluster holds is noted and backed up first, and compared after a 
   expect(room.paths).toEqual(['/opt/dolphindb/server/clusterDemo/data/controller2']);
 });
 
-test('a rehearsal leads back to the single controller and its files', () => {
+test('a rehearsal ends by restoring the single controller and its files', () => {
   const order = ['compare-contents', 'back-recall', 'back-controllers', 'back-compare-contents', 'record'];
   expect(keys({ rehearse: true }).filter((key) => order.includes(key))).toEqual(order);
 });
 
-test('taken back, the old controller returns to its place; where nothing had been replaced, nothing is stopped', () => {
+test('a revert restores the old controller, and stops nothing if no files had been replaced', () => {
   const before = resolveLayout(known.cluster, known.hosts.slice(0, 2));
   const cluster = resolveLayout({ ...before, spec: changedSpec(spec, nodeChange) }, known.hosts);
   const back = { add: spec.nodes.slice(0, 1), remove: nodeChange.add.map(({ alias }) => alias), ha: false };
@@ -110,7 +110,7 @@ test('taken back, the old controller returns to its place; where nothing had bee
   expect(JSON.stringify(planWhen(false))).not.toContain('"stop-');
 });
 
-test('consent is asked for the risk, a trial or a rehearsal, and versions that cannot do it are refused', () => {
+test('requires accepting the risk and confirming a test or rehearsal, and rejects unsupported versions', () => {
   const rules = (version: string | undefined, rehearse: boolean, rehearsed = false) =>
     haFindings({ ha: { rehearsed }, version }, { rehearse }).map(({ rule, accept }) => `${rule} ${accept}`);
   expect(rules('3.00.2', true)).toEqual(['SETUP-HA-RISK read']);
@@ -122,7 +122,7 @@ test('consent is asked for the risk, a trial or a rehearsal, and versions that c
   expect([...able, '2.00.12.7', '2.00.13.4', '3.00.0.9', '1.30.23'].filter(canGather)).toEqual(able);
 });
 
-test('what is missing is told by name, and what was written meanwhile is nobody’s fault', () => {
+test('lists missing users, chunks and rows, and does not report data added during the change', () => {
   const before = {
     users: ['ann'],
     databases: [{ database: 'dfs://a', chunks: 2, versions: 2, identity: 7 }],

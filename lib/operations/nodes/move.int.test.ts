@@ -78,7 +78,7 @@ test('the review names the plugins, modules and scripts that each new host gets'
   for (const name of [startup, 'plugins/own', 'modules/own.dos']) expect(copied[0]?.seen).toContain(name);
 });
 
-test('a cluster whose new host dies permanently, after everything has gone there, returns to its old one with every row', async () => {
+test('a move can be reverted with no rows lost when the new host dies after the data was copied', async () => {
   registerAction({
     ...replaceFiles,
     apply: async (ctx, args) => {
@@ -98,7 +98,7 @@ test('a cluster whose new host dies permanently, after everything has gone there
   await fault(1, 'start');
 });
 
-test('it moves to three servers, also where directories are mount points and when it is cut off between two copies, and then outlives the first', async () => {
+test('a move to three servers handles mount points and an interruption, and the cluster survives losing the first', async () => {
   const mounted = (path: string) => `mkdir -p ${path} && mount --bind ${path} ${path}`;
   await onHost(0, mounted(`${data}/node3/storage`));
   await onHost(1, mounted(`${data}/node2`));

@@ -26,7 +26,7 @@ const filesOn = (host: string) =>
     .filter(({ action, host: at }) => action === 'write-config' && at === host)
     .map(({ args }) => args as { dir: string; files: { name: string; content: string }[] });
 
-test('three controllers on one server go to three servers: a controller, an agent and a data node on each', () => {
+test('three controllers on one server are spread over three, each with a controller, an agent and a data node', () => {
   expect(nodeChange.add.map(({ alias, host, port }) => `${alias} ${host}:${port}`)).toEqual([
     'controller2 10.0.0.81:9902',
     'controller3 10.0.0.82:9903',
@@ -38,7 +38,7 @@ test('three controllers on one server go to three servers: a controller, an agen
   expect(findings.filter(({ severity, accept }) => severity === 'error' && !accept)).toEqual([]);
 });
 
-test('what a node keeps is carried over after the stop and before the start, to the same directory', () => {
+test('node data is copied to the same path on the new host, after the stop and before the start', () => {
   const keys = plan.stages.map(({ key }) => key);
   const order = ['save', 'stop-controllers', 'carry', 'files', 'controllers', 'record'];
   expect(keys.filter((key) => order.includes(key))).toEqual(order);
@@ -53,7 +53,7 @@ test('what a node keeps is carried over after the stop and before the start, to 
   ]);
 });
 
-test('every file names the new addresses, and no node has two', () => {
+test('the config files use the new addresses, and each node is listed once', () => {
   const [agent, controller] = filesOn('10.0.0.81').sort((a, b) => a.dir.localeCompare(b.dir));
   expect([agent?.dir, controller?.dir]).toEqual(['/home/dolphindb_1', '/home/dolphindb_2']);
   const text = (files: typeof agent, name: string) =>
@@ -76,7 +76,7 @@ test('every file names the new addresses, and no node has two', () => {
   ]);
 });
 
-test('a controller does not take the place of another one: its data could not lie where it lay', () => {
+test('a moved controller does not take over another controller’s directory', () => {
   const three = defaultHaSpec(hosts(3));
   const onto = withMoves(three, nothing, { aliases: ['controller1'], hosts: others.slice(0, 1) });
   const before = resolveLayout({ ...known.cluster, spec: three }, known.hosts);
@@ -88,7 +88,7 @@ test('a controller does not take the place of another one: its data could not li
   expect(controllers).not.toContain('10.0.0.81 /home/dolphindb controller1');
 });
 
-test('on a server that is emptied, neither controller nor agent comes back with the next boot', () => {
+test('the controller and agent services are disabled on a server that all nodes have left', () => {
   const four = { ...known, hosts: hosts(4).map(({ address }) => ({ id: `h-${address}`, address })) };
   const three = defaultHaSpec(hosts(3));
   const all = three.nodes.filter(({ host }) => host === first?.address).map(({ alias }) => alias);
@@ -101,7 +101,7 @@ test('on a server that is emptied, neither controller nor agent comes back with 
   ]);
 });
 
-test('a controller that a service has started is started by its command on another host, and its own service is disabled', () => {
+test('a controller run by a service is started by its command on the new host, and the old service is disabled', () => {
   const four = hosts(4).map(({ address }) => ({ id: `h-${address}`, address }));
   const three = { ...known.cluster, spec: defaultHaSpec(hosts(3)) };
   const start = { unit: 'ddbcontroller.service', command: ['./../dolphindb', '-mode', 'controller'] };
@@ -119,7 +119,7 @@ test('a controller that a service has started is started by its command on anoth
   expect(retired.map(({ host, args }) => [host, args.unit])).toEqual([['10.0.0.80', start.unit]]);
 });
 
-test('taken back, nodes get their own directories and metadata again, without the host that is gone permanently', () => {
+test('a revert restores the nodes’ directories and metadata without contacting the dead host', () => {
   const before = resolveLayout(known.cluster, known.hosts.slice(0, 1));
   const reached = { ...changedSpec(spec, nodeChange), hosts: [...spec.hosts, ...nodeChange.hosts] };
   const cluster = resolveLayout({ ...before, spec: reached }, known.hosts);
@@ -147,12 +147,12 @@ test('taken back, nodes get their own directories and metadata again, without th
   expect(planWith({ backups: [] }).stages[0]?.key).toBe('controllers');
 });
 
-test('a change that moves nodes removes no others', () => {
+test('a change that moves nodes cannot also remove other nodes', () => {
   const { findings: found } = decideNodes(known, { ...nodeChange, remove: [...nodeChange.remove, 'node1'] });
   expect(found.map(({ rule }) => rule)).toContain('SETUP-MOVE-ALONE');
 });
 
-test('an old copy that may be the last one is deleted only when somebody says that it is not needed', () => {
+test('deleting an old copy that may be the only one requires confirmation', () => {
   const carried = steps.find(({ action }) => action === 'carry-node')?.args as CarryNodeArgs;
   const proofs = Object.entries({ node2: true, node3: false, removed: true });
   const moves = proofs.map(([alias, proven]) => ({ ...carried, alias, proven, reached: true }));
@@ -162,7 +162,7 @@ test('an old copy that may be the last one is deleted only when somebody says th
   expect(asked.map(({ alias }) => alias)).toEqual(['node3', 'removed']);
 });
 
-test('the review says that a move of controllers is undocumented, and does not say so of a data node', () => {
+test('the review warns that moving controllers is undocumented, but does not warn when moving a data node', () => {
   expect(findings.map(({ rule }) => rule)).toContain('SETUP-UNDOCUMENTED');
   const dataOnly = withMoves(spec, nothing, { aliases: ['node2'], hosts: others.slice(0, 1) });
   expect(decideNodes(known, dataOnly).findings.map(({ rule }) => rule)).not.toContain('SETUP-UNDOCUMENTED');

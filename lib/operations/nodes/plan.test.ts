@@ -43,8 +43,8 @@ const newHost = {
   add: suggestHostNodes(ha, '10.0.0.83', { controller: 0, datanode: 1, computenode: 0 }),
 };
 
-describe('a change of nodes', () => {
-  it('adds nodes on known hosts with the leader only, records them before it starts them', () => {
+describe('a node change', () => {
+  it('adds nodes on existing hosts through the leader alone, and records them before starting them', () => {
     const nodeChange = {
       add: [suggestNode(ha, 'datanode', '10.0.0.80'), suggestNode(ha, 'computenode', '10.0.0.81')],
     };
@@ -57,7 +57,7 @@ describe('a change of nodes', () => {
     ]);
   });
 
-  it('brings package, licence and agent.cfg to a new host and to no other', () => {
+  it('copies the package, licence and agent.cfg only to the new host', () => {
     expect(stagesOf(newHost)).toEqual([
       'check',
       'distribute',
@@ -76,17 +76,17 @@ describe('a change of nodes', () => {
     expect(written.map(({ name }) => name)).toEqual(['agent.cfg']);
   });
 
-  it('refuses a new host without package and licence', () => {
+  it('rejects a new host when the cluster has no package', () => {
     const { findings, plan } = decideNodes({ ...deployed, package: undefined }, newHost);
     expect(findings.map(({ rule }) => rule)).toEqual(['SETUP-NO-PACKAGE']);
     expect(plan.stages).toEqual([]);
   });
 
-  it('stops a compute node before the leader lets it go', () => {
+  it('stops a compute node before removing it from the leader’s node list', () => {
     expect(stagesOf({ remove: ['computenode1'] })).toEqual(['leave-stop-nodes', 'leave-list', 'record']);
   });
 
-  it('takes a whole host away: nodes, then its agent; restarts the controllers one by one when asked', () => {
+  it('removes a host’s nodes and then its agent, and does a rolling restart of the controllers on request', () => {
     const bigger = like(defaultHaSpec(hosts(4)));
     const nodeChange = { remove: ['agent4', 'datanode4', 'computenode4'] };
     const more: More = { input: { restart: 'rolling' }, facts: { leader: 'controller2' } };
@@ -106,7 +106,7 @@ describe('a change of nodes', () => {
     expect(order?.at(-1)).toBe('controller2');
   });
 
-  it('stops everything for new controllers: list saved first, files replaced when all stand still, record before data nodes', () => {
+  it('saves the node list, stops the cluster and then replaces the config files when adding controllers', () => {
     const nodeChange = {
       hosts: hosts(5).slice(3),
       add: [
@@ -146,7 +146,7 @@ describe('a change of nodes', () => {
     expect(steps.filter(({ key }) => key.startsWith('start-controller'))).toHaveLength(5);
   });
 
-  it('removes a host with its controller: its nodes leave in safety before the rest is stopped', () => {
+  it('safely removes a controller host’s other nodes before stopping the rest of the cluster', () => {
     const plan = planOf(shrinking, {}, five);
     expect(plan.stages.map(({ key }) => key).slice(0, 10 + backedUp.length)).toEqual([
       'leave-replicas',
@@ -164,7 +164,7 @@ describe('a change of nodes', () => {
     expect(planSteps(plan).filter(({ key }) => key.startsWith('start-controller'))).toHaveLength(3);
   });
 
-  it('leaves a host alone that is dead permanently: nothing is stopped there, the leader lets its nodes go, and the record names it', () => {
+  it('runs no steps on a permanently dead host, removes its nodes from the node list and records it as gone', () => {
     const gone = ['10.0.0.82'];
     const nodeChange = { remove: ['agent3', 'datanode3', 'computenode3'] };
     const more = { facts: { silent: gone } };
@@ -176,14 +176,14 @@ describe('a change of nodes', () => {
     expect(steps.find(({ action }) => action === 'record-setup')?.args).toMatchObject({ gone });
   });
 
-  it('stops the others alone when a dead host loses its controller too', () => {
+  it('stops only the remaining hosts’ nodes when removing a dead host that has a controller', () => {
     const steps = stepsOf(shrinking, { facts: { silent: ['10.0.0.84'] } }, five);
     expect(steps.some(({ host }) => host === '10.0.0.84')).toBe(false);
     expect(steps.filter(({ key }) => key.startsWith('stop-controller'))).toHaveLength(4);
     expect(JSON.stringify(steps.filter(({ action }) => action === 'stop-nodes'))).not.toContain('datanode5');
   });
 
-  it('keeps the replicas of a zone with a factor of its own in that zone', () => {
+  it('keeps replicas within a zone that has its own replication factor', () => {
     const four = defaultHaSpec(hosts(4));
     const nodes = four.nodes.map((node) =>
       node.role.endsWith('node') ? { ...node, zone: node.host < '10.0.0.82' ? 'a' : 'b' } : node,
@@ -200,7 +200,7 @@ describe('a change of nodes', () => {
     ]);
   });
 
-  it('says in its title and in the record to which revision it reverts', () => {
+  it('names the revision that it reverts to in the plan title and the record', () => {
     const plan = planOf({ remove: ['computenode1'] }, { input: { revertOf: 7 } });
     expect(plan.title.en).toBe(
       'Revert the nodes of cluster demo to configuration revision 7: remove computenode1',
@@ -209,7 +209,7 @@ describe('a change of nodes', () => {
     expect(record?.args).toMatchObject({ revertOf: 7, wish: { remove: ['computenode1'] } });
   });
 
-  it('wants the name of the cluster typed before it stops the cluster or takes nodes away', () => {
+  it('requires typing the cluster name before it stops the cluster or removes nodes', () => {
     const asked = (nodeChange: Partial<NodeChange>) =>
       decideNodes(deployed, nodeChange).findings.map(({ rule, accept }) => `${rule} ${accept}`);
     const controller = { alias: 'controller4', role: 'controller' as const, host: '10.0.0.80', port: 8810 };
@@ -218,7 +218,7 @@ describe('a change of nodes', () => {
     expect(asked(newHost)).toEqual([]);
   });
 
-  it('gives the same plan for the same input', () => {
+  it('returns the same plan for the same input', () => {
     expect(planOf(newHost)).toEqual(planOf(newHost));
   });
 });

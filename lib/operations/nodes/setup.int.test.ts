@@ -68,7 +68,7 @@ beforeAll(() => {
   });
 });
 
-test('a cluster of two hosts grows to a third one while it runs, and shrinks again', async () => {
+test('a running two-host cluster scales out to a third host and back in', async () => {
   await deploy(defaultHaSpec([host(0), host(1)], { ha: false }));
   const third = host(2);
   const nodeChange = {
@@ -111,7 +111,7 @@ test('a cluster of two hosts grows to a third one while it runs, and shrinks aga
   expect(spec.hosts).toHaveLength(2);
 });
 
-test('nodes join a high-availability cluster whose leader dies in the middle as soon as it is back; the last replica does not leave with a stopped node', async () => {
+test('adding nodes to an HA cluster survives a leader crash, and stopped nodes with last replicas cannot be removed', async () => {
   await deploy(defaultHaSpec([host(0), host(1), host(2)]));
   const nodeChange = {
     add: [
@@ -148,7 +148,7 @@ test('nodes join a high-availability cluster whose leader dies in the middle as 
   expect((await rows()).filter((row) => row.endsWith(',datanode'))).toHaveLength(4);
 });
 
-test('another controller takes a place in the Raft group with everything stopped, also when the run is cut off in the middle', async () => {
+test('a Raft controller is replaced with the cluster stopped, even if the run is interrupted midway', async () => {
   await deploy(defaultHaSpec([host(0), host(1), host(2)]));
   const nodeChange = {
     add: [{ alias: 'controller4', role: 'controller' as const, host: addresses[2] ?? '', port: 8810 }],

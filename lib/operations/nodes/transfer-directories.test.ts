@@ -22,7 +22,7 @@ async function home() {
 }
 const namesIn = async (path: string) => (await readdir(path)).sort();
 
-test('a directory changes hands by its name, and makes room for an older copy', async () => {
+test('a directory is moved aside and back by renaming, without overwriting an older copy', async () => {
   const above = await home();
   const path = `${above}/storage`;
   const [handed] = handedOf({ paths: [path] });
@@ -35,7 +35,7 @@ test('a directory changes hands by its name, and makes room for an older copy', 
   expect(await namesIn(path)).toEqual(['.hidden', 'chunk', 'lost+found']);
 });
 
-test('a mount point stays where it is: only what is in it changes hands, also when that was cut off half way', async () => {
+test('a mount point stays in place and only its contents move, even after an interrupted move', async () => {
   const path = await home();
   const handed = handedOf({ paths: [path, `${path}/storage`], mounts: [`${path}/storage`] });
   for (const each of handed) await leave(ctx, each, 'moved');

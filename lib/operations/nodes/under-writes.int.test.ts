@@ -37,13 +37,16 @@ beforeAll(async () => {
   await createTable('dfs://live');
 });
 
-test.each(['stale', 'corrupted'])('no data node leaves while a replica that stays is %s', async (how) => {
-  await conditions({ [how]: { datanode1: '/live/' } });
-  const { findings } = await review(nodes, removal());
-  expect(findings.filter(forbids).map(({ rule }) => rule)).toEqual(['SETUP-REPLICAS-DAMAGED']);
-});
+test.each(['stale', 'corrupted'])(
+  'a data node cannot be removed while a remaining replica is %s',
+  async (how) => {
+    await conditions({ [how]: { datanode1: '/live/' } });
+    const { findings } = await review(nodes, removal());
+    expect(findings.filter(forbids).map(({ rule }) => rule)).toEqual(['SETUP-REPLICAS-DAMAGED']);
+  },
+);
 
-test('under continuous writes a data node restarts and another leaves with all its chunks, and no row is lost', async () => {
+test('no rows are lost when one data node restarts and another is removed under continuous writes', async () => {
   await script(`db = database("dfs://history", VALUE, 1..${PARTITIONS})
 t = table(1..${PARTITIONS} as k, 1..${PARTITIONS} as v)
 db.createPartitionedTable(t, "t", "k").append!(t)`);

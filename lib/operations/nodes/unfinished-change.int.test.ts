@@ -75,7 +75,7 @@ beforeAll(async () => {
 const errorsOf = async (input: SetupInput) =>
   (await review(nodes, input)).findings.filter(forbids).map(({ rule, host }) => `${rule} ${host}`);
 
-test('nothing is begun while old and new hosts do not reach each other, or while a controller is away that would keep the old list', async () => {
+test('a change is blocked while old and new hosts cannot reach each other or a controller is down', async () => {
   const [second = ''] = others;
   const rule = `INPUT -s ${first} -p tcp --dport ${growth().add[0]?.port} -j DROP`;
   await onHost(1, `iptables -A ${rule}`);
@@ -90,7 +90,7 @@ test('nothing is begun while old and new hosts do not reach each other, or while
   expect(await errorsOf(growth())).toEqual([]);
 });
 
-test('a growth that has only prepared hosts is taken back without stopping anything', async () => {
+test('a scale-out that has only prepared hosts is reverted without stopping any node', async () => {
   const processes = () => onHost(0, 'pgrep -f "[d]olphindb.*-mode " | sort');
   const running = await processes();
   registerAction({ ...unpackPackage, apply: () => Promise.reject(new Error('cut off')) });
@@ -101,7 +101,7 @@ test('a growth that has only prepared hosts is taken back without stopping anyth
   expect((await setupView(id)).half).toBeUndefined();
 });
 
-test('a growth that was cancelled with everything stopped is taken back, or goes on, after somebody has started the cluster', async () => {
+test('a scale-out cancelled with the cluster stopped can be reverted or resumed after the cluster is started', async () => {
   cancelAtFiles();
   expect((await apply(growth())).status).toBe('cancelled');
   expect((await start()).error).toBeUndefined();

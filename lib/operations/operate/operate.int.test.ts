@@ -40,7 +40,7 @@ beforeAll(async () => {
 });
 
 describe('a restart', () => {
-  test('of all nodes, one by one under a steady writer and reader, loses no row, and its log proves every gate', async () => {
+  test('of all nodes, one at a time under continuous reads and writes, loses no rows and logs the safety checks', async () => {
     const instances = async () =>
       (await Promise.all(addresses.map((host) => processesOf(host)))).flat().map(({ instance }) => instance);
     const before = await instances();
@@ -85,7 +85,7 @@ describe('a restart', () => {
     await dropTable('dfs://steady');
   });
 
-  test('of one data node gives it another process, twice, and leaves the others alone', async () => {
+  test('of one data node starts a new process each time and does not affect another data node', async () => {
     const other = await identity(1, nodePattern('datanode2'));
     const seen = [await identity(0, nodePattern('datanode1'))];
     for (const _ of [1, 2]) {
@@ -97,7 +97,7 @@ describe('a restart', () => {
     expect(await identity(1, nodePattern('datanode2'))).toBe(other);
   });
 
-  test('carried out again from the same plan starts nothing a second time', async () => {
+  test('does not restart the node again when the same plan is rerun', async () => {
     const again = await allowedOperation({ operation: 'rolling-restart', aliases: ['computenode1'] });
     expect((await runPlan(again, { connect })).errors).toEqual([]);
     const process = await identity(0, nodePattern('computenode1'));
@@ -108,10 +108,10 @@ describe('a restart', () => {
   });
 });
 
-describe('refused with its reason', () => {
+describe('a stop is rejected with a reason', () => {
   beforeAll(() => createTable('dfs://ops'));
 
-  test('a majority of controllers, by the plan and by the check of a run that was planned before', async () => {
+  test('if it would lose the controller majority, both when planning and when running an earlier plan', async () => {
     const facts = { operation: 'stop' as const, aliases: ['controller1'] };
     const before = await allowedOperation(facts);
     await runPlan(await allowedOperation({ operation: 'stop', aliases: ['controller2'] }), { connect });
@@ -129,7 +129,7 @@ describe('refused with its reason', () => {
     await wholeCluster();
   });
 
-  test('the last replica, until that is accepted', async () => {
+  test('if it would take the last replica offline, unless the user confirms', async () => {
     const request: OperateRequest = { operation: 'stop', aliases: ['datanode1', 'datanode2'] };
     const { findings, plan } = await decided(request);
     const [refusal] = findings;
@@ -139,7 +139,7 @@ describe('refused with its reason', () => {
   });
 });
 
-test('a leader that starts nodes again is pointed out before a stop', async () => {
+test('the review of a stop warns when the leader would restart the node automatically', async () => {
   const { cluster, hosts } = deployInput();
   const { spec } = cluster;
   const known = {
@@ -163,7 +163,7 @@ test('a leader that starts nodes again is pointed out before a stop', async () =
 });
 
 describe('a start that cannot succeed', () => {
-  test('because the port is taken quotes the owner and the cause', async () => {
+  test('reports the port and the process using it when the port is taken', async () => {
     expect((await run({ operation: 'stop', aliases: ['datanode3'] })).errors).toEqual([]);
     await takePort(2, 8802);
     const { errors } = await run({ operation: 'start', aliases: ['datanode3'] });

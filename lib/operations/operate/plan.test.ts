@@ -34,8 +34,8 @@ const codes = (result: Decided) => refusals(result).map(({ rule }) => rule);
 const stages = ({ plan: { stages: all } }: Decided) => all.map(({ key }) => key);
 const keys = ({ plan: { stages: all } }: Decided) => all.flatMap(({ steps }) => steps.map(({ key }) => key));
 
-describe('order', () => {
-  test('a restart stops data nodes, agents and controllers, and starts them in the other order', () => {
+describe('stage order', () => {
+  test('a restart stops data nodes, then agents, then controllers, and starts them in reverse order', () => {
     expect(stages(plan({ operation: 'restart' }))).toEqual([
       'stop-nodes',
       'stop-agents',
@@ -49,7 +49,7 @@ describe('order', () => {
     ]);
   });
 
-  test('chosen nodes only: exactly they are stopped and started, after a check', () => {
+  test('restarting selected nodes runs a check, then stops and starts only those nodes', () => {
     const result = plan({ operation: 'restart', aliases: ['datanode1', 'computenode3'] });
     expect(stages(result)).toEqual(['check', 'stop-nodes', 'nodes', 'nodes-ready']);
     const named = result.plan.stages.flatMap(({ steps }) =>
@@ -58,7 +58,7 @@ describe('order', () => {
     expect(new Set(named)).toEqual(new Set(['datanode1', 'computenode3']));
   });
 
-  test('a start waits for all controllers where it starts them, and else for a majority', () => {
+  test('a full start waits for all controllers, and a start of selected nodes waits only for a majority', () => {
     const patience = (aliases?: string[]) =>
       plan({ operation: 'start', ...(aliases && { aliases }) })
         .plan.stages.flatMap(({ steps }) => steps)
@@ -71,7 +71,7 @@ describe('order', () => {
     ]);
   });
 
-  test('a rolling restart goes compute nodes, data nodes, agents, controllers with the leader last, each behind its gate', () => {
+  test('a rolling restart gates each node in order: compute nodes, data nodes, agents, controllers, leader last', () => {
     const result = plan({ operation: 'rolling-restart' });
     const order = [
       ...of('computenode'),
@@ -96,8 +96,8 @@ describe('order', () => {
   });
 });
 
-describe('refusals', () => {
-  test('stopping a majority of controllers', () => {
+describe('blocking findings', () => {
+  test('blocks stopping or restarting a majority of controllers', () => {
     const two = plan({ operation: 'stop', aliases: ['controller1', 'controller2'] });
     expect(codes(two)).toEqual(['OPERATE-MAJORITY']);
     expect(codes(plan({ operation: 'stop', aliases: ['controller1'] }))).toEqual([]);
@@ -106,7 +106,7 @@ describe('refusals', () => {
     ]);
   });
 
-  test('one more controller when one is down already, also one by one', () => {
+  test('blocks stopping a second controller when one is already down, even in a rolling restart', () => {
     const facts = { controllersUp: ['controller1', 'controller2'] };
     expect(codes(plan({ operation: 'stop', aliases: ['controller1'] }, facts))).toEqual(['OPERATE-MAJORITY']);
     expect(codes(plan({ operation: 'rolling-restart', aliases: of('controller') }, facts))).toEqual([
@@ -115,7 +115,7 @@ describe('refusals', () => {
     expect(codes(plan({ operation: 'stop', aliases: ['controller3'] }, facts))).toEqual([]);
   });
 
-  test('the last replica, unless it is accepted by typing what is away', () => {
+  test('stopping the last replica of some data requires typed confirmation', () => {
     const lone = { count: 3, examples: ['/db/20240105'] };
     const one = plan({ operation: 'stop', aliases: ['datanode1'] }, { lone });
     const accepted = { rule: 'OPERATE-LAST-REPLICA', accept: 'word' };
@@ -126,7 +126,7 @@ describe('refusals', () => {
     expect(refusals(several)[0]?.alias).toBeUndefined();
   });
 
-  test('a start whose agent is down offers to start it, and then does so first', () => {
+  test('starting a node whose agent is down offers to start the agent, and then starts it first', () => {
     const facts = { online: everything.filter((alias) => !['agent1', 'datanode1'].includes(alias)) };
     const input = { operation: 'start' as const, aliases: ['datanode1'] };
     expect(refusals(plan(input, facts))).toMatchObject([{ rule: 'OPERATE-AGENT-DOWN', fix: 'start-agents' }]);
@@ -140,7 +140,7 @@ describe('refusals', () => {
     expect(codes(plan({ ...input, aliases: ['datanode1', 'agent1'] }, facts))).toEqual([]);
   });
 
-  test('a start of data nodes without a leader, unless the controllers are started as well', () => {
+  test('blocks starting data nodes without a leader, unless the controllers are started too', () => {
     const facts = { leader: null, controllersUp: ['controller1'], online: [] };
     expect(codes(plan({ operation: 'start', aliases: ['datanode1'] }, facts))).toEqual(['OPERATE-NO-LEADER']);
     const together = plan(
@@ -150,7 +150,7 @@ describe('refusals', () => {
     expect(codes(together)).toEqual([]);
   });
 
-  test('a rolling restart that would wait for a leader for ever', () => {
+  test('blocks a rolling restart when no controller is up, but not during an election', () => {
     const facts = { leader: null, controllersUp: [], online: [] };
     const each = [{}, { aliases: of('controller') }, { aliases: ['datanode1'] }];
     for (const input of each)
@@ -160,7 +160,7 @@ describe('refusals', () => {
     expect(codes(plan({ operation: 'rolling-restart' }, election))).toEqual([]);
   });
 
-  test('what needs a leader while another cluster answers in its place, in the words of who looked', () => {
+  test('blocks with the probe’s own finding when another cluster responds at a controller’s address', () => {
     const text = { en: 'It belongs to another cluster.', zh: '属于其他集群。' };
     const stranger = { rule: 'DDB-OTHER-NODE', severity: 'error', message: text, remedy: text } as const;
     const facts = { leader: null, controllersUp: [], online: [], stranger };
@@ -168,7 +168,7 @@ describe('refusals', () => {
       expect(refusals(plan({ operation, aliases: ['datanode1'] }, facts))).toEqual([stranger]);
   });
 
-  test('a node that is not there any more', () => {
+  test('blocks an operation on a node that no longer exists', () => {
     const [gone] = refusals(plan({ operation: 'stop', aliases: ['datanode1', 'datanode9'] }));
     expect(gone).toMatchObject({
       rule: 'OPERATE-GONE',
@@ -180,7 +180,7 @@ describe('refusals', () => {
 describe('notices', () => {
   const notices = ({ findings }: Decided) => findings.map(({ message }) => message.en).join('\n');
 
-  test('say that the leader would start a stopped node again, and after how long', () => {
+  test('warn that the leader will restart a stopped node, and give the delay', () => {
     const facts = { restart: { seconds: 60, level: 'OFFLINE' as const } };
     expect(notices(plan({ operation: 'stop', aliases: ['datanode1'] }, facts))).toContain(
       'restarts any stopped node after 60 s',
@@ -190,7 +190,7 @@ describe('notices', () => {
     expect(notices(plan({ operation: 'start', aliases: ['datanode1'] }, facts))).toBe('');
   });
 
-  test('say that stopping the leader costs an election', () => {
+  test('warn when the controller to be stopped is the leader', () => {
     expect(notices(plan({ operation: 'stop', aliases: ['controller2'] }))).toContain(
       'controller2 is the leader',
     );

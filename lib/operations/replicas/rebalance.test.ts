@@ -53,19 +53,19 @@ test('versions with documented faults need an acknowledgement, and a busy leader
   expect(decided({ tasks: 1 }).rules).toContain('REBALANCE-BUSY error');
 });
 
-test('a node takes nothing that would bring its disk near its own volumeUsageThreshold', () => {
+test('a node receives no partitions that would bring its disk near its own volumeUsageThreshold', () => {
   const nodeSettings = [{ qualifier: 'datanode6', name: 'volumeUsageThreshold', value: '0.81' }];
   const { facts, rules } = decided({}, { ...spec, nodeSettings });
   expect(facts.after[5]).toBe(0);
   expect(rules).toContain('REBALANCE-UNEVEN warning');
 });
 
-test('partitions that lack a replica stay where they are', () => {
+test('partitions with a missing replica are not moved', () => {
   const { facts, rules } = decided({ chunks: Array.from({ length: 30 }, (_, at) => chunkOn(`c${at}`, 1)) });
   expect([facts.moves, rules]).toEqual([[], ['REBALANCE-UNEVEN error', 'REBALANCE-UNHEALTHY warning']]);
 });
 
-test('a move skips chunks that were dropped, have moved, or would now share a host with their twin', () => {
+test('a move skips chunks that were dropped, have already moved, or would put two replicas on one host', () => {
   const chunks = [
     chunkOn('due', 1, 3),
     chunkOn('moved', 3, 5),

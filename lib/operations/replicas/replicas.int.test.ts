@@ -82,7 +82,7 @@ beforeAll(async () => {
   await createTable('dfs://live');
 });
 
-test('writes raise no alarm', async () => {
+test('ongoing writes are not reported as replica problems', async () => {
   await conditions('{"writeMs": 1000}');
   const writer = steadyWrites('dfs://live');
   await expect.poll(async () => (await allChunks()).map(({ state }) => state)).toContain('CONSTRUCTING');
@@ -92,7 +92,7 @@ test('writes raise no alarm', async () => {
   expect(found).toEqual({});
 });
 
-test('each kind of damage is found, also by the check that reads only suspects, and exported', async () => {
+test('a full check finds every kind of damage, a quick check finds most, and counts are exported as metrics', async () => {
   for (const [partition, faults] of Object.entries({
     2: 'corrupted',
     3: 'stale',
@@ -122,13 +122,13 @@ test('each kind of damage is found, also by the check that reads only suspects, 
   );
 });
 
-test('mild repairs need no confirmation, and fail if the problem remains', async () => {
+test('low-risk repairs need no confirmation, and fail if the problem remains', async () => {
   for (const input of [await inputOf('report', 6, 7), await inputOf('copy', 10)])
     expect((await ended(await begin(repairReplicas, input, { accepted: [] }, admin))).error).toBeUndefined();
   expect((await run(await inputOf('report', 3))).error?.code).toBe('REPLICAS-UNVERIFIED');
 });
 
-test('a repair that can lose data needs the typed name, and never applies to a healthy or unsuitable chunk', async () => {
+test('a repair that can lose data requires typed confirmation, and is rejected for a healthy or unsuitable chunk', async () => {
   const input = await inputOf('recopy', 2);
   const accepted = (await review(repairReplicas, input)).findings.map(keyOf);
   await expect(begin(repairReplicas, input, { accepted, word: 'tick' }, admin)).rejects.toMatchObject({
@@ -139,7 +139,7 @@ test('a repair that can lose data needs the typed name, and never applies to a h
   await expect(run(await inputOf('recopy', 11))).rejects.toMatchObject({ code: 'REPAIR-NOTHING' });
 });
 
-test('bad replicas are saved with their twins and replaced, also after an interruption', async () => {
+test('a recopy saves both replicas before replacing the bad one, and resumes after an interruption', async () => {
   const input = await inputOf('recopy', 2, 3);
   cancelAt(copyGoodReplicas);
   const { id: runId, status } = await run(input);
@@ -153,7 +153,7 @@ test('bad replicas are saved with their twins and replaced, also after an interr
   expect((await ended(runId)).status).toBe('succeeded');
 });
 
-test('the other repairs end in healthy replicas, with only the rows lost that they announce', async () => {
+test('the remaining repair types leave healthy replicas and lose only the expected rows', async () => {
   const keep = (await chunk(4)).second;
   for (const input of [
     { ...(await inputOf('recopy', 4)), keep },
@@ -167,7 +167,7 @@ test('the other repairs end in healthy replicas, with only the rows lost that th
   expect(await script('exec sum(v) from loadTable("dfs://db", "t")')).toBe(2 * 78 - 8 - 2 * 9);
 });
 
-test('nothing is deleted if the replica to keep goes bad after the review', async () => {
+test('nothing is deleted if the replica to keep becomes corrupted after the review', async () => {
   await damage(11, 'stale');
   const { id, second } = await chunk(11);
   cancelAt(deleteBadReplicas);

@@ -12,7 +12,7 @@ const input = knownCluster();
 const agent = nodeOf('agent1', 'agent');
 
 describe('the unit file', () => {
-  test('stops the agent alone, never kills with KILL, waits for a safe shutdown, and names the user', () => {
+  test('stops only the agent process, never sends SIGKILL, waits for a safe shutdown and sets the user', () => {
     const text = unitFile(agent, 'ddb');
     for (const line of [
       'KillMode=process',
@@ -26,7 +26,7 @@ describe('the unit file', () => {
     expect(text).toContain('exec ./../dolphindb -console 0 -mode agent ');
   });
 
-  test('has a name of its own for every installation', () => {
+  test('has a unique name for each installation and role', () => {
     const dirs = [
       '/opt/dolphindb',
       '/opt/dolphindb_2',
@@ -42,7 +42,7 @@ describe('the unit file', () => {
   });
 });
 
-test('installing touches controllers and agents whose owner is known, on the hosts chosen', () => {
+test('installs units only for controllers and agents with a known owner, and only on the selected hosts', () => {
   const owned = ['controller1', 'agent1', 'controller2'].map((alias) => ({ alias, owner: 'ddb' }));
   const keys = (operation: UnitOperation, hostIds?: string[]) => {
     const it = caseOf(input, { hostIds }, [{ services: owned }] as ServicesHost[]);
@@ -57,7 +57,7 @@ test('installing touches controllers and agents whose owner is known, on the hos
   expect(keys('install', ['host-10.0.0.82'])).toBeUndefined();
 });
 
-test('when nothing can be installed, the finding tells an unreachable host from a host without nodes', () => {
+test('when nothing can be installed, the finding distinguishes an unreachable host from a host without nodes', () => {
   const findings = (hosts: object[]) =>
     decide(services('install'), caseOf(input, {}, hosts as ServicesHost[])).findings;
   const error = { code: 'SSH-TIMEOUT', text: { en: 'The host timed out.', zh: '主机超时。' } };
@@ -72,7 +72,7 @@ test('when nothing can be installed, the finding tells an unreachable host from 
   ]);
 });
 
-test('units are told by what they run, those written by hand as well', () => {
+test('identifies a unit’s role from its ExecStart command, including hand-written units', () => {
   const output = [
     'UNIT\tddbcontroller.service\tExecStart=/bin/sh controller.sh start',
     "UNIT\tddbagent-opt-dolphindb.service\tExecStart=/bin/sh -c 'exec ./../dolphindb -console 0 -mode agent'",
@@ -85,7 +85,7 @@ test('units are told by what they run, those written by hand as well', () => {
   ]);
 });
 
-test('the state of a unit is read by name, in any order', () => {
+test('parses unit state properties by name, in any order', () => {
   expect(parseUnitState('MainPID=42\nLoadState=loaded\nActiveState=active\nUnitFileState=enabled\n')).toEqual(
     {
       load: 'loaded',

@@ -57,7 +57,7 @@ test('installing writes and enables both units, leaves the processes alone, and 
   ]);
 });
 
-test('a restart then goes through systemctl: systemd watches the processes, data nodes outlive their agent', async () => {
+test('after installation a restart uses systemctl, systemd owns the processes, and the data node keeps running', async () => {
   const node = await dataNode();
   const outcome = await operate('restart', ['controller1', 'agent1']);
   expect(outcome.errors).toEqual([]);
@@ -69,7 +69,7 @@ test('a restart then goes through systemctl: systemd watches the processes, data
   ]);
 });
 
-test('stopped by Deck they stay stopped; killed they come back by themselves', async () => {
+test('a unit stopped by Deck stays stopped, and a killed process is restarted automatically', async () => {
   expect((await operate('stop', ['controller1'])).errors).toEqual([]);
   expect(await active(CONTROLLER)).toBe('inactive');
   // Held for an upgrade, it is not started by systemd either.
@@ -87,7 +87,7 @@ test('stopped by Deck they stay stopped; killed they come back by themselves', a
   );
 });
 
-test('a backup that stops the cluster and starts it again goes through systemctl both ways', async () => {
+test('an offline backup uses systemctl both to stop and to start the cluster', async () => {
   const listed: string[] = [];
   useSandboxBackups({ record: async ({ id }) => void listed.push(id) });
   const facts = { version: '', settings: { ha: true, documents: [] }, prune: [] };
@@ -105,7 +105,7 @@ test('a backup that stops the cluster and starts it again goes through systemctl
   ]);
 });
 
-test('after a power failure controller and agent are back without Deck', async () => {
+test('the controller and agent start without Deck after a power failure', async () => {
   await fault(0, 'poweroff');
   await fault(0, 'start');
   await until(async () => (await active(CONTROLLER)) === 'active', 'the controller');
@@ -119,21 +119,21 @@ test('after a power failure controller and agent are back without Deck', async (
   await until(async () => (await start())?.errors.length === 0, 'its nodes, started through a leader');
 });
 
-test('a unit file that somebody changed is noticed, and installing renews it', async () => {
+test('detects an edited unit file, and reinstalling rewrites it', async () => {
   await onHost(0, `sed -i s/RestartSec=10/RestartSec=1/ /etc/systemd/system/${AGENT}`);
   expect((await seen()).services.map(({ differs }) => differs)).toEqual([false, true]);
   expect((await units('install')).errors).toEqual([]);
   expect((await seen()).services.map(({ differs }) => differs)).toEqual([false, false]);
 });
 
-test('without root the error says so', async () => {
+test('fails with SYSTEMD-NEEDS-ROOT without root access', async () => {
   const ops = await connectAs(0, 'ops');
   const { errors } = await runPlan(planned('disable'), { connect: async () => ops });
   ops.close();
   expect(errors[0]).toMatchObject({ code: 'SYSTEMD-NEEDS-ROOT' });
 });
 
-test('disabled they no longer start at boot; removed no file is left and what runs goes on', async () => {
+test('units can be disabled, and removing them deletes their files but leaves the controller running', async () => {
   expect((await units('disable')).errors).toEqual([]);
   expect((await seen()).services.map(({ file }) => file)).toEqual(['disabled', 'disabled']);
   expect((await units('enable')).errors).toEqual([]);

@@ -64,7 +64,7 @@ db.createTable(t, "codes").append!(t)`);
   policyId = await newPolicy(clusterId, { directory: '/opt/dolphindb/备份' });
 });
 
-test('a backup shows its size first, and leaves a restore point that describes itself', async () => {
+test('a backup shows its scope and size first, and creates a restore point with a manifest', async () => {
   const { shown } = await review(tableBackup, { clusterId, policyId });
   expect(shown?.databases).toMatchObject([{ path: DB, tables: 4, partitions: 64 }]);
   expect(shown?.freeBytes).toBeGreaterThan(0);
@@ -85,7 +85,7 @@ test('a backup shows its size first, and leaves a restore point that describes i
   );
 });
 
-test('a backup after a mistaken drop shares unchanged files and harms nothing', async () => {
+test('a backup after an accidental table drop shares unchanged files and leaves the earlier restore point intact', async () => {
   await ask(`dropTable(database("${DB}"), "orders")`);
   await write('1..2');
   const second = await backUp(policyId);
@@ -128,7 +128,7 @@ test('an empty metadata file never becomes a restore point', async () => {
   expect([rowsOf(point), point.databases[0]?.whole]).toEqual([{ codes: 60 }, false]);
 });
 
-test('a node that dies during a backup can be started, and the backup goes on', async () => {
+test('a node that dies during a backup can be started, and the backup continues', async () => {
   afterTest(0, `rm -f ${HOOKS}.*`);
   const before = await newest(policyId);
   await write('1..10');

@@ -99,7 +99,7 @@ deny("quant", 0, "${DB}/ticks")`);
 });
 afterEach(() => hook({}));
 
-test('a database is restored beside the live tables, which are kept, and newer tables stay', async () => {
+test('restoring a database keeps the replaced tables under new names, and leaves newer tables in place', async () => {
   await write('[1, 35]');
   await ask(`dropTable(database("${DB}"), "codes"); database("${DB}").createTable(table([1] as v), "later")`);
   const { shown, word } = await review(tableRestore, input({}));
@@ -120,7 +120,7 @@ test('a database is restored beside the live tables, which are kept, and newer t
   expect([await fingerprint(), await copies()]).toEqual([untouched, '']);
 });
 
-test('partitions are replaced or brought back, and the others keep their newer rows', async () => {
+test('selected partitions are replaced or recreated, and the others keep their newer rows', async () => {
   await write('[2, 3]');
   await ask(`dropPartition(database("${DB}"), "/4", "ticks")`);
   await succeeds(await start({ table: 'ticks', partitions: ['2', '/4'] }));
@@ -140,7 +140,7 @@ test.each<[Partial<RestoreInput>, string]>([
   expect(findings.filter(forbids).map((each) => each.rule)).toEqual([rule]);
 });
 
-test('another cluster gets the data under a new name, and the users can sign in there', async () => {
+test('restores into another cluster under a new database name, and the restored users can sign in there', async () => {
   await expect(review(tableRestore, input({ clusterId: spareId }))).rejects.toThrow('NOT-FOUND');
   const other = { clusterId: spareId, sourceClusterId: clusterId, includeSettings: true };
   await succeeds(await start({ ...other, newDatabase: 'dfs://copy' }));
@@ -164,7 +164,7 @@ test('a restore waits for a node that dies, and leaves the live table alone unti
   expect((await tables()).filter((name) => name.startsWith('ticks'))).toEqual(['ticks']);
 });
 
-test('a full disk stops the copy and the restore clearly, and both resume', async () => {
+test('a full disk fails the copy and the restore with specific errors, and both can be resumed', async () => {
   await write('[1]');
   await faultInTest(0, 'smalldisk', '2m', '/opt/small');
   // Enough for the review, but not for the files, each of which takes a block.

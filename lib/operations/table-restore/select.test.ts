@@ -26,7 +26,7 @@ test.each([
   expect([paths.length, unknown]).toEqual([count, count === 0 ? [typed] : []]);
 });
 
-test('a part needs its own chunks and every file that belongs to no chunk', () => {
+test('a partial restore selects its own chunks’ files and the database’s files that belong to no chunk', () => {
   const databases = [
     { path: 'dfs://a', dir: 'data/a', tables: [ticks, tableOf('orders', ['/1'])] },
     { path: 'dfs://ab', dir: 'data/ab', tables: [] },

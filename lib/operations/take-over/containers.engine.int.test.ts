@@ -72,7 +72,7 @@ async function asDeck(): Promise<void> {
   }
 }
 
-it('runs a cluster from the rendered files alone, whose data nodes end in order and keep what they hold', async (test) => {
+it('a cluster runs from the rendered files alone, and its nodes shut down cleanly and keep their data', async (test) => {
   if (!hasEngine()) {
     console.error('NOT TESTED: containers. The hosts of this machine can have no engine.');
     return test.skip('the hosts have no engine');

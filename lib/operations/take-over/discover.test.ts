@@ -17,8 +17,8 @@ const evaluated = (
   others: string[] = [],
 ) => validateFound(cluster, { hosts, others }).map(({ rule, host: at, alias }) => [rule, alias ?? at]);
 
-describe('clusters that were set up by hand', () => {
-  test('are found from their processes with directories and nodes: one controller alone, agents on other hosts', () => {
+describe('discovery of manually installed clusters', () => {
+  test('finds the directories and nodes of a single-controller cluster with agents on other hosts', () => {
     const hosts = severalServers();
     const [cluster, ...others] = clustersIn(hosts);
     expect(others).toEqual([]);
@@ -46,7 +46,7 @@ describe('clusters that were set up by hand', () => {
     expect(evaluated(hosts)).toEqual([]);
   });
 
-  test('are found with several installations on one host, each with its own controller', () => {
+  test('finds several installations on one host, each with its own controller', () => {
     const only = pseudo();
     const [cluster] = clustersIn([only]);
     expect(cluster?.spec).toMatchObject({ ha: true, hosts: [{ name: 'P1', address: '10.0.0.1' }] });
@@ -63,7 +63,7 @@ describe('clusters that were set up by hand', () => {
     expect(evaluated([only])).toEqual([]);
   });
 
-  test('are told apart on the same hosts, also where the agents of one find no controller here', () => {
+  test('separates clusters that share a host, and reports agents whose controller was not found', () => {
     const [first, second, third] = severalServers() as [SeenHost, SeenHost, SeenHost];
     const other = pseudo(1);
     const both = host(1, [...first.processes, ...other.processes], { ...first.files, ...other.files });
@@ -77,7 +77,7 @@ describe('clusters that were set up by hand', () => {
     ]);
   });
 
-  test('with a host that was not looked at, or nodes that are down, say so', () => {
+  test('reports hosts that were not scanned and nodes that are down', () => {
     const [first, second, third] = severalServers() as [SeenHost, SeenHost, SeenHost];
     expect(evaluated([first, second])).toEqual([['TAKE-HOST', '10.0.0.3']]);
     const [cluster] = clustersIn([first, second]);
@@ -98,7 +98,7 @@ describe('clusters that were set up by hand', () => {
     ]);
   });
 
-  test('that Deck could not manage as they are say why: another user, another address, localhost, files that no command names, shared programs', () => {
+  test('reports blockers: a different user or address, localhost, unknown file paths and shared binaries', () => {
     const [first, second, third] = severalServers() as [SeenHost, SeenHost, SeenHost];
     expect(evaluated([{ ...first, user: 'ddb' }, second, third])).toEqual([['TAKE-USER', 'P1-agent']]);
     expect(evaluated([first, { ...second, address: '192.168.7.2' }, third])).toEqual([
@@ -117,7 +117,7 @@ describe('clusters that were set up by hand', () => {
     expect(evaluated([first, twice, third])[0]).toEqual(['TAKE-SHARED', '10.0.0.2']);
   });
 
-  test('may call their files as they like, and have them anywhere', () => {
+  test('accepts config files with any name and in any directory', () => {
     const [first, second, third] = severalServers() as [SeenHost, SeenHost, SeenHost];
     const server = '/DolphinDB/server';
     const words = controller.replace('config/controller.cfg', '/etc/ddb/master.cfg');
@@ -132,7 +132,7 @@ describe('clusters that were set up by hand', () => {
     ).toEqual(['/etc/ddb/master.cfg', `${server}/config/cluster.cfg`, `${server}/log/controller.log`]);
   });
 
-  test('count by what their group holds: a copy on a host that says something else is named', () => {
+  test('treats the Raft group’s configuration as authoritative, and reports controllers whose copy differs', () => {
     const only = pseudo();
     const stale = '/home/dolphindb_2/server/clusterDemo/config/cluster.cfg';
     const hosts = [{ ...only, files: { ...only.files, [stale]: 'maxMemSize=9\n' } }];
@@ -152,7 +152,7 @@ describe('clusters that were set up by hand', () => {
   });
 });
 
-describe('nothing that runs is dropped silently', () => {
+describe('no running process is silently ignored', () => {
   const config = '/DolphinDB/server/config';
   function withController(change: (controller: SeenHost) => Partial<SeenHost>) {
     const hosts = severalServers().map((each, at) => (at === 1 ? { ...each, ...change(each) } : each));
@@ -195,7 +195,7 @@ describe('nothing that runs is dropped silently', () => {
     expect(noticesOf(hosts, [])).toMatchObject([{ rule: 'TAKE-UNLISTED', seen: 'P1: left (/opt/x/server)' }]);
   });
 
-  test('a renamed executable is reported, and what only started a node is not', async () => {
+  test('reports a renamed executable, but not a shell that has the same arguments', async () => {
     const file = `${dirForTest('deck-renamed-')}/marketdb`;
     copyFileSync(realpathSync('/bin/sh'), file);
     const args = ['-c', 'echo up; read _', 'x', ...agent.split(' ')];
@@ -213,7 +213,7 @@ describe('nothing that runs is dropped silently', () => {
   });
 });
 
-test('processes that belong to no cluster are named with the reason', () => {
+test('reports processes that belong to no cluster, with the reason', () => {
   const server = '/opt/one/server';
   const processes = [
     run(server, server, '-console 0 -mode single'),

@@ -100,7 +100,7 @@ const projects: Record<string, () => Project> = {
 };
 
 it.each(Object.entries(projects))(
-  'a project %s and paths of its own is made anew with all its rows, and the old one, which knows nothing of it, is the way back',
+  'a project %s and custom paths is recreated with all its rows; with HA, the old project still works as a rollback',
   async (_, make) => {
     if (!hasEngine())
       return console.error('NOT TESTED: containers. The hosts of this machine can have no engine.');

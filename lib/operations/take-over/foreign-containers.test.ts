@@ -47,7 +47,7 @@ const rules = (hosts: SeenHost[], severity?: string) => {
   return found.filter((each) => !severity || each.severity === severity).map(({ rule }) => rule);
 };
 
-test('containers with paths and addresses of their own are found as the cluster that they will be, and their faults are named', () => {
+test('containers with private paths and addresses are mapped to the host’s, and their problems are reported', () => {
   const seen = host(quickProject('dolphindb/dolphindb:v2.00.5'));
   const [cluster] = clustersIn([seen]);
   expect(cluster?.spec.nodes.map((node) => `${node.host}:${node.port}:${node.alias}`)).toEqual([
@@ -62,13 +62,13 @@ test('containers with paths and addresses of their own are found as the cluster 
   expect(rules([seen], 'error')).toEqual([]);
 });
 
-test('the same private addresses on two servers are two clusters', () => {
+test('identical private addresses on two servers are discovered as two clusters', () => {
   const texts = quickProject('dolphindb/dolphindb:v2.00.5');
   const other = host(texts, { id: 'h2', name: 'P2', address: '10.0.0.81' });
   expect(clustersIn([host(texts), other]).map(({ id }) => id)).toEqual(['10.0.0.80:8900', '10.0.0.81:8900']);
 });
 
-test('several controllers on one server get an installation each, one agent and one address', () => {
+test('several controllers on one server each get an installation, and share one agent and one address', () => {
   const [cluster] = clustersIn([host(localHaProject('dolphindb/dolphindb:v2.00.5'))]);
   expect(cluster && storedFrom(cluster)).toMatchObject([
     { number: 1, dir, controller: 'controller1', agent: 'agent1' },
@@ -82,7 +82,7 @@ test('several controllers on one server get an installation each, one agent and 
   expect(found).not.toContain('V-REP-03');
 });
 
-test('what cannot be made again says why: a directory that is taken, data among the programs, another cluster with the same paths', () => {
+test('blocks recreation for an occupied directory, data in the container layer, or paths shared with another cluster', () => {
   const texts = quickProject('dolphindb/dolphindb:v2.00.5');
   expect(rules([host(texts, { closed: [dir] })], 'error')).toEqual(['TAKE-OCCUPIED']);
   const layer = { ...texts, 'cfg/cluster.cfg': 'persistenceDir=/data/ddb\n' };
@@ -93,7 +93,7 @@ test('what cannot be made again says why: a directory that is taken, data among 
   expect(rules([both], 'error')).toEqual(['TAKE-SHARED']);
 });
 
-test('a Raft group on three servers keeps its addresses', () => {
+test('a Raft group on three servers can be recreated without blocking findings', () => {
   const addresses = ['10.0.0.80', '10.0.0.81', '10.0.0.82'];
   const hosts = addresses.map((address, at) =>
     host(haProject('dolphindb/dolphindb:v2.00.5', addresses, at), {

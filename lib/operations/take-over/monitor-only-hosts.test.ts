@@ -6,7 +6,7 @@ import type { FoundCluster } from './clusters';
 import { askWatched } from './monitor-only-hosts';
 import { storedFrom } from './to-installations';
 
-test('nodes of a host without a login tell where they lie; one that does not is named', async () => {
+test('nodes on a host without a login are queried for their directory, and an unidentified node is reported', async () => {
   const replies = { getNodeAlias: 'agent9', getHomeDir: '/srv/ddb/server/clusterDemo/data' };
   const peer = await fakePeer(({ text }) => ok(encode(string(replies[text as keyof typeof replies] ?? ''))));
   const at = { host: peer.host, port: peer.port };

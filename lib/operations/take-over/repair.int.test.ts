@@ -38,7 +38,7 @@ async function scan(ids = hostIds) {
   return { id, nodes, findings, others, errors: findings.filter(forbids) };
 }
 
-test('a host that is known by a name only the servers resolve is matched to the inventory', async () => {
+test('a host name that only the servers can resolve is matched to a host in the inventory', async () => {
   const { errors } = await scan(hostIds.slice(0, 2));
   const repair = errors.find(({ rule }) => rule === 'TAKE-ADDRESS')?.repair;
   expect(repair?.hosts).toContainEqual(
@@ -46,7 +46,7 @@ test('a host that is known by a name only the servers resolve is matched to the 
   );
 });
 
-test('two causes are two errors, and each is fixed in place', async () => {
+test('a wrong user and a wrong address are reported as separate errors, each with a repair that fixes it', async () => {
   const { errors, nodes } = await scan();
   expect(nodes.filter(({ role, running }) => role === 'datanode' && running)).toHaveLength(2);
   expect(errors.map(({ rule, repair }) => [rule, repair?.hosts.length])).toEqual([
@@ -66,7 +66,7 @@ test('two causes are two errors, and each is fixed in place', async () => {
   expect(await db().host.count({ where: { nodePorts: 'ssh-address' } })).toBe(3);
 });
 
-test('a credential that another host shares is copied, and a closed directory is named with its remedy', async () => {
+test('repairing one host copies its shared credential, and an inaccessible directory is reported with a remedy', async () => {
   const one = { kind: 'work-as' as const, hosts: [{ id: hostIds[0] ?? '' }] };
   expect(await outcome(applyRepair({ ...one, user: 'ops' }, operator))).toBe('CREDENTIAL-PRIVATE');
   await applyRepair({ ...one, user: 'ops' }, admin);
@@ -98,7 +98,7 @@ test('the review names a missing licence', async () => {
   expect(findings.map(({ rule }) => rule)).toContain('TAKE-LICENCE');
 });
 
-test('the cluster is taken over with its GBK comments, and the link to its directory is noted', async () => {
+test('take-over preserves GBK comments and reports the symbolic link to the installation directory', async () => {
   const { id, findings, others } = await scan();
   expect(others).toEqual([]);
   expect(findings.map(({ rule }) => rule)).toEqual(['TAKE-IN-PLACE']);

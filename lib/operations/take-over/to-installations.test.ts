@@ -40,14 +40,14 @@ function cluster(
 
 const script = `#!/bin/sh\nnohup ./../dolphindb ${words('agent')} > agent.nohup 2>&1 &`;
 
-test('a package that was unpacked and started as in the tutorials is stored as one that Deck has deployed', () => {
+test('an installation that follows the DolphinDB tutorials is stored like one that Deck deployed', () => {
   const files = { '/srv/ddb/server/clusterDemo/startAgent.sh': script };
   expect(storedFrom(cluster('/srv/ddb', { files }))).toEqual([
     { hostId: 'h1', number: 1, dir: '/srv/ddb', agent: 'agent1' },
   ]);
 });
 
-test('other directories, a unit and a bare command are kept as they were found', () => {
+test('custom directories, a systemd unit and a plain start command are stored as found', () => {
   const [unit] = storedFrom(cluster('/srv/ddb', { units: { 7: 'ddb.service' } }));
   const command = ['./dolphindb', ...words('agent').split(' ')];
   expect(unit).toMatchObject({ start: { agent: { unit: 'ddb.service', command } } });
@@ -57,7 +57,7 @@ test('other directories, a unit and a bare command are kept as they were found',
   expect(bare?.start?.agent).toEqual({ command });
 });
 
-test('a script that somebody has changed goes on starting it, and a unit of Deck runs the same', () => {
+test('a modified start script is still used, and Deck’s unit file runs the same command', () => {
   const own = cluster('/srv/ddb', { files: { '/srv/ddb/server/clusterDemo/startAgent.sh': script } });
   const [member] = own.installations[0]?.members ?? [];
   if (!member) throw new Error('no member');
@@ -73,7 +73,7 @@ test('a script that somebody has changed goes on starting it, and a unit of Deck
   );
 });
 
-test('a container that has the paths of its host is stored with them, and as the service that runs it', () => {
+test('a container that uses its host’s paths is stored with those paths and its Compose service', () => {
   const service = { service: 'agent', project: '/srv/ddb' };
   const args = words('agent')
     .replace(/ (data|config|log)/g, ' /srv/ddb/$1')
@@ -90,13 +90,13 @@ test('a container that has the paths of its host is stored with them, and as the
   ]);
 });
 
-test('a unit of Deck itself is found by its name and not stored', () => {
+test('Deck’s own systemd unit is recognised by name and not stored', () => {
   const files = { '/srv/ddb/server/clusterDemo/startAgent.sh': script };
   const [stored] = storedFrom(cluster('/srv/ddb', { files, units: { 7: 'ddbagent-srv-ddb.service' } }));
   expect(stored).not.toHaveProperty('start');
 });
 
-test('a directory that the system needs is nobody’s own', () => {
+test('a system directory such as /opt is never stored as the installation directory', () => {
   expect(storedFrom(cluster('/opt'))).toMatchObject([
     { dir: '/opt/server', places: { programs: '/opt/server' } },
   ]);
@@ -107,14 +107,14 @@ const marked = (id: string) => {
   return cluster('/srv/ddb', { files: { '/srv/ddb/.deck.json': marker } });
 };
 
-test('a cluster keeps the id that its records name, once somebody says that this Deck takes the place of the other', () => {
+test('a cluster managed by another Deck keeps its recorded id, and taking it over requires confirmation', () => {
   const { findings, ...owner } = ownerOf(marked('c1'), []);
   expect(owner).toEqual({ id: 'c1', name: 'prod' });
   expect(findings).toMatchObject([{ rule: 'TAKE-DECK', accept: 'answer' }, { rule: 'TAKE-LOST' }]);
   expect(ownerOf(cluster('/srv/ddb'), [])).toEqual({ findings: [] });
 });
 
-test('a cluster of this Deck is known by its place, and a copy of one elsewhere gets an id of its own', () => {
+test('a managed cluster is recognised by host and directory, and a copy elsewhere does not reuse its id', () => {
   const here = (hostId: string): Known => ({
     ...{ id: 'c1', name: 'prod', deployedAt: new Date() },
     installations: [{ hostId, dir: '/srv/ddb' }],

@@ -20,7 +20,7 @@ function actionsOf(plan: Plan): string[] {
 }
 
 test.each<UpgradeMethod>(['own', 'rolling'])(
-  'containers get the image everywhere before anything stops, a backup, and then their new image: %s',
+  'a container upgrade pulls the image on all hosts before stopping nodes, and backs up before switching: %s',
   (method) => {
     const plan = planUpgrade(known, { package: known.package, method });
     const actions = actionsOf(plan);
@@ -36,7 +36,7 @@ test.each<UpgradeMethod>(['own', 'rolling'])(
   },
 );
 
-test('the rollback brings metadata, configuration and the image of before', () => {
+test('a container rollback stops the controllers, restores the backup and the old image, then starts them', () => {
   const actions = actionsOf(planRollback(known, { backup: { id: 'b1', settings } }));
   const order = ['stop-controller', 'restore-backup', 'recall-programs', 'start-controller'];
   expect(order.map((name) => actions.indexOf(name))).toEqual(
@@ -44,7 +44,7 @@ test('the rollback brings metadata, configuration and the image of before', () =
   );
 });
 
-test('a cluster gets only what it can run from', () => {
+test('containers require an image and cannot use upgrade.sh, and other clusters cannot use an image', () => {
   const rules = (contained: boolean, isImage: boolean, method: UpgradeMethod = 'own') =>
     runtimeChecks({ contained, image: isImage, method }).length;
   expect([rules(true, true), rules(false, false), rules(false, false, 'script-online')]).toEqual([0, 0, 0]);

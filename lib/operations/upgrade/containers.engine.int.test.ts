@@ -39,7 +39,7 @@ async function expectUpChangesNothing(): Promise<void> {
   expect(await containers()).toBe(before);
 }
 
-it('a cluster is deployed in containers, upgraded by image and brought back, and its nodes always end in order', async (test) => {
+it('a container cluster is deployed, upgraded by image and rolled back, with a clean data node shutdown each time', async (test) => {
   if (!hasEngine()) {
     console.error('NOT TESTED: containers. The hosts of this machine can have no engine.');
     return test.skip('the hosts have no engine');

@@ -91,7 +91,7 @@ afterEach(() => db().upgrade.updateMany({ data: { state: 'ended' } }));
 afterAll(() => world.remove());
 
 describe('an upgrade that has stopped nothing yet', () => {
-  test('is given up by an operator without a word, also when a host is gone, and holds nothing any more', async () => {
+  test('can be closed by an operator without typed confirmation, even with a host down, which unblocks the cluster', async () => {
     await failed(prepared);
     hosts.has.delete(addresses[2] as string);
     expect((await upgradePage(world.clusterId)).open).toMatchObject({ untouched: true });
@@ -106,7 +106,7 @@ describe('an upgrade that has stopped nothing yet', () => {
     await expect(endIt(operator)).rejects.toMatchObject({ code: 'UPGRADE-END-STATE' });
   });
 
-  test('is not given up while its run goes on', async () => {
+  test('cannot be closed while its run is active', async () => {
     await failed(prepared);
     const { runId } = await db().upgrade.findUniqueOrThrow({ where: { id } });
     await db().run.update({ where: { id: runId }, data: { status: 'running' } });
@@ -115,10 +115,10 @@ describe('an upgrade that has stopped nothing yet', () => {
   });
 });
 
-describe('an upgrade that has changed hosts, of which one is lost permanently', () => {
+describe('an upgrade that has changed hosts, one of which is permanently lost', () => {
   const lost = addresses[2] as string;
 
-  test('is ended as it is by an administrator who types the name; services are released where a host answers', async () => {
+  test('can be closed only by an administrator who types the cluster name, and releases services on reachable hosts', async () => {
     await failed(untilReplaced);
     for (const address of addresses) hosts.has.set(address, newer);
     hosts.has.delete(lost);
@@ -150,7 +150,7 @@ describe('an upgrade that has changed hosts, of which one is lost permanently', 
     await db().cluster.update({ where: { id: world.clusterId }, data: { packageId: world.packages[0] } });
   });
 
-  test('is not ended when its run goes on while the hosts are looked at', async () => {
+  test('cannot be closed if its run resumes while the hosts are being inspected', async () => {
     await failed(untilReplaced);
     const { runId } = await db().upgrade.findUniqueOrThrow({ where: { id } });
     const set = async (status: string) => {
@@ -163,7 +163,7 @@ describe('an upgrade that has changed hosts, of which one is lost permanently', 
     await set('failed');
   });
 
-  test('leaves the cluster its version while the hosts that answer differ', async () => {
+  test('keeps the cluster’s recorded version on closing if the reachable hosts have different binaries', async () => {
     await failed(untilReplaced);
     hosts.has = new Map([
       [addresses[0] as string, newer],
@@ -175,7 +175,7 @@ describe('an upgrade that has changed hosts, of which one is lost permanently', 
     expect((await cluster()).packageId).toBe(world.packages[0]);
   });
 
-  test('leaves the cluster its version when a rollback has put programs back that the markers do not name yet', async () => {
+  test('keeps the cluster’s recorded version on closing if a rollback restored the binaries but not the markers', async () => {
     await failed(untilReplaced);
     hosts.has = new Map(addresses.map((address) => [address, newer]));
     hosts.putBack = addresses;
@@ -184,7 +184,7 @@ describe('an upgrade that has changed hosts, of which one is lost permanently', 
     expect((await cluster()).packageId).toBe(world.packages[0]);
   });
 
-  test('does not plan the rest again from what the others have alone', async () => {
+  test('cannot be replanned while a host is unreachable', async () => {
     await failed(untilReplaced);
     hosts.has.delete(lost);
     await expect(beginAccepting(continueUpgrade, which(), anna)).rejects.toMatchObject({
@@ -194,18 +194,18 @@ describe('an upgrade that has changed hosts, of which one is lost permanently', 
     expect((await db().upgrade.findUniqueOrThrow({ where: { id } })).backupId).toBe(`b${id}`);
   });
 
-  test('stays in Deck with its way back: the cluster is not removed before', async () => {
+  test('blocks removing the cluster from Deck, so that the upgrade record is kept', async () => {
     await failed(untilReplaced);
     expect(await outcome(deleteCluster({ id: world.clusterId, typed: 'demo' }, anna))).toBe('UPGRADE-OPEN');
     expect(await db().upgrade.count({ where: { id } })).toBe(1);
   });
 });
 
-describe('the rest of an upgrade, planned again', () => {
+describe('replanning the remaining steps of an upgrade', () => {
   const keys = async () => (await review(continueUpgrade, which())).stages.map(({ key }) => key);
   const stops = async () => (await keys()).includes('hold');
 
-  test('stops nothing where every host has the new programs and the cluster works', async () => {
+  test('stops nothing if every host has the new binaries and the cluster is working', async () => {
     await failed(untilReplaced);
     await addBackup(world, `b${id}`);
     for (const address of addresses) hosts.has.set(address, newer);
@@ -220,7 +220,7 @@ describe('the rest of an upgrade, planned again', () => {
     expect(await stops()).toBe(true);
   });
 
-  test('stops the cluster as long as the backup is not listed, and only for somebody who types its name', async () => {
+  test('stops the cluster if the backup is not yet recorded, and requires typing the cluster name', async () => {
     await failed(untilReplaced);
     for (const address of addresses) hosts.has.set(address, newer);
     hosts.leader = 'controller1';
@@ -237,8 +237,8 @@ describe('the rest of an upgrade, planned again', () => {
   });
 });
 
-describe('while an upgrade is not through', () => {
-  test('the licence can be replaced as long as no node is started for it', async () => {
+describe('during an unfinished upgrade', () => {
+  test('the licence can be replaced only if the plan starts no node', async () => {
     await failed(untilReplaced);
     const start = planStart(world.planned);
     const title = { en: '', zh: '' };

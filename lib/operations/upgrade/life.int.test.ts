@@ -57,7 +57,7 @@ const evidence = async (upgradeId: string) =>
   (await rollback.gatherFacts(await resolveCluster(clusterId), which(upgradeId))).evidence;
 
 describe('an upgrade that has succeeded', () => {
-  test('gives the cluster its new package, holds it until finalized, and is over then', async () => {
+  test('sets the cluster’s new package, blocks other changes until it is finalised, and then cannot be rolled back', async () => {
     await upgraded('u1', 'succeeded', () => true);
     await record('u1', 'verify-needed');
     expect(await packageNow()).toBe(packages[1]);
@@ -95,7 +95,7 @@ describe('an upgrade that has succeeded', () => {
 });
 
 describe('an upgrade that has failed', () => {
-  test('names what each host is left with, and its rollback is a run that ends it', async () => {
+  test('shows the state of each host, and is closed by a completed rollback', async () => {
     const until = new Set(['check', 'distribute', 'compare', 'unpack-new', 'backup', 'replace-programs']);
     await upgraded('u2', 'failed', (stage) => until.has(stage));
     await addBackup(world, 'bu2');
@@ -144,7 +144,7 @@ describe('an upgrade that has failed', () => {
     expect(page.packages.find(({ fits }) => fits)?.label).toBe('2.00.12.1');
   });
 
-  test('keeps what was stored before its first stop, also when the run is planned again', async () => {
+  test('keeps the first pre-upgrade data snapshot when a replanned run records another', async () => {
     await noteDataState('u2', 'before', stored(1));
     await noteDataState('u2', 'before', stored(9));
     await noteDataState('u2', 'after', stored(2));
@@ -154,7 +154,7 @@ describe('an upgrade that has failed', () => {
 });
 
 describe('a rollback of a rolling upgrade', () => {
-  test('mixes metadata of different moments only for somebody who types the name, and looks for new data all the same', async () => {
+  test('requires typing the cluster name to restore metadata from different times, and still checks for new data', async () => {
     const until = new Set(['check', 'distribute', 'compare', 'unpack-new', 'backup', 'replace-programs']);
     await upgraded('u3', 'failed', (stage) => until.has(stage));
     await db().upgrade.update({ where: { id: 'u3' }, data: { method: 'rolling' } });

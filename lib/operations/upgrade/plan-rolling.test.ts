@@ -15,7 +15,7 @@ const keysOf = () => stagesOf().map(({ key }) => key);
 const gates = (leader?: string) => stagesOf(leader).filter(({ key }) => key.startsWith('gate@'));
 
 describe('a rolling upgrade', () => {
-  test('prepares while all runs, then takes host after host with a gate before each stop and data complete after each start', () => {
+  test('prepares online, then upgrades one host at a time, with a gate before each stop and a check after each start', () => {
     const own = (host: string) =>
       ['gate', 'stop', 'backup', 'replace-programs', 'start', 'ready'].map((key) => `${key}@${host}`);
     expect(keysOf()).toEqual([
@@ -35,7 +35,7 @@ describe('a rolling upgrade', () => {
     ]);
   });
 
-  test('takes the leader’s host last, whichever it is', () => {
+  test('upgrades the leader’s host last, whichever host that is', () => {
     for (const [leader, last] of [
       ['controller1', '10.0.0.1'],
       ['controller2', '10.0.0.2'],
@@ -44,26 +44,26 @@ describe('a rolling upgrade', () => {
       expect(gates(leader).at(-1)?.key).toBe(`gate@${last}`);
   });
 
-  test('tells every gate which controllers still have the old version after it', () => {
+  test('passes each gate the controllers that are still to be upgraded', () => {
     const later = gates().map(({ steps }) =>
       (steps[0]?.args as RoundArgs | undefined)?.later?.map(({ alias }) => alias),
     );
     expect(later).toEqual([['controller3', 'controller1'], ['controller1'], []]);
   });
 
-  test('may be paused before every host and nowhere else, never with a host stopped', () => {
+  test('can pause only before each host, never while a host is stopped', () => {
     const locations = stagesOf().filter(({ pauseAfter }) => pauseAfter);
     expect(locations.map(({ key }) => key)).toEqual(['note-before', 'ready@10.0.0.2', 'ready@10.0.0.3']);
   });
 
-  test('replaces nothing on a host before its own backup, and lists the backup once', () => {
+  test('backs up each host before replacing its binaries, and records the backup once', () => {
     const keys = keysOf();
     for (const host of addresses)
       expect(keys.indexOf(`backup@${host}`)).toBeLessThan(keys.indexOf(`replace-programs@${host}`));
     expect(keys.filter((key) => key === 'record-backup')).toHaveLength(1);
   });
 
-  test('is the same plan for the same input, with keys that occur once', () => {
+  test('produces the same plan for the same input, with unique step keys', () => {
     expect(stagesOf()).toEqual(stagesOf());
     const steps = stagesOf().flatMap((stage) => stage.steps);
     expect(new Set(steps.map(({ key }) => key)).size).toBe(steps.length);

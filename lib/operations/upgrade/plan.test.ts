@@ -15,7 +15,7 @@ const plan = (change: Partial<UpgradeInput> = {}) => planUpgrade(known, { packag
 const keysOf = (plan: { stages: { key: string }[] }) => plan.stages.map(({ key }) => key);
 
 describe('a full upgrade', () => {
-  test('prepares while the cluster runs, and replaces nothing before the backup is listed', () => {
+  test('prepares while the cluster runs, and replaces nothing before the backup is recorded', () => {
     expect(keysOf(plan())).toEqual([
       'check',
       'distribute',
@@ -44,19 +44,19 @@ describe('a full upgrade', () => {
     ]);
   });
 
-  test('is the same plan for the same input, with keys that occur once', () => {
+  test('produces the same plan for the same input, with unique step keys', () => {
     expect(plan()).toEqual(plan());
     const keys = plan().stages.flatMap(({ steps }) => steps.map(({ key }) => key));
     expect(new Set(keys).size).toBe(keys.length);
   });
 
-  test('has every host replace its programs at the same time', () => {
+  test('replaces the binaries on all hosts in parallel', () => {
     const stage = plan().stages.find(({ key }) => key === 'replace-programs');
     expect(stage?.steps.map(({ host }) => host)).toEqual(addresses);
     expect(stage?.parallelism).toBeGreaterThan(2);
   });
 
-  test('of a cluster whose programs are all replaced stops and copies nothing, and proves all of it', () => {
+  test('only starts and verifies the cluster if all binaries are already replaced', () => {
     const keys = keysOf(plan({ replaced: true }));
     expect(keys.slice(0, 3)).toEqual(['check', 'release', 'controllers']);
     expect(keys.slice(-5)).toEqual([
@@ -68,19 +68,19 @@ describe('a full upgrade', () => {
     ]);
   });
 
-  test('with a package from nowhere is refused', () => {
+  test('rejects a package that has no download URL', () => {
     const download = { ...pack, source: 'download' as const };
     expect(() => plan({ package: download })).toThrow('PLAN-NO-URL');
   });
 });
 
-describe('a full upgrade by upgrade.sh', () => {
+describe('a full upgrade with upgrade.sh', () => {
   const around = (script: 'online' | 'offline', change: Partial<UpgradeInput['package']> = {}) =>
     plan({ method: `script-${script}`, package: { ...pack, ...change } });
   const outside = /^(distribute|unpack-new|compare|replace-programs)$/;
 
   test.each(['online', 'offline'] as const)(
-    '%s differs from Deck’s own way only in how the programs come and are replaced',
+    '%s differs from the built-in method only in how the binaries are delivered and replaced',
     (script) => {
       const rest = (keys: string[]) => keys.filter((key) => !outside.test(key));
       expect(rest(keysOf(around(script)))).toEqual(rest(keysOf(plan())));
@@ -92,7 +92,7 @@ describe('a full upgrade by upgrade.sh', () => {
     },
   );
 
-  test('online sends nothing, needs no address of Deck’s, and compares the hosts where no hash is known', () => {
+  test('online mode distributes no package, needs no Deck URL, and compares the hosts if the hash is unknown', () => {
     const unknown = { sha256: undefined, source: 'download' as const };
     expect(keysOf(around('online'))).not.toContain('distribute');
     expect(keysOf(around('online'))).not.toContain('compare');
@@ -101,7 +101,7 @@ describe('a full upgrade by upgrade.sh', () => {
   });
 });
 
-test('the backup of an upgrade goes to the directory that is set for backups, and a rollback finds it there', () => {
+test('an upgrade writes its backup to the configured backup directory, and a rollback reads it from there', () => {
   const own = { ...settings, baseDir: '/backups' };
   const base = { dir: '/backups', writable: true, same: false };
   const seen = { host: '10.0.0.1', dir: '/opt/dolphindb', missingTools: [], backupBytes: 7, base };
@@ -122,7 +122,7 @@ test('the backup of an upgrade goes to the directory that is set for backups, an
 });
 
 describe('a rollback', () => {
-  test('looks for new data before it stops anything, where nobody could be asked', () => {
+  test('checks the hosts for new data before stopping anything, if the leader could not be queried', () => {
     const keys = keysOf(planRollback(known, { compare: true, backup: { id: 'b1', settings } }));
     expect(keys.slice(0, 11)).toEqual([
       'check-rollback',
@@ -140,19 +140,19 @@ describe('a rollback', () => {
     expect(keys.slice(-3)).toEqual(['verify', 'rolling-settle', 'record-upgrade']);
   });
 
-  test('checks every copy and asks the leader once more while nothing is stopped, where it has said that nothing was written', () => {
+  test('verifies each backup and queries the leader again before stopping anything, if it reported no writes', () => {
     const back = planRollback(known, { compare: false, ask: true, backup: { id: 'b1', settings } });
     expect(keysOf(back).slice(0, 4)).toEqual(['verify-backup', 'check-written', 'begin-rollback', 'hold']);
     expect(back.stages[0]?.steps.map(({ host }) => host)).toEqual(addresses);
   });
 
-  test('without a complete backup only starts the old version, which was never replaced', () => {
+  test('only starts the old version if there is no complete backup, because nothing was replaced', () => {
     const keys = keysOf(planRollback(known, { compare: true }));
     expect(keys).not.toContain('restore');
     expect(keys.slice(0, 2)).toEqual(['release', 'controllers']);
   });
 
-  test('of a rolling upgrade leaves hosts alone that it never came to, and can leave the metadata as it is', () => {
+  test('of a rolling upgrade skips hosts that were never upgraded, and can keep the current metadata', () => {
     const backup = { id: 'b1', settings, byHost: true, keepMetadata: true };
     const { stages } = planRollback(known, { compare: false, backup });
     const restored = stages.find(({ key }) => key === 'restore')?.steps[0]?.args;

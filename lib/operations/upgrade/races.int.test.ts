@@ -66,8 +66,8 @@ async function begun(): Promise<Upgrade> {
 const endRun = (id: string, status: string) => db().run.update({ where: { id }, data: { status } });
 const stepsOf = (runId: string, action: string) => ({ runId, key: { startsWith: `${action}@` } });
 
-describe('what the first run of a rolling upgrade has done', () => {
-  test('is put back by a rollback from the moment that it has begun to replace programs', async () => {
+describe('the first run of a rolling upgrade', () => {
+  test('is rolled back from its backup as soon as it has started to replace binaries', async () => {
     const upgrade = await begun();
     expect(await rollbackSource(upgrade, false)).toBeUndefined();
     await db().runStep.updateMany({
@@ -78,7 +78,7 @@ describe('what the first run of a rolling upgrade has done', () => {
     expect(await rollbackSource(upgrade)).toMatchObject({ keepMetadata: true });
   });
 
-  test('keeps nodes from being started on a host whose programs are partly replaced', async () => {
+  test('blocks starting nodes while a host’s binaries are partly replaced', async () => {
     const { runId } = await begun();
     await endRun(runId, 'failed');
     await expect(requireNotHeld(clusterId, 'start')).resolves.toBeUndefined();
@@ -90,8 +90,8 @@ describe('what the first run of a rolling upgrade has done', () => {
   });
 });
 
-describe('two browsers', () => {
-  test('do not begin two upgrades, also when the first has failed between the checks and the start of the second', async () => {
+describe('two concurrent browser sessions', () => {
+  test('cannot start two upgrades, even if the first fails between the second’s checks and its start', async () => {
     const { runId } = await begun();
     await endRun(runId, 'failed');
     await expect(begun()).rejects.toMatchObject({ code: 'UPGRADE-OPEN' });
@@ -99,7 +99,7 @@ describe('two browsers', () => {
     expect(await db().run.count({ where: { clusterId } })).toBe(1);
   });
 
-  test('do not finalize what is being rolled back, nor roll back what is finalized', async () => {
+  test('cannot finalise an upgrade that is being rolled back, or roll back one that is finalised', async () => {
     const upgrade = await begun();
     await endRun(upgrade.runId, 'succeeded');
     await db().upgrade.update({ where: { id: upgrade.id }, data: { state: 'verify-needed' } });

@@ -21,7 +21,7 @@ test.each<[string, InstallationFacts[], boolean]>([
   ],
   ['one cannot be seen', [at(), at({ error: { code: 'SSH-TIMEOUT', text: { en: 'x', zh: 'x' } } })], false],
   ['one has no record', [at(), { host: 'h2', dir: '/opt/dolphindb', missingTools: [] }], false],
-])('a new backup may take the place of the first only while nothing was replaced: %s', (_, all, old) => {
+])('a new backup may replace the first only if no binaries have been replaced: %s', (_, all, old) => {
   expect(nothingReplaced(all, '2.00.11.3')).toBe(old);
 });
 
@@ -47,7 +47,7 @@ test.each<[string, Partial<Parameters<typeof worksReplaced>[0]>, boolean]>([
     false,
   ],
 ])(
-  'a cluster needs no further stop only where it works with the new programs everywhere: %s',
+  'a cluster needs no further stop only if it is working with the new binaries on every host: %s',
   (_, change, works) => {
     const facts = { installations: [replaced(), replaced()], nodes: [node('2.00.12.1')], leader: 'c1', to };
     expect(worksReplaced({ ...facts, ...change })).toBe(works);

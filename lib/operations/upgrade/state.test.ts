@@ -5,7 +5,7 @@ import { hostStates } from './host-states';
 import { isOpen, offersOf, upgradeState, wasAskedAndStopped } from './state';
 
 describe('the state of an upgrade', () => {
-  test('is failed when its run is over and nothing has recorded more', () => {
+  test('is failed when its run has finished without recording a later state', () => {
     for (const status of ['failed', 'cancelled', 'interrupted', 'succeeded'] as const)
       expect(upgradeState('running', status, undefined)).toBe('failed');
     expect(upgradeState('running', 'queued', undefined)).toBe('running');
@@ -13,20 +13,20 @@ describe('the state of an upgrade', () => {
     expect(upgradeState('verify-needed', 'succeeded', undefined)).toBe('verify-needed');
   });
 
-  test('is what it was when a rollback has ended before it changed anything', () => {
+  test('is unchanged when a rollback fails before changing anything', () => {
     expect(upgradeState('verify-needed', 'succeeded', 'running')).toBe('rolling-back');
     expect(upgradeState('verify-needed', 'succeeded', 'failed')).toBe('verify-needed');
     expect(upgradeState('running', 'failed', 'failed')).toBe('failed');
   });
 
-  test('is paused with its run, and goes on or back from there', () => {
+  test('is paused when its run is paused, and offers to continue or roll back', () => {
     expect(upgradeState('running', 'paused', undefined)).toBe('paused');
     expect(isOpen('paused')).toBe(true);
     expect(offersOf('paused', true)).toEqual(['resume', 'roll-back']);
     expect(offersOf('paused', false)).toEqual(['continue', 'roll-back']);
   });
 
-  test('knows that nothing was written when a rollback has asked, stopped the data nodes and started none', () => {
+  test('rules out new writes once a rollback has checked for them, stopped the data nodes and started none', () => {
     const stage = (key: string, status: StepStatus = 'succeeded') =>
       ({ key, steps: [{ status, attempt: status === 'pending' ? 0 : 1 }] }) as StageView;
     const upgrade = ['stop-nodes', 'nodes'].map((key) => stage(key));
@@ -40,7 +40,7 @@ describe('the state of an upgrade', () => {
     expect(wasAskedAndStopped([upgrade, asked, [stage('nodes', 'failed')]])).toBe(false);
   });
 
-  test('always has a way on until it is over', () => {
+  test('offers a next action after a failure or while awaiting verification, and none once finalised', () => {
     for (const state of ['failed', 'verify-needed', 'rollback-failed'] as const)
       for (const resumable of [true, false]) {
         expect(isOpen(state)).toBe(true);
@@ -54,7 +54,7 @@ describe('the state of an upgrade', () => {
   });
 });
 
-describe('what a run has left on a host', () => {
+describe('the state of a host after a run', () => {
   const text = { en: '', zh: '' };
   const step = (action: string, status: StepStatus, attempt = status === 'pending' ? 0 : 1) => ({
     key: `${action}@h1`,
@@ -71,7 +71,7 @@ describe('what a run has left on a host', () => {
     ['succeeded', 'pending', 'old', true],
     ['succeeded', 'failed', 'mixed', true],
     ['skipped', 'succeeded', 'new', true],
-  ])('backup %s, replacement %s: %s programs', (taken, replaced, programs, backup) => {
+  ])('backup %s, replacement %s: %s binaries', (taken, replaced, programs, backup) => {
     const [host] = hostStates([stages(step('take-backup', taken), step('replace-programs', replaced))]);
     expect(host).toMatchObject({ host: 'h1', programs, backup });
   });
@@ -79,7 +79,7 @@ describe('what a run has left on a host', () => {
   const programs = (...runs: ReturnType<typeof stages>[]) => hostStates(runs)[0]?.programs;
   const upgraded = stages(step('take-backup', 'succeeded'), step('replace-programs', 'succeeded'));
 
-  test('a rollback goes from new to old, and leaves what it did not come to', () => {
+  test('changes from new to old during a rollback, and is unchanged on hosts that the rollback has not reached', () => {
     const rollback = (status: StepStatus) => stages(step('restore-backup', status));
     expect(programs(upgraded, rollback('pending'))).toBe('new');
     expect(programs(upgraded, rollback('failed'))).toBe('mixed');
@@ -88,14 +88,14 @@ describe('what a run has left on a host', () => {
     expect(programs(early, rollback('pending'))).toBe('old');
   });
 
-  test('is not forgotten when the rest is planned again and ends early', () => {
+  test('still shows replaced binaries when a replanned run stops early', () => {
     const anew = stages(step('take-backup', 'pending'), step('replace-programs', 'pending'));
     expect(hostStates([upgraded, anew])[0]).toMatchObject({ programs: 'new', backup: true });
     const early = stages(step('take-backup', 'succeeded'), step('replace-programs', 'pending'));
     expect(hostStates([early, anew])[0]).toMatchObject({ programs: 'old', backup: false });
   });
 
-  test('is nothing where the run was cancelled before its turn', () => {
+  test('is old if the run was cancelled before the replacement started, and mixed if it was cancelled during it', () => {
     expect(programs(stages(step('replace-programs', 'cancelled', 0)))).toBe('old');
     expect(programs(stages(step('replace-programs', 'cancelled')))).toBe('mixed');
   });

@@ -47,8 +47,8 @@ beforeAll(async () => {
   await everywhere(`mkdir -p ${dir}/server/plugins/own && echo mine > ${dir}/server/plugins/own/x`);
 });
 
-describe('a full upgrade in Deck’s own way', () => {
-  test('cut off in the middle of the replacement goes on, replaces every program and leaves what is the user’s own', async () => {
+describe('a full upgrade with the built-in method', () => {
+  test('resumes after an interruption during replacement, replaces the binaries and keeps the user’s files', async () => {
     const [before, kept] = [await hashes(), await own()];
     const plan = upgrade(sandboxVersion, '2.00.12.1', 'b1');
     const cut = await run(plan, { beforeStage: (key) => key !== 'replace-programs' });
@@ -71,7 +71,7 @@ describe('a full upgrade in Deck’s own way', () => {
     expect(await rows()).toBe(12);
   });
 
-  test('carried out again touches no program and starts nothing a second time', async () => {
+  test('skips the replacement and restarts no controller when run again', async () => {
     const pids = () => everywhere('pgrep -f "mode [c]ontroller"');
     const before = await pids();
     const again = upgrade(sandboxVersion, '2.00.12.1', 'b1');
@@ -84,7 +84,7 @@ describe('a full upgrade in Deck’s own way', () => {
 });
 
 describe('a rollback', () => {
-  test('over data that was written since is refused before anything is stopped', async () => {
+  test('is rejected before anything is stopped if data was written after the upgrade', async () => {
     await appendRows('dfs://ops');
     const pids = await onHost(0, 'pgrep -f "mode [c]ontroller"');
     const { errors } = await run(rollback(sandboxVersion, 'b1'));

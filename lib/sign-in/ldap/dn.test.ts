@@ -13,6 +13,6 @@ test('a name cannot imitate another DN with an escaped comma', () => {
   expect(normalDn('cn=admins\\,ou=groups,dc=test')).not.toBe(normalDn('cn=admins,ou=groups,dc=test'));
 });
 
-test.each(['', 'admins', 'bank.test', 'cn=a,', 'cn=a,b', 'cn=a，dc=b,'])('“%s” is no DN', (text) => {
+test.each(['', 'admins', 'bank.test', 'cn=a,', 'cn=a,b', 'cn=a，dc=b,'])('“%s” is not a valid DN', (text) => {
   expect(isDn(text)).toBe(false);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseFilter } from './filter';
 
-test('escaped UTF-8 means the same as the characters', () => {
+test('escaped UTF-8 bytes in a filter are decoded to characters', () => {
   expect(parseFilter('(ou=\\e8\\bf\\90\\e7\\bb\\b4\\28)')).toMatchObject({ value: '运维(' });
 });
 

@@ -92,7 +92,7 @@ test.each([
   expect(await accessOf(user.id)).toBeUndefined();
 });
 
-test('a posixGroup counts in a group search', async () => {
+test('a group search finds membership of a posixGroup', async () => {
   await directory.addUser('unix', password);
   const group = `cn=posix,${directory.groupBase}`;
   await directory.add(group, { objectClass: 'posixGroup', cn: 'posix', gidNumber: '500', memberUid: 'unix' });
@@ -100,7 +100,7 @@ test('a posixGroup counts in a group search', async () => {
   expect(await enter('unix')).toBe(IN);
 });
 
-test('all names of an Active Directory account are one user, until the account is disabled or expires', async () => {
+test('every name form of an Active Directory account signs in as one user, until it is disabled or expires', async () => {
   const objectGUID = Buffer.from('00ff2a285c29c3280102030405060708', 'hex');
   const names = { sAMAccountName: 'LiLei', userPrincipalName: 'lei.li@bank.test' };
   const dn = await addOperator('李雷', { ...names, objectGUID, accountExpires: '9223372036854775807' });
@@ -119,7 +119,7 @@ test('all names of an Active Directory account are one user, until the account i
   expect(await enter('lilei')).toBe(REFUSED);
 });
 
-test('wrong and empty passwords, filter syntax, twins and unmapped users do not get in', async () => {
+test('sign-in is rejected for wrong or empty passwords, filter injection, ambiguous names and unmapped users', async () => {
   await addOperator('anna');
   await addOperator('twin');
   await addOperator('other twin', { uid: 'twin' });
@@ -139,7 +139,7 @@ test('wrong and empty passwords, filter syntax, twins and unmapped users do not 
   expect(await db().user.count({ where: { username: { in: ['anna', 'twin', 'guest'] } } })).toBe(0);
 });
 
-test('guesses count against the directory entry, under whichever name', async () => {
+test('failed sign-ins are throttled per directory entry, whichever form of the name is used', async () => {
   await addOperator('target');
   for (let n = 0; n < 5; n++) {
     await enter(`D${n}\\target`, 'wrong');
@@ -148,14 +148,14 @@ test('guesses count against the directory entry, under whichever name', async ()
   expect(await enter('target')).toBe('SIGN-IN-WAIT');
 });
 
-test('a directory user never becomes the local user of the same name', async () => {
+test('a directory user cannot sign in as the local user with the same name', async () => {
   await addOperator('admin', { mail: 'admin@deck.invalid' });
   const before = await userNamed('admin');
   expect([await enter('admin'), await enter('BANK\\admin')]).toEqual([REFUSED, 'SIGN-IN-NAME-TAKEN']);
   expect(await userNamed('admin')).toEqual(before);
 });
 
-test('a removed user loses sessions, streams and tokens, and a new holder of the name inherits nothing', async () => {
+test('a removed user loses sessions, streams and tokens, and a new user with the same name inherits nothing', async () => {
   const dn = await addOperator('bob');
   await enter('bob');
   const [{ id }, left] = [await userNamed('bob'), await equip('bob')];
@@ -185,7 +185,7 @@ test('signing in does not enable a user whom an administrator disabled', async (
   expect(await enter('carl')).toBe('SIGN-IN-DISABLED');
 });
 
-test('an outage removes nobody, locks nobody out, and does not hold up local users', async () => {
+test('a directory outage neither revokes access nor causes lockouts, and does not delay local sign-ins', async () => {
   await createUser({ username: 'local', password, role: 'viewer' }, admin);
   await addOperator('dora');
   await enter('dora');
@@ -215,7 +215,7 @@ test('an outage removes nobody, locks nobody out, and does not hold up local use
   expect(await left()).toEqual(everything);
 });
 
-test('the next server takes over, and settings that end access are saved only when confirmed', async () => {
+test('sign-in fails over to the next server, and settings that revoke access are saved only after confirmation', async () => {
   await addOperator('emma');
   await save({ urls: `${directory.url.replace('ldaps', 'ldap')} ${directory.url}` });
   expect(await enter('emma')).toBe(IN);
@@ -235,7 +235,7 @@ test('the next server takes over, and settings that end access are saved only wh
   expect(await accessOf(id)).toBeUndefined();
 });
 
-test('the bind password is stored encrypted, and is not sent elsewhere unless it is typed again', async () => {
+test('the bind password is stored encrypted and must be re-entered when the URL, CA or bind DN changes', async () => {
   const stored = [await db().signInProvider.findMany(), await db().auditEntry.findMany()];
   expect(JSON.stringify(stored)).not.toContain(directory.bindPassword);
   expect((await testProvider('ldap', form({}, { secret: '' }), admin)).findings).toEqual([]);
@@ -246,7 +246,7 @@ test('the bind password is stored encrypted, and is not sent elsewhere unless it
       );
 });
 
-test('the test names what is wrong', async () => {
+test('the connection test reports the matching error code for each misconfiguration', async () => {
   await directory.addUser('frank', password);
   const codes = (change: Partial<LdapConfig>, more = {}) =>
     orCode(

@@ -92,7 +92,7 @@ test('roles follow the groups at the provider, across rotating refresh tokens', 
   expect(await left()).toEqual([]);
 });
 
-test('an outage removes nobody, and a deleted account loses sessions, streams and tokens', async () => {
+test('a provider outage revokes no access, but a deleted account loses sessions, streams and tokens', async () => {
   await enter('bob');
   const left = await equip('bob');
   await db().externalIdentity.updateMany({ data: { confirmedAt: new Date(0) } });
@@ -128,7 +128,7 @@ test('without a refresh token, access lasts as long as one session', async () =>
   expect([await enter('carl'), (await userNamed('carl')).disabledAt]).toEqual(['/hosts', null]);
 });
 
-test('neither a name nor an e-mail address leads into another account', async () => {
+test('a matching user name or e-mail address gives no access to another account', async () => {
   await enter('dora');
   for (const name of ['admin', 'ＡＤＭＩＮ', 'ad\u200bmin', 'Dora'])
     expect(await enter('mallory', { preferred_username: name, groups: ['运维'] }), name).toBe(
@@ -141,7 +141,7 @@ test('neither a name nor an e-mail address leads into another account', async ()
   ]);
 });
 
-test('a response counts once, and only in the browser that asked for it', async () => {
+test('an authorisation response works only once, and only in the browser that requested it', async () => {
   provider.accounts.set('emma', { preferred_username: 'emma', groups: ['运维'] });
   const foreign = await authorize('emma');
   const own = await authorize('emma');
@@ -197,7 +197,7 @@ test('a provider may put nested groups in the ID token and expect the secret in 
   expect(await enter('gina', { realm_access: { roles: ['admins'] } })).toBe('/hosts');
 });
 
-test('the second factor applies after the provider only if it is required for all users', async () => {
+test('a second factor is required after OIDC sign-in only if the policy covers all users', async () => {
   onTestFinished(() => saveTwoFactorPolicy('optional', admin));
   await saveTwoFactorPolicy('passwords', admin);
   expect(await enter('hans')).toBe('/hosts');
@@ -205,7 +205,7 @@ test('the second factor applies after the provider only if it is required for al
   expect([await enter('hans'), await sessionsOf('hans')]).toEqual(['/sign-in/two-factor?back=%2Fhosts', 0]);
 });
 
-test('the test names what is wrong', async () => {
+test('the connection test reports the matching error code for each misconfiguration', async () => {
   const codes = (change: Partial<OidcConfig>, secret?: string) =>
     orCode(
       testProvider('oidc', form(change, secret), admin).then(({ findings }) =>

@@ -50,7 +50,7 @@ afterEach(async () => {
   await saveTwoFactorPolicy('optional', admin);
 });
 
-test('a password alone gives no session, and every code works once', async () => {
+test('a password alone creates no session, and each code works only once', async () => {
   const { key, recovery } = await setUp();
   expect(await secondStep(authenticatorCode(key))).toBe('SIGN-IN-EXPIRED');
   expect([await firstStep(), await sessionsOf(name)]).toEqual([SECOND_STEP, 0]);
@@ -70,7 +70,7 @@ test('a password alone gives no session, and every code works once', async () =>
   expect(stored).not.toMatch(new RegExp([key, ...recovery, '"[A-Z2-9]{16,32}"'].join('|')));
 });
 
-test('guessing is slowed down, and a correct password does not reset the count', async () => {
+test('wrong codes are throttled, and a correct password does not reset the failure count', async () => {
   const { key } = await setUp();
   for (let n = 0; n < 5; n++) expect(await bothSteps('no-such-code')).toBe(WRONG);
   expect(await bothSteps(authenticatorCode(key))).toBe('SIGN-IN-WAIT');
@@ -82,14 +82,14 @@ test.each([
   ['a new password', () => updateUser({ id, password: 'another-password' }, admin)],
   ['disabling the user', () => updateUser({ id, disabled: true }, admin)],
   ['a reset', () => resetTwoFactor(id, admin)],
-])('the first step no longer counts after %s', async (_, happen) => {
+])('a sign-in that is waiting for its second factor expires after %s', async (_, happen) => {
   const { recovery } = await setUp();
   await firstStep();
   await happen();
   expect(await secondStep(recovery[0])).toBe('SIGN-IN-EXPIRED');
 });
 
-test('requiring it signs out users without it, who get a session only after setting it up', async () => {
+test('requiring two-factor authentication signs out unenrolled users, who must enrol to get a session', async () => {
   await firstStep();
   const left = await equip(name);
   expect(await orCode(saveTwoFactorPolicy('everyone', { userId: id, userName: name }))).toBe(
@@ -117,7 +117,7 @@ test('requiring it signs out users without it, who get a session only after sett
   expect(await orCode(enrolAtSignIn({ ticket, code: authenticatorCode(key, 1) }))).toBe('SIGN-IN-EXPIRED');
 });
 
-test('replacing the app, renewing the codes and turning it off each need a valid code', async () => {
+test('replacing the authenticator, renewing recovery codes and turning off two-factor each need a valid code', async () => {
   const old = await setUp();
   const attempts = [
     () => setUp('wrong'),
@@ -133,14 +133,14 @@ test('replacing the app, renewing the codes and turning it off each need a valid
   expect(await firstStep()).toBe('/clusters');
 });
 
-test('only another administrator can reset it, which signs the user out', async () => {
+test('only another administrator can reset a user’s second factor, and the reset signs the user out', async () => {
   await bothSteps((await setUp()).recovery[0]);
   expect(await orCode(resetTwoFactor(id, { userId: id, userName: name }))).toBe('TWO-FACTOR-SELF');
   await resetTwoFactor(id, admin);
   expect([await sessionsOf(name), await firstStep()]).toEqual([0, '/clusters']);
 });
 
-test('the app and the recovery codes still work after the key is rotated', async () => {
+test('the authenticator app and the recovery codes still work after the encryption key is rotated', async () => {
   const { key, recovery } = await setUp();
   const dir = dataPath();
   await restart();

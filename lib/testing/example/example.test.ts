@@ -19,7 +19,7 @@ const cluster = {
 const hosts = addresses.map((address) => ({ id: address, address }));
 const decided = (text: string) => decide(note, caseOf({ cluster, hosts }, { text }, undefined));
 
-test('a note goes to every host, and an empty one nowhere', () => {
+test('the plan writes a note to every host, and an empty note is rejected', () => {
   const [only] = decided('Back at noon').plan.stages;
   expect(only?.steps.map(({ host, args }) => [host, args.path])).toEqual(
     addresses.map((address) => [address, '/opt/dolphindb/NOTE']),
@@ -27,7 +27,7 @@ test('a note goes to every host, and an empty one nowhere', () => {
   expect(decided(' ')).toMatchObject({ findings: [{ rule: 'NOTE-EMPTY' }], plan: { stages: [] } });
 });
 
-test('the step writes the note once and finds it the second time', async () => {
+test('the step writes the note, and its check then reports it as done', async () => {
   const dir = mkdtempSync(path.join(tmpdir(), 'note-'));
   const args = { path: path.join(dir, 'NOTE'), text: "it's me" };
   try {
@@ -41,7 +41,7 @@ test('the step writes the note once and finds it the second time', async () => {
 });
 
 test.each(['operation.ts', 'write-note.ts'])(
-  'the page about adding an operation shows %s as it is',
+  'the guide to adding an operation quotes %s verbatim',
   (name) => {
     const shown = readFileSync('docs/dev/adding-an-operation.md', 'utf8');
     expect(shown).toContain(readFileSync(path.join(import.meta.dirname, name), 'utf8').trim());

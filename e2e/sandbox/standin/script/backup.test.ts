@@ -31,7 +31,7 @@ afterEach(() => {
   cluster.close();
 });
 
-test('a backup copies what changed, and follows deletions', async () => {
+test('a backup copies changed data and reflects deletions', async () => {
   expect(await run('backupDB(dir, url)')).toBe(5);
   expect(readdirSync(join(dir, 'shop/sales'))).toEqual(expect.arrayContaining(['_metaData', 'domain']));
   await write(2);
@@ -54,7 +54,7 @@ test('a running backup locks its partitions against writers', async () => {
   await write(1);
 });
 
-test('a restore deletes what the backup lacks, unless it is told not to', async () => {
+test('a restore deletes data that is not in the backup, unless that option is turned off', async () => {
   await run('backupDB(dir, url)');
   await write(1);
   await write(7);

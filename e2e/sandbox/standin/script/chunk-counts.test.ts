@@ -43,7 +43,7 @@ function sessionOn(script: ReturnType<FakeCluster['session']>): DdbSession {
   return { run } as unknown as DdbSession;
 }
 
-test('what a cluster holds is counted on the server, so any number of chunks is right', async () => {
+test('chunks are counted on the server, so the totals are correct for large numbers of chunks', async () => {
   const script = cluster.session('controller1', 'controller', { getClusterChunksStatus: () => chunks() });
   expect(await readDataState(sessionOn(script))).toMatchObject({
     databases: [
@@ -53,7 +53,7 @@ test('what a cluster holds is counted on the server, so any number of chunks is 
   });
 });
 
-test('a chunk that has taken the place of another one is told apart, in its own database only', async () => {
+test('replacing a chunk changes the identity of its own database only', async () => {
   const identities = async (id?: string) => {
     const script = cluster.session('controller1', 'controller', { getClusterChunksStatus: () => chunks(id) });
     const { databases } = await readDataState(sessionOn(script));
@@ -67,7 +67,7 @@ test('a chunk that has taken the place of another one is told apart, in its own 
   expect(same).toBe(small);
 });
 
-test('a cluster without data holds nothing', async () => {
+test('a cluster without data reports no databases', async () => {
   const none = table({
     chunkId: vectorOf(T.STRING, []),
     file: vectorOf(T.STRING, []),

@@ -66,7 +66,7 @@ describe('expressions', () => {
     ['round(2.345, 2)', 'DOUBLE 2.35'],
     ['round(2.5)', 'LONG 3'],
     ['lpad(string(7), 6, `0)', 'STRING 000007'],
-  ])('%s is %s', async (source, answer) => {
+  ])('%s evaluates to %s', async (source, answer) => {
     expect(await shown(source!)).toBe(answer);
   });
 
@@ -84,18 +84,18 @@ describe('expressions', () => {
     ['each(x -> x * 2, 1..3)', '[2,4,6]'],
     ['dict(`a`b, [1, 2])[`b]', '2'],
     ['defined(`x)', 'false'],
-  ])('%s gives %s', async (source, answer) => {
+  ])('%s returns %s', async (source, answer) => {
     expect(formatValue(await session().run(source!))).toBe(answer);
   });
 });
 
 describe('statements', () => {
-  test('a script gives the value of its last statement, an assignment gives none', async () => {
+  test('a script returns the value of its last statement, and an assignment returns void', async () => {
     expect(formatValue(await session().run('1 + 1\n2 + 2'))).toBe('4');
     expect((await session().run('x = 1')).form).toBe('void');
   });
 
-  test('if, else, for, while, break and comments', async () => {
+  test('supports if, else, for, while, break and comments', async () => {
     const source = `
       total = 0 // running
       for (i in 1..10) {
@@ -110,12 +110,12 @@ describe('statements', () => {
     expect(formatValue(await session().run(source))).toBe('not');
   });
 
-  test('functions with defaults and named arguments, which see no local variables of the caller', async () => {
+  test('functions support default values and named arguments', async () => {
     const source = 'def f(a, b=10) {\n  c = a + b\n  return c\n}\nf(1) + f(b=1, a=1)';
     expect(formatValue(await session().run(source))).toBe('13');
   });
 
-  test('try and catch', async () => {
+  test('try and catch handle an error', async () => {
     expect(formatValue(await session().run('try { nothere(1) } catch(ex) { x = "caught" }\nx'))).toBe(
       'caught',
     );
@@ -136,8 +136,8 @@ describe('statements', () => {
   });
 });
 
-describe('functions of the server', () => {
-  test('are reached by name, with functions as arguments', async () => {
+describe('server functions', () => {
+  test('are called by name and accept functions as arguments', async () => {
     const seen: Value[] = [];
     const s = session({
       pnodeRun: (args) => {
@@ -150,7 +150,7 @@ describe('functions of the server', () => {
     expect(seen).toHaveLength(2);
   });
 
-  test("the client's cancel script runs over a table of the server", async () => {
+  test('the client’s cancel script queries a server table and cancels only its session’s jobs', async () => {
     const cancelled: string[] = [];
     const s = session({
       getConsoleJobs: () => ({
@@ -180,7 +180,7 @@ describe('functions of the server', () => {
     }
   });
 
-  test('call reaches definitions and built-ins and leaves the rest to the server', async () => {
+  test('call resolves user-defined and built-in functions, and leaves other names to the server', async () => {
     const s = session();
     await s.run('def twice(x) { return x * 2 }');
     expect(await s.call('twice', [int(4)])).toEqual(int(8));
@@ -189,7 +189,7 @@ describe('functions of the server', () => {
   });
 });
 
-describe('errors are one line in the form of the server', () => {
+describe('errors are a single line in the real server’s format', () => {
   test.each([
     ['foo', 'Syntax Error: [line #1] Cannot recognize the token foo'],
     ['x = 1\ny = x + zzz', 'Syntax Error: [line #2] Cannot recognize the token zzz'],
@@ -206,7 +206,7 @@ describe('errors are one line in the form of the server', () => {
     expect((error as Error).message).toBe(message);
   });
 
-  test('no text makes anything but a value or a ScriptError of one line', async () => {
+  test('any input produces either a value or a single-line ScriptError', async () => {
     const pieces = fc.constantFrom(
       'select',
       'from',
@@ -257,7 +257,7 @@ describe('errors are one line in the form of the server', () => {
   });
 });
 
-test('vector arithmetic agrees with the same on single items', async () => {
+test('vector arithmetic matches scalar arithmetic element by element', async () => {
   const item = fc.option(fc.integer({ min: -1000, max: 1000 }), { nil: null });
   await fc.assert(
     fc.asyncProperty(
@@ -286,11 +286,11 @@ test.each([
   ['syntax(tableInsert)', 'tableInsert(table, args)'],
   ['def invoke (func, args_json) {\n  return 1\n}\n6 * 7', '42'],
   ['def invoke(x) { return x }\ninvoke(3)', '3'],
-])('%j gives %s', async (source, expected) => {
+])('%j returns %s', async (source, expected) => {
   expect(formatValue(await session().run(source))).toBe(expected);
 });
 
-test('a script that never ends lets others take their turn, and ends when it is cancelled', async () => {
+test('an infinite loop yields to the event loop and stops when cancelled', async () => {
   const stop = new AbortController();
   setImmediate(() => stop.abort());
   await expect(session().run('while (true) { try { x = 1 } catch (e) {} }', stop.signal)).rejects.toThrow(

@@ -66,13 +66,13 @@ describe('select on a table in memory', () => {
     expect(await s.run('exec count(*) from t')).toMatchObject({ form: 'scalar', value: 5 });
   });
 
-  test('a column that does not exist is named', async () => {
+  test('an unknown column is named in the error', async () => {
     await expect(s.run('select nope from t')).rejects.toThrow('Cannot recognize the token nope');
     await expect(s.run('select qty from t group by sym')).rejects.toThrow(ScriptError);
   });
 });
 
-test('a query on a partitioned table gives what the same query gives on the rows in memory', async () => {
+test('a query returns the same result on a partitioned table as on the same rows in memory', async () => {
   const queries = [
     'select count(*) as n, sum(v) as s, min(v) as lo, max(v) as hi from SOURCE',
     'select avg(v) as mean, first(v) as f, last(v) as l, count(v) as n from SOURCE group by sym',

@@ -12,7 +12,7 @@ import type { Value } from './values.ts';
 const cluster = new FakeCluster([]);
 afterAll(() => cluster.close());
 
-test('what Deck asks for gives the queries of the last day, the slowest first', async () => {
+test('Deck’s slow-query script returns the last day’s queries, slowest first', async () => {
   const query = (description: string, hoursAgo: number, ms: number) => {
     const ended = Date.now() - hoursAgo * 3_600_000;
     return { id: '', sid: '1', user: '', remoteIp: '', error: '', description, received: ended - ms, ended };

@@ -53,7 +53,7 @@ describe("the tutorial's scripts", () => {
     expect(column(result, 'SecurityID')[4999]).toBe('004999');
   });
 
-  test('first and last price of each stock are those of its first and last row', async () => {
+  test('compute each stock’s open and close prices from its first and last rows', async () => {
     const data = cluster.session('datanode2');
     await data.run(CREATE);
     await data.run(WRITE.replace('1210000', '2420').replace('5000)), 6', '10)), 6'));
@@ -72,7 +72,7 @@ describe("the tutorial's scripts", () => {
     }
   });
 
-  test('run again they leave one copy of the data', async () => {
+  test('leave only one copy of the data when run twice', async () => {
     const data = cluster.session('datanode1');
     const small = WRITE.replace('1210000', '2420').replace('5000)), 6', '10)), 6');
     for (let i = 0; i < 2; i++) {
@@ -92,7 +92,7 @@ describe('a new value of a VALUE partition', () => {
     ['add', 2],
     ['skip', 1],
     [undefined, 1],
-  ])('under policy %s %i of two rows are stored', async (policy, stored) => {
+  ])('with policy %s, %i of the two rows are stored', async (policy, stored) => {
     if (policy) cluster.config.set('newValuePartitionPolicy', policy);
     else cluster.config.delete('newValuePartitionPolicy');
     const data = cluster.session();
@@ -103,7 +103,7 @@ describe('a new value of a VALUE partition', () => {
     expect(scheme).toMatchObject({ value: policy === 'add' ? 366 : 365 });
   });
 
-  test('under policy fail nothing is stored', async () => {
+  test('with policy fail, no rows are stored', async () => {
     cluster.config.set('newValuePartitionPolicy', 'fail');
     const data = cluster.session();
     await data.run(CREATE);
@@ -119,7 +119,7 @@ describe('replicas', () => {
     await data.run(rowsFor(30));
   });
 
-  test('are on as many different nodes as the replication factor says, and spread', () => {
+  test('are stored on as many distinct nodes as the replication factor, and are evenly spread', () => {
     const { chunks } = cluster.databases()[0]!;
     expect(chunks).toHaveLength(30);
     const load = new Map<string, number>();
@@ -160,14 +160,14 @@ describe('replicas', () => {
     },
   );
 
-  test('a write is refused while fewer data nodes are online than there must be replicas', async () => {
+  test('a write is rejected while fewer data nodes are online than the replication factor', async () => {
     cluster.down.add('datanode1').add('datanode2');
     await expect(compute.run(rowsFor(1))).rejects.toThrow('<DataNodeNotAvail>1 data nodes are online');
     cluster.down.clear();
     expect(await count(compute)).toBe(30);
   });
 
-  test('when no replica of a partition is reachable the query fails and says so', async () => {
+  test('a query fails with an error when no replica of a partition is reachable', async () => {
     cluster.down.add('datanode1').add('datanode2');
     await expect(count(compute)).rejects.toThrow('<DataNodeNotAvail>No replica of ');
   });
@@ -177,7 +177,7 @@ describe('replicas', () => {
     expect(await count(compute)).toBe(30);
   });
 
-  test('rows of a write that was never acknowledged are not seen and do not come back', async () => {
+  test('rows from an unacknowledged write are not visible, even after a later write', async () => {
     const [chunk] = cluster.databases()[0]!.chunks;
     const meta = join(
       cluster.storageOf(chunk!.replicas[0]!),
@@ -209,7 +209,7 @@ describe('replicas', () => {
     expect(await count(compute)).toBe(30);
   });
 
-  test('writers on several nodes at once lose nothing', async () => {
+  test('concurrent writers on several nodes lose no rows', async () => {
     const writers = ['datanode1', 'datanode2', 'datanode3', 'datanode1'].map((alias) =>
       cluster.session(alias),
     );
@@ -219,7 +219,7 @@ describe('replicas', () => {
 });
 
 describe('databases and tables', () => {
-  test('RANGE, HASH, COMPO and dimension tables hold what was written', async () => {
+  test('RANGE, HASH, COMPO and dimension tables store the rows written to them', async () => {
     const s = cluster.session();
     await s.run(
       `
@@ -269,7 +269,7 @@ describe('databases and tables', () => {
       expect(readdirSync(join(cluster.storageOf(alias), 'CHUNKS'))).toEqual([]);
   });
 
-  test('mistakes are named', async () => {
+  test('invalid database and table operations fail with specific errors', async () => {
     const s = cluster.session();
     await s.run(CREATE);
     await expect(s.run('loadTable("dfs://none", "t")')).rejects.toThrow(

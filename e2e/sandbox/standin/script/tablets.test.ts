@@ -24,7 +24,7 @@ function sessionOn(script: ReturnType<FakeCluster['session']>): DdbSession {
   return { run } as unknown as DdbSession;
 }
 
-test('what Deck asks about tables has the answers that a cluster with two copies gives', async () => {
+test('Deck’s table queries return correct results on a cluster with two replicas', async () => {
   const data = cluster.session('datanode1');
   await data.run(`
 db = database("dfs://shop", VALUE, 2024.01.01..2024.01.09, , "TSDB")

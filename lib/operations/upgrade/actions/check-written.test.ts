@@ -12,7 +12,7 @@ vi.mock('../record', () => ({ dataStateBefore: async () => stored(1) }));
 
 const args = { clusterId: 'c1', controllers: [], upgradeId: 'u1' };
 
-test('a rollback that waited while clients wrote ends before anything is stopped, with the databases named', async () => {
+test('the check before a rollback fails if clients have written in the meantime, and names the databases', async () => {
   now.state = stored(1);
   await checkWritten.apply(localContext(), args);
   now.state = stored(3);

@@ -44,7 +44,7 @@ beforeEach(() => {
   seen.broken = 'odd';
 });
 
-test('a table that could not be read before an upgrade does not keep it from being verified; one that could does', async () => {
+test('verification skips tables that were unreadable before the upgrade, and fails on newly unreadable ones', async () => {
   await noteData.apply(localContext(), {
     clusterId: 'c1',
     controllers: [],
@@ -62,7 +62,7 @@ test('a table that could not be read before an upgrade does not keep it from bei
   await expect(after()).rejects.toMatchObject({ code: 'UPGRADE-PROBE' });
 });
 
-test('without a note of before every table that is looked at must be readable', async () => {
+test('without a pre-upgrade record, every probed table must be readable', async () => {
   seen.before = undefined;
   await expect(after()).rejects.toMatchObject({ code: 'UPGRADE-PROBE' });
 });

@@ -52,7 +52,7 @@ afterAll(() => {
   process.env.PATH = path;
 });
 
-test('an installation is known by its image, gets another one with nothing else changed, and the old one back', async () => {
+test('records an installation’s image, replaces it without changing other settings, and restores the old one', async () => {
   const ctx = localContext();
   expect(await writeProject.check?.(ctx, project)).toBe('needed');
   await writeProject.apply(ctx, project);
@@ -76,7 +76,7 @@ test('an installation is known by its image, gets another one with nothing else 
   expect(removed).toEqual(['compose rm -sf controller agent', ...Array(3).fill('compose rm -sf')]);
 });
 
-test('an image that the host lacks, or that the project names itself, is told before anything counts as replaced', async () => {
+test('fails without recording a replacement if the image is missing on the host or hard-coded in compose.yaml', async () => {
   const ctx = localContext();
   const unknown = { ...upgrade, package: image('3.00.6') };
   await expect(replacePrograms.apply(ctx, unknown)).rejects.toMatchObject({ code: 'UPGRADE-IMAGE' });

@@ -86,8 +86,8 @@ beforeEach(async () => {
   await pipeline(made.outputStream, createWriteStream(zip));
 });
 
-describe('the look before an upgrade', () => {
-  test('asks for space although an earlier package lies ready, and no more once the new one does', async () => {
+describe('the pre-upgrade host check', () => {
+  test('requires free space until the new package is unpacked, even if an earlier package is staged', async () => {
     const ctx = localContext();
     const { zip: _, ...installation } = args();
     const inspect = (known = true) =>
@@ -109,8 +109,8 @@ describe('the look before an upgrade', () => {
   });
 });
 
-describe('replacing the programs', () => {
-  test('takes every new file and leaves configuration, licence and own plugins alone', async () => {
+describe('replacing the binaries', () => {
+  test('installs the new files and leaves the configuration, licence and custom plugins unchanged', async () => {
     const ctx = localContext();
     await unpackNew.apply(ctx, args());
     expect(text('server/dolphindb')).toBe('old program');
@@ -126,7 +126,7 @@ describe('replacing the programs', () => {
     expect(await replacePrograms.check?.(ctx, args())).toBe('done');
   });
 
-  test('cut off between two files goes on with the rest', async () => {
+  test('resumes with the remaining files after an interruption', async () => {
     const ctx = localContext();
     await unpackNew.apply(ctx, args());
     renameSync(at('.deck/upgrade/server/dolphindb'), at('server/dolphindb'));
@@ -135,14 +135,14 @@ describe('replacing the programs', () => {
     expect(text('server/dolphindb.dos')).toBe('new script');
   });
 
-  test('a file that is not the package’s own is noticed', async () => {
+  test('fails if an unpacked file differs from the package', async () => {
     const ctx = localContext();
     await unpackNew.apply(ctx, args());
     writeFileSync(at('.deck/upgrade/server/dolphindb.dos'), 'altered');
     await expect(replacePrograms.apply(ctx, args())).rejects.toMatchObject({ code: 'UPGRADE-INCOMPLETE' });
   });
 
-  test('a zip with another hash is refused before anything is unpacked', async () => {
+  test('rejects a zip with the wrong hash before unpacking anything', async () => {
     const wrong = { ...args(), package: { ...pkg(), sha256: 'a'.repeat(64) } };
     await expect(unpackNew.apply(localContext(), wrong)).rejects.toMatchObject({
       code: 'UPGRADE-BAD-PACKAGE',
@@ -161,8 +161,8 @@ describe('replacing the programs', () => {
   });
 });
 
-describe('bringing the old programs back', () => {
-  test('is proven by the hash of before the upgrade, also where somebody had replaced the executable by hand', async () => {
+describe('restoring the old binaries', () => {
+  test('verifies against the pre-upgrade hash, even if the executable had been replaced manually', async () => {
     const ctx = localContext();
     write('server/dolphindb', 'patched by hand');
     await unpackNew.apply(ctx, args());
@@ -175,7 +175,7 @@ describe('bringing the old programs back', () => {
     await restoreBinaries.apply(ctx, oldArgs());
   });
 
-  test('of a host that the upgrade never came to is not stopped by the record of an earlier upgrade', async () => {
+  test('ignores the record of an earlier upgrade on a host that this upgrade never reached', async () => {
     const earlier = { ...JSON.parse(text('.deck.json')).package, version: '2.00.10.1', binarySha256: 'e' };
     write(
       '.deck/upgrade/marker.old',
@@ -186,14 +186,14 @@ describe('bringing the old programs back', () => {
     expect(existsSync(at('.deck/upgrade'))).toBe(false);
   });
 
-  test('of a host that the upgrade never came to takes the executable that somebody had put there', async () => {
+  test('accepts a manually replaced executable on a host that the upgrade never reached', async () => {
     write('server/dolphindb', 'patched by hand');
     await restoreBinaries.apply(localContext(), oldArgs());
     expect(JSON.parse(text('.deck.json')).package.binarySha256).toBe(sha256('patched by hand'));
   });
 });
 
-test('the look before an upgrade finds what is there', async () => {
+test('the pre-upgrade inspection reports plugins, binary hash, version, licence and free space', async () => {
   const { stdout } = await localHost().exec(inspectCommand({ dir }), { timeoutMs: 10_000 });
   const seen = parseInspection(stdout);
   expect(seen.plugins).toEqual(['own']);
@@ -203,7 +203,7 @@ test('the look before an upgrade finds what is there', async () => {
   expect(seen.freeBytes).toBeGreaterThan(0);
 });
 
-test('the look before an upgrade measures what the backup will hold, also outside the installation, and does not walk through the chunks', async () => {
+test('the pre-upgrade inspection measures the backup size, including external paths and excluding chunk data', async () => {
   const items: BackupItem[] = [
     { key: 'datanode1.chunkMeta', kind: 'chunkMeta', path: at('ssd/CHUNK_METADATA') },
     { key: 'programs', kind: 'programs', path: at('server'), except: ['clusterDemo', 'dolphindb.lic'] },
@@ -222,7 +222,7 @@ test('the look before an upgrade measures what the backup will hold, also outsid
   expect(await measured()).toBe(before + 123 * 4096);
 });
 
-test('the look before an upgrade sees the directory for backups, or the nearest one above it', async () => {
+test('the pre-upgrade inspection checks the backup directory, or its nearest existing parent', async () => {
   const inspect = async (baseDir: string) =>
     parseInspection(
       (await localHost().exec(inspectCommand({ dir }, { items: [], baseDir }), { timeoutMs: 10_000 })).stdout,

@@ -61,8 +61,8 @@ const isAllowed = (change: Partial<UpgradeFacts> = {}) => !checkUpgrade(facts(ch
 const questions = (change: Partial<UpgradeFacts> = {}) =>
   checkUpgrade(facts(change)).flatMap(({ accept, rule }) => (accept === 'answer' ? [rule] : []));
 
-describe('an upgrade that everything speaks for', () => {
-  test('is allowed on a small disk when backups go to another one', () => {
+describe('an upgrade with no problems', () => {
+  test('is allowed on a small disk when backups go to a different disk', () => {
     const small = { freeBytes: 600e6 };
     expect(isAllowed(oneHost({ ...small, base }))).toBe(true);
     // There is no space yet for the files that a rollback restores.
@@ -76,7 +76,7 @@ describe('an upgrade that everything speaks for', () => {
   });
 });
 
-test('many files beside the programs are pointed out, because they lengthen the outage', () => {
+test('warns about a very large binaries directory, which lengthens the downtime', () => {
   expect(rules(oneHost({ programBytes: 3e9 }), 'warning')).not.toContain('V-UPG-06');
   expect(rules(oneHost({ programBytes: 100e9, freeBytes: 500e9 }), 'warning')).toContain('V-UPG-06');
 });
@@ -100,7 +100,7 @@ describe('builds from 3.00.6 on', () => {
     expect(build('JIT', '3.00.6', '')).toEqual(['error']);
     expect(build('', '3.00.6', 'ABI')).toEqual(['error']);
   });
-  test('ARM64 gets the same warning, and the other builds none', () => {
+  test('ARM64 gets the same warning, and other builds get none', () => {
     expect(build('', '3.00.6', '', 'aarch64')).toEqual(['warning']);
     expect(build('', '3.00.5', '', 'aarch64')).toEqual([]);
     expect(build('', '3.00.6', '')).toEqual([]);
@@ -108,7 +108,7 @@ describe('builds from 3.00.6 on', () => {
   });
 });
 
-describe('forbidden', () => {
+describe('blocks the upgrade', () => {
   const to = facts().to;
   test.each<[string, Partial<UpgradeFacts>, string]>([
     ['the version that is there already', { to: { ...to, version: '2.00.10.4' } }, 'V-UPG-01'],
@@ -152,7 +152,7 @@ test.each([
   expect(rules({}, 'warning')).not.toContain('UPGRADE-IN-PLACE');
 });
 
-describe('known hazards of single releases', () => {
+describe('known issues in specific releases', () => {
   const settings = { ha: true, lanCluster: false, names: ['lanCluster'] };
   const hazards = (from: string, to: string, change: Partial<typeof settings> = {}) =>
     checkUpgrade(
@@ -178,11 +178,11 @@ describe('known hazards of single releases', () => {
     ['controllers that do not end', '3.00.4.2', '3.00.5', { lanCluster: true }, 'stopController.sh'],
     ['shell() that is off', '2.00.11.3', '3.00.4.3', {}, 'shell()'],
     ['Orca that is off', '3.00.4.3', '3.00.5', {}, 'Orca'],
-  ])('warned of: %s', (_, from, to, change, words) => {
+  ])('warns about: %s', (_, from, to, change, words) => {
     expect(hazards(from, to, change)).toContainEqual(expect.stringContaining(words));
   });
 
-  test('none where the release has them mended, or the configuration has decided', () => {
+  test('gives no warning if the release fixes the issue or the configuration avoids it', () => {
     const names = ['enableShellFunction', 'enableORCA'];
     expect(hazards('3.00.2', '3.00.4.3', { ha: false, names })).toEqual([]);
     expect(hazards('2.00.17', '3.00.4.3')).toEqual([]);
@@ -191,7 +191,7 @@ describe('known hazards of single releases', () => {
   });
 });
 
-describe('asked, because Deck cannot know', () => {
+describe('asks the user when Deck lacks information', () => {
   const { sizeBytes, unpackedBytes, ...unseen } = { ...facts().to, plugins: undefined };
   test.each<[string, Partial<UpgradeFacts>, string]>([
     [
@@ -207,12 +207,12 @@ describe('asked, because Deck cannot know', () => {
     expect(questions(change)).toContain(`UPGRADE-ASK-${question}`);
   });
 
-  test('what could not be asked is not taken for nothing', () => {
+  test('reports jobs and streams that could not be queried instead of assuming there are none', () => {
     expect(rules({ jobs: undefined, streams: undefined } as object, 'info')).toContain('V-OPS-01');
   });
 
   test.each<Partial<UpgradeFacts>>([{ jobs: [{ node: 'datanode1', what: 'select 1' }] }, { streams: 2 }])(
-    'work that begins after the review is a warning, and no new question: %j',
+    'running work adds a warning but no new question: %j',
     (busy) => {
       expect(rules(busy, 'warning')).toContain('V-OPS-01');
       expect(questions(busy)).toEqual(questions());
@@ -220,18 +220,18 @@ describe('asked, because Deck cannot know', () => {
   );
 });
 
-test('a licence is valid on its last day, and told of in the days before it', () => {
+test('a licence is valid on its last day, and triggers a warning in the 30 days before it', () => {
   expect(rules(oneHost({ licenceExpires: '2026-11-21' }), 'warning')).toContain('V-LIC-02');
   expect(rules(oneHost({ licenceExpires: '2026-12-21' }), 'warning')).toContain('V-LIC-02');
   expect(rules(oneHost({ licenceExpires: '2026-12-22' }), 'warning')).not.toContain('V-LIC-02');
 });
 
-test('a licence file that differs between hosts is pointed out', () => {
+test('warns when the licence file differs between hosts', () => {
   const installations = ['h1', 'h2'].map((host) => ({ ...installation(host), licenceSha256: host }));
   expect(rules({ installations }, 'warning')).toContain('V-LIC-03');
 });
 
-describe('the configuration under the new version', () => {
+describe('configuration checks for the new version', () => {
   const { spec } = knownCluster().cluster;
   const now = new Date('2026-11-21T12:00:00Z');
   const streaming = {
@@ -239,18 +239,18 @@ describe('the configuration under the new version', () => {
     nodeSettings: [...spec.nodeSettings, { name: 'streamingHAMode', value: 'raft' }],
   };
 
-  test('has what newly became an error, which forbids the upgrade', () => {
+  test('report settings that become errors, and block the upgrade', () => {
     const configuration = configurationChecks(streaming, { from: '2.00.11.3', to: '3.00.5', now });
     expect(configuration.map(({ rule }) => rule)).toContain('V-STR-04');
     expect(isAllowed({ configuration })).toBe(false);
   });
 
-  test('has nothing that was so before', () => {
+  test('omit findings that already applied to the old version', () => {
     expect(configurationChecks(streaming, { from: '2.00.11.3', to: '2.00.12.1', now })).toEqual([]);
   });
 });
 
-test('hosts and nodes that differ are pointed out by name', () => {
+test('names nodes with an unexpected version and hosts with an unexpected binary', () => {
   const node = { alias: 'datanode2', online: true, version: '2.00.9.1' };
   const found = checkUpgrade(facts({ nodes: [node], ...oneHost({ binarySha256: 'b'.repeat(64) }) }));
   expect(found).toContainEqual(expect.objectContaining({ rule: 'V-UPG-01', alias: 'datanode2' }));

@@ -4,7 +4,7 @@ import { backupItems } from '@/lib/operations/backup/items';
 import { defaultHaSpec } from '@/lib/topology/defaults';
 import { inspectCommand, parseInspection } from './inspect-installation';
 
-test('every part of the look is read, and a damaged one is left out', () => {
+test('parses every section of the inspection output, and omits a malformed one', () => {
   const output = `@@arch
 x86_64
 @@free
@@ -55,11 +55,11 @@ ZGVm
   expect(parseInspection('@@free\nno such file\n')).toEqual({ missingTools: [], plugins: [] });
 });
 
-test('a directory with a quote stays one argument', () => {
+test('escapes a quote in the directory name so that it stays one shell argument', () => {
   expect(inspectCommand({ dir: "/opt/it's" })).toContain(`'/opt/it'\\''s/server'`);
 });
 
-test('nothing of the look walks through the data below clusterDemo, which may be millions of files', () => {
+test('the inspection never traverses the data under clusterDemo, which may hold millions of files', () => {
   const spec = defaultHaSpec(['10.0.0.1'].map((address) => ({ name: 'P1', address })));
   const cluster = { id: 'c', name: 'c', installDir: '/opt/dolphindb', spec };
   const [at] = resolveLayout(cluster, [{ id: 'h1', address: '10.0.0.1' }]).installations;

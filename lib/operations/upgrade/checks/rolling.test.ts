@@ -34,18 +34,18 @@ const check = (rolling: RollingFacts, change: Partial<UpgradeFacts> = {}) => {
 };
 
 describe('a rolling upgrade', () => {
-  test('between versions whose level nobody knows is asked, not assumed', () => {
+  test('asks for confirmation when the compatibility level is unknown', () => {
     expect(check({ hosts: three })).toMatchObject({ errors: [], questions: ['UPGRADE-ASK-LEVEL'] });
   });
 
-  test('between versions of a level below 4 is refused', () => {
+  test('is blocked when the compatibility level is below 4', () => {
     const [from, to] = ['2.00.10.4', '2.00.11.3'].map((version) => ({ version, variant: '', arch: '' }));
     expect(check({ hosts: three }, { from, to } as Partial<UpgradeFacts>).errors).toMatchObject([
       expect.stringContaining('compatibility level of this upgrade is 2'),
     ]);
   });
 
-  test('of fewer than three controllers, or with a majority on one host, is refused', () => {
+  test('is blocked with fewer than three controllers, or with a majority of them on one host', () => {
     const pair = [host(1), host(2)];
     expect(check({ hosts: pair }).errors).toMatchObject([expect.stringContaining('at least 3 controllers')]);
     const lopsided = [host(1, { controllers: 2 }), host(2)];
@@ -54,12 +54,12 @@ describe('a rolling upgrade', () => {
     ]);
   });
 
-  test('with a node offline is refused', () => {
+  test('is blocked while a node is offline', () => {
     const nodes = [{ alias: 'datanode2', online: false }];
     expect(check({ hosts: three }, { nodes }).errors).toMatchObject([expect.stringContaining('datanode2')]);
   });
 
-  test('with data on one host only, or where nobody could ask, is a question with its consequence', () => {
+  test('asks for confirmation when some data is on only one host, or the replicas could not be checked', () => {
     const lone = [host(1, { lone: { count: 3, examples: ['/db/1'] } }), host(2), host(3)];
     expect(check({ hosts: lone }).questions).toContain('UPGRADE-ASK-LONE');
     const unasked = three.map(({ lone: _, ...each }) => each);
@@ -75,7 +75,7 @@ describe('a rolling upgrade', () => {
     );
   });
 
-  test('warns where new partitions cannot be made while a host is away', () => {
+  test('warns when new partitions cannot be created while a host is down', () => {
     expect(check({ hosts: three, replicationFactor: 3 }).warnings).toContain('V-REP-06');
     expect(check({ hosts: three, replicationFactor: 2 }).warnings).not.toContain('V-REP-06');
   });

@@ -6,18 +6,18 @@ const facts = (arch: string) => ({ to: { version: '2.00.12.1', variant: '', arch
 const rules = (arch: string, mode?: 'online' | 'offline') =>
   scriptChecks(facts(arch), mode).map(({ rule, severity }) => `${rule} ${severity}`);
 
-describe('an upgrade by upgrade.sh', () => {
-  test('is refused for another processor than the script knows', () => {
+describe('an upgrade with upgrade.sh', () => {
+  test('is blocked on a CPU architecture that the script does not support', () => {
     expect(rules('aarch64', 'offline')).toEqual(['V-UPG-08 error']);
     expect(rules('x86_64', 'offline')).toEqual([]);
     expect(rules('aarch64')).toEqual([]);
   });
 
-  test('online says that the download makes the outage longer', () => {
+  test('gives a warning in online mode, where the download lengthens the downtime', () => {
     expect(rules('x86_64', 'online')).toEqual(['UPGRADE-SCRIPT warning']);
   });
 
-  test('is told from the other ways', () => {
+  test('has a script mode only for the two script methods', () => {
     expect((['own', 'rolling', 'script-online', 'script-offline'] as const).map(scriptModeOf)).toEqual([
       undefined,
       undefined,

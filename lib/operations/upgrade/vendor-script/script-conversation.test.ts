@@ -34,8 +34,8 @@ const questions = [{ prompt: 'Sure?(y/n)', answer: 'y' }];
 const talk = (script: Script, ctx: ActionContext = localContext(), quietMs = 200) =>
   converse({ ...ctx, conn: hostWith(script) }, 'bash upgrade.sh', questions, 1000, quietMs);
 
-describe('a conversation with a script', () => {
-  test('answers, logs what it reads, and gives the end', async () => {
+describe('driving an interactive script', () => {
+  test('answers prompts, logs the output and returns the exit code', async () => {
     const log: string[] = [];
     const end = await talk(async (report, typed) => {
       report('Sure?(y/n)');
@@ -47,7 +47,7 @@ describe('a conversation with a script', () => {
     expect(log).toEqual(['Sure?(y/n)y', 'done  UpgradeSuccess']);
   });
 
-  test('ends a script that waits with a question nobody expected', async () => {
+  test('terminates a script that waits at an unexpected prompt', async () => {
     const end = await talk(async (report, typed) => {
       report('Which licence?');
       await typed();
@@ -56,7 +56,7 @@ describe('a conversation with a script', () => {
     expect(end).toMatchObject({ exitCode: null, unexpected: 'Which licence?' });
   });
 
-  test('ends one that asks about old files without waiting for quiet', async () => {
+  test('terminates a script at unzip’s overwrite prompt without waiting for the idle timeout', async () => {
     const never = 60_000;
     const end = await talk(
       async (report, typed) => {
@@ -70,7 +70,7 @@ describe('a conversation with a script', () => {
     expect(end.unexpected).toContain('replace v1/server/web?');
   });
 
-  test('lets one that is at work go on, however quiet it is', async () => {
+  test('lets a busy script keep running past the idle timeout', async () => {
     const end = await talk(
       async (report) => {
         report('HTTP request sent, awaiting response... ');

@@ -11,8 +11,8 @@ function dialogue() {
   return { lines, script: new ScriptDialogue(questions, (line) => lines.push(line)) };
 }
 
-describe('a script on a terminal', () => {
-  test('is answered once a question, in order, however its words arrive', () => {
+describe('parsing a script’s terminal output', () => {
+  test('answers each prompt once and in order, however the output is split', () => {
     const { script, lines } = dialogue();
     expect(script.hear('\u001b[H\u001b[2J\u001b[3JTip: stop it!\r\nSu')).toBeUndefined();
     expect(script.hear('re?(y/n)')).toBe('y\n');
@@ -22,7 +22,7 @@ describe('a script on a terminal', () => {
     expect(lines).toEqual(['Tip: stop it!', 'Sure?(y/n)y', '1: Online', 'Version, e.g., 2.00.3 :2.00.12.1']);
   });
 
-  test('that asks the same again, or out of order, gets no answer and is seen to wait', () => {
+  test('does not answer a repeated or out-of-order prompt, and reports the script as waiting', () => {
     const { script } = dialogue();
     script.hear('Sure?(y/n)');
     script.hear('y\r\nNo.\r\n');
@@ -31,14 +31,14 @@ describe('a script on a terminal', () => {
     expect(dialogue().script.hear('Version, e.g., 2.00.3 :')).toBeUndefined();
   });
 
-  test('that asks what nobody expects is seen to wait with just these words', () => {
+  test('reports an unexpected prompt as waiting, with its text stripped of colour codes', () => {
     const { script } = dialogue();
     script.hear('\u001b[31mWhere is the licence? \u001b[0m');
     expect(script.waitingWith()).toBe('Where is the licence?');
     expect(script.stuckWith()).toBeUndefined();
   });
 
-  test('stuck with unzip’s question about old files is known at once', () => {
+  test('recognises unzip’s overwrite prompt immediately as stuck', () => {
     const { script } = dialogue();
     script.hear('replace v2.00.12.1/server/dolphindb? [y]es, [n]o, [A]ll, [N]one, [r]ename: ');
     expect(script.stuckWith()).toContain('replace v2.00.12.1/server/dolphindb?');
@@ -51,13 +51,13 @@ describe('a script on a terminal', () => {
     ['wget waiting for an answer', 'HTTP request sent, awaiting response... '],
     ['unzip with a large file', '  inflating: v2.00.12.1/server/dolphindb  '],
     ['a cleared screen', '\u001b[H\u001b[2J\u001b[3J'],
-  ])('at work is not waiting: %s', (_what, text) => {
+  ])('does not mistake a busy script’s output for a prompt: %s', (_what, text) => {
     const { script } = dialogue();
     script.hear(text);
     expect(script.waitingWith()).toBeUndefined();
   });
 
-  test('of a line written over again and again keeps the last state', () => {
+  test('keeps only the final state of a line that is repeatedly overwritten', () => {
     const { script, lines } = dialogue();
     script.hear('a.zip  1%[> ]\ra.zip  50%[=> ]\ra.zip 100%[==>]\r\n');
     expect(lines).toEqual(['a.zip 100%[==>]']);

@@ -55,21 +55,21 @@ beforeAll(async () => {
 });
 
 describe('before anything is changed', () => {
-  test('a version that cannot be downloaded is refused', async () => {
+  test('rejects a version that cannot be downloaded', async () => {
     const { errors } = await run('online', second, { version: '2.00.99.9', sha256: undefined });
     expect(errors.map(({ code }) => code)).toEqual(addresses.map(() => 'UPGRADE-SCRIPT-NOT-THERE'));
     expect(errors[0]?.seen).toContain('404');
   });
 
-  test('a download of another size than the known package is refused', async () => {
+  test('rejects a download whose size differs from the known package', async () => {
     const { errors } = await run('online', second, { sizeBytes: 5 });
     expect(errors[0]).toMatchObject({ code: 'UPGRADE-SCRIPT-NOT-THERE' });
   });
 
-  describe('with a script that somebody has changed', () => {
+  describe('with a modified script', () => {
     afterEach(() => onHost(1, `mv -f ${script}.kept ${script}`));
 
-    test('it is not driven', async () => {
+    test('the script is rejected and never run', async () => {
       await onHost(1, `cp ${script} ${script}.kept && sed -i 's/(y.n)/(yes)/' ${script}`);
       const { steps, errors } = await run('online', second);
       expect(errors.map(({ code }) => code)).toEqual(['UPGRADE-SCRIPT-UNKNOWN']);
@@ -79,13 +79,13 @@ describe('before anything is changed', () => {
 });
 
 describe('online', () => {
-  test('what comes from the download address is unpacked only when it is the known package', async () => {
+  test('does not install a download whose hash differs from the known package', async () => {
     const { errors } = await run('online', second, { sha256: 'e'.repeat(64) });
     expect(errors.map(({ code }) => code)).toEqual(addresses.map(() => 'UPGRADE-SCRIPT-PACKAGE'));
     expect(await binaries()).toEqual([binaryIn(first)]);
   });
 
-  test('cancelled in the download it leaves no process, and the next attempt clears up and replaces everything', async () => {
+  test('cancelling during the download leaves no process, and the next attempt cleans up and completes', async () => {
     const kept = await own();
     await onHost(0, 'echo limit_rate=2k > /root/.wgetrc');
     const stop = new AbortController();
@@ -116,7 +116,7 @@ describe('online', () => {
     expect(JSON.parse(await onHost(2, `cat ${marker}`)).package.version).toBe(second);
   });
 
-  test('carried out again it runs nothing', async () => {
+  test('skips the script when run again', async () => {
     const { steps, log } = await run('online', second);
     expect(addresses.map((address) => steps.get(`run-upgrade-script@${address}`))).toEqual(
       addresses.map(() => 'skipped'),
@@ -124,7 +124,7 @@ describe('online', () => {
     expect(log.join('\n')).not.toContain('UpgradeSuccess');
   });
 
-  test('without a known hash the hosts are compared with each other', async () => {
+  test('compares the hosts with each other when the hash is unknown', async () => {
     const unknown = { sha256: undefined, source: 'download' as const };
     expect(planFor('online', second, unknown).stages.map(({ key }) => key)).toContain('compare');
     const { errors } = await run('online', second, unknown);
@@ -133,7 +133,7 @@ describe('online', () => {
 });
 
 describe('offline', () => {
-  test('a copy that was cut off in the middle, with all that lies about then, is done again', async () => {
+  test('repeats an interrupted copy and removes its leftover files', async () => {
     const halfway = [
       `mkdir -p ${demo}/v${third}/server && echo half > ${demo}/v${third}/server/dolphindb`,
       `echo half > ${demo}/DolphinDB_Linux64_V${third}.zip`,
@@ -147,7 +147,7 @@ describe('offline', () => {
     expect(same(await leftovers())).toEqual(['']);
   });
 
-  test('an end that nobody saw is found out, and the script not run a second time', async () => {
+  test('detects that the script completed without being recorded, and does not run it again', async () => {
     await onHost(0, `sed -i 's/${third.replaceAll('.', '[.]')}/${second}/g; s/"sha256": "./&0/' ${marker}`);
     const { errors, log } = await run('offline', third);
     expect(errors).toEqual([]);

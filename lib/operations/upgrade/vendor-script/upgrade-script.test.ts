@@ -62,7 +62,7 @@ function runScript() {
 }
 
 describe('upgrade.sh, offline', () => {
-  test('replaces the programs and leaves licence and the package that Deck has put there', () => {
+  test('replaces the binaries, and keeps the licence and the package that Deck uploaded', () => {
     const { failure } = runScript();
     expect(failure).toBeUndefined();
     expect(text('server/dolphindb')).toBe('new dolphindb');
@@ -71,7 +71,7 @@ describe('upgrade.sh, offline', () => {
     expect(existsSync(scriptPathsOf(args).zip)).toBe(false);
   });
 
-  test('with another package than expected is stopped before anything is unpacked', () => {
+  test('stops before unpacking if the package has the wrong hash', () => {
     const other = 'f'.repeat(64);
     args = { ...args, package: { ...args.package, sha256: other } };
     const { failure } = runScript();
@@ -81,7 +81,7 @@ describe('upgrade.sh, offline', () => {
     expect(text('server/dolphindb')).toBe('old dolphindb');
   });
 
-  test('trips neither over files of an earlier attempt nor over an old zip', () => {
+  test('succeeds despite files from an earlier attempt and an old zip', () => {
     const { unpacked, zip } = scriptPathsOf(args);
     mkdirSync(path.join(unpacked, 'server'), { recursive: true });
     writeFileSync(path.join(unpacked, 'server/dolphindb'), 'half');
@@ -92,7 +92,7 @@ describe('upgrade.sh, offline', () => {
     expect(existsSync(`${zip}.1`)).toBe(false);
   });
 
-  test('with a damaged package has replaced nothing and says so', () => {
+  test('fails on a damaged package and reports that no binaries were replaced', () => {
     writeFileSync(args.zip, 'damaged');
     args = { ...args, package: { ...args.package, sha256: undefined } };
     const { failure, exitCode } = runScript();
@@ -101,12 +101,12 @@ describe('upgrade.sh, offline', () => {
     expect(failure?.detail.remedy?.en).toContain('No binaries were replaced');
   });
 
-  test('has the words by which Deck knows it', () => {
+  test('contains the strings that Deck uses to recognise it', () => {
     for (const words of KNOWN_WORDS) expect(script).toContain(words);
   });
 });
 
-describe('how a script ended', () => {
+describe('classifying a script’s result', () => {
   const failure = (output: string, exitCode: number | null = 0) =>
     scriptFailure('h1', { exitCode, text: output, lines: output.split('\n') })?.code;
 
@@ -130,7 +130,7 @@ describe('how a script ended', () => {
     ['could not copy', 'UnzipSuccess\nUpgradeFailure', 0, 'UPGRADE-SCRIPT-FAILED'],
     ['was killed after it had said so', 'UpgradeSuccess', null, 'UPGRADE-SCRIPT-FAILED'],
     ['found another one at work', '', 75, 'UPGRADE-SCRIPT-BUSY'],
-  ])('one that %s is no success', (_what, output, exitCode, code) => {
+  ])('a script that %s counts as failed', (_what, output, exitCode, code) => {
     expect(failure(output, exitCode)).toBe(code);
   });
 
@@ -138,7 +138,7 @@ describe('how a script ended', () => {
     expect(failure('UnzipSuccess\nUpgradeSuccess')).toBeUndefined();
   });
 
-  test('after unpacking it warns that programs may be partly replaced', () => {
+  test('a failure after unpacking warns that the binaries may be partly replaced', () => {
     const end = { exitCode: 1, text: 'UnzipSuccess', lines: [] };
     expect(scriptFailure('h1', end)?.detail.remedy?.en).toContain('partly replaced');
   });
