@@ -99,6 +99,8 @@ test('sends an email with mixed English and Chinese text to every recipient', as
   expect(mail).toMatchObject({ from: 'deck@bank.example', to: ['ops@bank.example', 'dba@bank.example'] });
   expect(mail?.data).toMatch(/^Subject: =\?UTF-8\?/m);
   expect(mail?.data).toContain('\r\n..\r\nend');
+  const body = mail?.data.replaceAll('=\r\n', '').split('\r\n\r\n')[1] ?? '';
+  expect(decodeURIComponent(body.replaceAll('=', '%'))).toContain('dnode1 未在运行。');
 });
 
 test('authenticates with the SMTP account and keeps the password out of the error', async () => {

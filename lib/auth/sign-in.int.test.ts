@@ -97,14 +97,18 @@ test('a deleted user is signed out and cannot sign in again, and users cannot de
   expect(await code('gone')).toBe('SIGN-IN-REFUSED');
 });
 
-test('changing your own password requires the current one and signs you out', async () => {
+test('changing your own password requires the current one and ends all your sessions', async () => {
   const id = await createUser({ username: 'vera', password, role: 'viewer' }, admin);
+  const sessions = () => db().session.count({ where: { userId: id } });
   await begin('vera');
+  await begin('vera');
+  expect(await sessions()).toBe(2);
   const change = (current: string) => changeOwnPassword(id, { current, next: 'another-good-one' }, admin);
   await expect(change('not-the-present-one')).rejects.toMatchObject({ code: 'PASSWORD-WRONG' });
   expect(await currentUser()).toBeDefined();
   await change(password);
   expect(await currentUser()).toBeUndefined();
+  expect(await sessions()).toBe(0);
   expect([await code('vera'), await code('vera', 'another-good-one')]).toEqual(['SIGN-IN-REFUSED', 'in']);
 });
 

@@ -146,10 +146,7 @@ test.each([
 
 test.each([
   ['a blocker', finding.error('NO-QUORUM', { en: 'No.', zh: '否。' })],
-  [
-    'a warning that nobody confirmed',
-    finding.warning('NO-QUORUM', { en: 'No.', zh: '否。', accept: 'read' }),
-  ],
+  ['an unconfirmed warning', finding.warning('NO-QUORUM', { en: 'No.', zh: '否。', accept: 'read' })],
 ])('%s that appears by the start time blocks the run', async (_, found) => {
   const which = await approvedForLater();
   scene.stub.findings = [found];

@@ -43,7 +43,7 @@ describe('lintCluster with facts', () => {
     ['few cores', { spec, hosts: fact({ cores: 2 }) }, ['V-RES-05']],
     ['few open files', { spec, hosts: fact({ openFiles: 1024 }) }, ['V-RES-12']],
     ['a clock that is off', { spec, hosts: fact({ clockOffsetSeconds: -4 }) }, ['V-NET-10']],
-    ['an installation directory with a blank', { spec, installDirs: ['/opt/Dolphin DB'] }, ['V-PTH-07']],
+    ['an installation directory with a space', { spec, installDirs: ['/opt/Dolphin DB'] }, ['V-PTH-07']],
     [
       'a volume on NFS without root',
       {

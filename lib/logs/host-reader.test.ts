@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { appendFileSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
@@ -46,6 +47,14 @@ describe('a log file on a host', () => {
     expect(chunks.map(({ bytes }) => Buffer.from(bytes).toString())).toEqual(
       ranges.map(({ from, length }) => content.subarray(from, from + length).toString()),
     );
+  });
+
+  test('is reported as missing if it is a named pipe, which would block the read', async () => {
+    const pipe = path.join(dir, 'pipe.log');
+    execFileSync('mkfifo', [pipe]);
+    await expect(new HostLogReader(localHost(), pipe).read(0, 1, '')).rejects.toMatchObject({
+      code: 'LOG-MISSING',
+    });
   });
 
   test('is reported as missing if the path does not exist or is a directory', async () => {

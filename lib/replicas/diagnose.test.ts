@@ -83,7 +83,7 @@ test.each<[string, Snapshot, Snapshot?]>([
     snapshot({ a: { local: 10 }, b: { local: 11 } }, { version: 9 }),
   ],
   [
-    'a difference that is gone at the second look',
+    'a difference that is gone at the second check',
     snapshot({ a: { rows: 9 }, b: {} }),
     snapshot({ a: {}, b: {} }),
   ],

@@ -16,7 +16,8 @@ const aliases = (after: ConfigDocument[]) => effectOf(before, after).restart.map
 const workers = [1, 2, 3].flatMap((n) => [`datanode${n}`, `computenode${n}`]).sort();
 
 describe('restarts required by a change', () => {
-  test('restarts nothing when only comments or spacing change', () => {
+  test('restarts nothing when only comments, spacing or the order of lines change', () => {
+    expect(aliases(change('cluster.cfg', ({ text }) => text.split('\n').reverse().join('\n')))).toEqual([]);
     expect(aliases(change('cluster.cfg', ({ text }) => `# note\n${text.replace('=', ' = ')}`))).toEqual([]);
   });
 

@@ -35,27 +35,24 @@ const makeRoom = () => db().$queryRaw`PRAGMA max_page_count = 1000000`;
 /** The test fills the disk with an SQLite pragma. */
 const sqliteTest = test.skipIf(process.env.DECK_TEST_DATABASE === 'postgresql');
 
-sqliteTest(
-  'with a full disk every change says so, and a run waits and goes on by itself when there is room',
-  async () => {
-    const full = gate();
-    let met: unknown;
-    world.behaviours.set('a', async ({ log }) => {
-      met = await fillDisk();
-      for (let n = 0; n < 100; n++) log(`line ${n} ${'y'.repeat(1000)}`, 'out');
-      full.open();
-    });
-    const plan = planOf({ steps: [{ key: 'a' }, { key: 'b' }] });
-    const runId = await startRun(plan);
-    await full.opened;
-    expect(publicError(met)).toMatchObject({ code: 'DECK-DISK-FULL', remedy: expect.anything() });
-    const transaction = db().$transaction(async (tx) => {
-      await tx.setting.create({ data: { key: 'more', value: 'x'.repeat(9000) } });
-    });
-    expect(publicError(await transaction.catch((error) => error)).code).toBe('DECK-DISK-FULL');
-    await makeRoom();
-    const view = await ended(runId);
-    expect([view.status, states(view)]).toEqual(['succeeded', { a: 'succeeded', b: 'succeeded' }]);
-    expect(await db().runLog.count({ where: { runId, text: { startsWith: 'line ' } } })).toBe(100);
-  },
-);
+sqliteTest('a full disk rejects changes, and a run waits until there is free space', async () => {
+  const full = gate();
+  let met: unknown;
+  world.behaviours.set('a', async ({ log }) => {
+    met = await fillDisk();
+    for (let n = 0; n < 100; n++) log(`line ${n} ${'y'.repeat(1000)}`, 'out');
+    full.open();
+  });
+  const plan = planOf({ steps: [{ key: 'a' }, { key: 'b' }] });
+  const runId = await startRun(plan);
+  await full.opened;
+  expect(publicError(met)).toMatchObject({ code: 'DECK-DISK-FULL', remedy: expect.anything() });
+  const transaction = db().$transaction(async (tx) => {
+    await tx.setting.create({ data: { key: 'more', value: 'x'.repeat(9000) } });
+  });
+  expect(publicError(await transaction.catch((error) => error)).code).toBe('DECK-DISK-FULL');
+  await makeRoom();
+  const view = await ended(runId);
+  expect([view.status, states(view)]).toEqual(['succeeded', { a: 'succeeded', b: 'succeeded' }]);
+  expect(await db().runLog.count({ where: { runId, text: { startsWith: 'line ' } } })).toBe(100);
+});

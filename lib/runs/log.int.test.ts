@@ -97,7 +97,7 @@ describe('the log', () => {
     expect((await readLog(runId, { stepKey: 'quiet' })).map((line) => line.text)).toEqual(['stays']);
   });
 
-  test('drops lines that arrive faster than they can be stored, and notes that they were dropped', async () => {
+  test('drops lines that arrive faster than they can be stored, and reports how many', async () => {
     const log = await open();
     for (let n = 0; n < 45_000; n++) log.write('a', `n${n}`, 'out');
     await log.close();
@@ -105,7 +105,8 @@ describe('the log', () => {
     expect(stored).toBeLessThan(41_000);
     const last = await db().runLog.findFirst({ where: { runId }, orderBy: { seq: 'desc' } });
     expect(last?.text).toBe('n44999');
-    expect(await db().runLog.count({ where: { runId, text: { contains: 'lines dropped' } } })).toBe(1);
+    const notes = await db().runLog.findMany({ where: { runId, text: { contains: 'lines dropped' } } });
+    expect(notes.map(({ text }) => Number(text.split(': ').at(-1)))).toEqual([45_000 - (stored - 1)]);
   });
 
   test('splits lines, keeps a progress bar’s final state, strips escape sequences and truncates long lines', async () => {

@@ -54,7 +54,8 @@ describe('defaults', () => {
 describe('the change method', () => {
   const way = (nodeChange: Partial<NodeChange>) => changeWay(ha, { ...nothing, ...nodeChange }).way;
 
-  it('is online for adding a data node or removing a compute node', () => {
+  it('is online for adding a data or compute node, or removing a compute node', () => {
+    expect(way({ add: [suggestNode(ha, 'computenode', '10.0.0.80')] })).toBe('online');
     expect(way({ add: [suggestNode(ha, 'datanode', '10.0.0.80')] })).toBe('online');
     expect(way({ remove: ['computenode1'] })).toBe('online');
   });

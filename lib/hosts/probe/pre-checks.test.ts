@@ -52,9 +52,9 @@ test('a healthy host has no findings, even when no deployment is planned yet', (
 });
 
 test.each<[string, Partial<HostFacts>, PlannedUse, string[]]>([
-  ['a path with a blank', {}, { installDir: '/opt/d b' }, ['error V-PTH-07']],
+  ['a path with a space', {}, { installDir: '/opt/d b' }, ['error V-PTH-07']],
   ['a path with Chinese characters', {}, { installDir: '/数据' }, ['error V-PTH-07']],
-  ['a directory that nobody looked at', {}, { installDir: '/opt/other' }, ['warning H-DIR-02']],
+  ['a directory that was not checked', {}, { installDir: '/opt/other' }, ['warning H-DIR-02']],
   ['a directory that is not empty', dir({ entries: ['server'] }), {}, ['error H-DIR-01']],
   [
     'a directory of another cluster',
@@ -70,7 +70,7 @@ test.each<[string, Partial<HostFacts>, PlannedUse, string[]]>([
   ],
   ['a disk from which no program runs', dir({ noexec: true }), {}, ['error H-EXE-01']],
   ['a file in its place', dir({ exists: false, other: true }), {}, ['error H-DIR-01']],
-  ['a directory of somebody else', dir({ writable: false }), {}, ['error V-PTH-15 create-install-dir']],
+  ['another user’s directory', dir({ writable: false }), {}, ['error V-PTH-15 create-install-dir']],
   [
     'the same without root',
     { ...dir({ writable: false }), root: 'no' },

@@ -134,7 +134,8 @@ describe('the schedule', () => {
     expect(await takeDueBackups(soon(26.1))).toHaveLength(1);
   });
 
-  test('does not run while it is disabled or an upgrade is running', async () => {
+  test('does not run by default, while it is disabled, or while an upgrade is running', async () => {
+    expect(await dueClusters(new Date())).toEqual([]);
     await schedule({ enabled: false });
     expect(await dueClusters(new Date())).toEqual([]);
     await schedule();

@@ -110,7 +110,7 @@ describe('a backup item that nodes write to during the copy', () => {
   });
 
   test.each([
-    ['are written anew', 'date +%N > busy'],
+    ['are overwritten', 'date +%N > busy'],
     ['are replaced by longer ones', 'echo "$(date +%N) $(cat busy)" > new; mv new busy'],
   ])('fails the backup when files %s on every attempt', async (_how, line) => {
     writeFileSync(at('part', 'busy'), 'begin\n');

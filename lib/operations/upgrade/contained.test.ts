@@ -39,9 +39,7 @@ test.each<UpgradeMethod>(['own', 'rolling'])(
 test('a container rollback stops the controllers, restores the backup and the old image, then starts them', () => {
   const actions = actionsOf(planRollback(known, { backup: { id: 'b1', settings } }));
   const order = ['stop-controller', 'restore-backup', 'recall-programs', 'start-controller'];
-  expect(order.map((name) => actions.indexOf(name))).toEqual(
-    order.map((name) => actions.indexOf(name)).toSorted((a, b) => a - b),
-  );
+  expect([...new Set(actions)].filter((name) => order.includes(name))).toEqual(order);
 });
 
 test('containers require an image and cannot use upgrade.sh, and other clusters cannot use an image', () => {

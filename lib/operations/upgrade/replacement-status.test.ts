@@ -12,7 +12,7 @@ const at = (change: Partial<InstallationFacts> = {}): InstallationFacts => ({
 });
 
 test.each<[string, InstallationFacts[], boolean]>([
-  ['all hosts have the old programs', [at(), at()], true],
+  ['all hosts have the old binaries', [at(), at()], true],
   ['one is in the middle of it', [at(), at({ replacing: true })], false],
   [
     'one has the new ones',
@@ -39,7 +39,7 @@ test.each<[string, Partial<Parameters<typeof worksReplaced>[0]>, boolean]>([
   ['a node that does not answer is started', { nodes: [node('2.00.12.1'), node()] }, true],
   ['nobody leads', { leader: null }, false],
   ['a node still runs the old version', { nodes: [node('2.00.11.3')] }, false],
-  ['one host has the old programs', { installations: [replaced(), at()] }, false],
+  ['one host has the old binaries', { installations: [replaced(), at()] }, false],
   ['one executable is another one', { installations: [replaced({ binarySha256: 'x' })] }, false],
   [
     'one executable could not be read',

@@ -134,7 +134,7 @@ describe('blocks the upgrade', () => {
     ['a recovery under way', { chunks: { chunks: 12, incomplete: 0, recovering: 2 } }, 'V-UPG-03'],
     ['a cluster without a leader', { leader: null }, 'V-UPG-03'],
     [
-      'a host that cannot be looked at',
+      'a host that cannot be inspected',
       oneHost({ error: { code: 'SSH-UNREACHABLE', text: { en: 'x', zh: 'x' } } }),
       'SSH-UNREACHABLE',
     ],
@@ -202,7 +202,7 @@ describe('asks the user when Deck lacks information', () => {
     ['the plugins of a package that hosts download', { to: unseen as UpgradeFacts['to'] }, 'PLUGINS'],
     ['plugins that the new package lacks', oneHost({ plugins: ['own'] }), 'PLUGINS'],
     ['a licence that cannot be read', oneHost({ licenceVersion: undefined } as object), 'LICENCE'],
-    ['chunks that nobody could ask about', { chunks: undefined } as object, 'CHUNKS'],
+    ['chunks that could not be queried', { chunks: undefined } as object, 'CHUNKS'],
   ])('%s', (_, change, question) => {
     expect(questions(change)).toContain(`UPGRADE-ASK-${question}`);
   });

@@ -129,7 +129,7 @@ describe('classifying a script’s result', () => {
     ['filled the disk', 'UnzipSuccess\ncp: write error: No space left on device', 1, 'UPGRADE-NO-SPACE'],
     ['could not copy', 'UnzipSuccess\nUpgradeFailure', 0, 'UPGRADE-SCRIPT-FAILED'],
     ['was killed after it had said so', 'UpgradeSuccess', null, 'UPGRADE-SCRIPT-FAILED'],
-    ['found another one at work', '', 75, 'UPGRADE-SCRIPT-BUSY'],
+    ['found another instance running', '', 75, 'UPGRADE-SCRIPT-BUSY'],
   ])('a script that %s counts as failed', (_what, output, exitCode, code) => {
     expect(failure(output, exitCode)).toBe(code);
   });
