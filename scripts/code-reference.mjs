@@ -7,25 +7,28 @@ import { root } from './prepare.mjs';
 
 /** Explanations of the codes whose messages are put together at run time. */
 const NOTES = 'scripts/code-notes.json';
-/** What to do about the codes that have no remedy next to any of their messages. */
+/** What to do about a code's messages that have no remedy in the source. */
 const REMEDIES = 'scripts/code-remedies.json';
 const SERVER_CODES = 'lib/diagnosis/error-codes.json';
-const MOST_MESSAGES = 6;
 
 const PAGES = {
   en: {
     file: 'docs/codes.md',
     head: '# Error and finding codes\n\n[中文](codes.zh.md)\n\nEvery error and finding in Deck has a code. This page lists the messages of each code and what to do. An ellipsis (…) stands for a name or value. For problems without a code, see [Troubleshooting](troubleshooting.md).',
     remedy: '**What to do:** ',
+    remedies: '**What to do, depending on the case:**',
   },
   zh: {
     file: 'docs/codes.zh.md',
     head: '# 错误码与检查项代码\n\n[English](codes.md)\n\nDeck 的每条错误和检查结果都带有代码。本页列出各代码的提示信息和处理方法，省略号（…）代表具体的名称或数值。没有代码的问题请参阅[故障排查](troubleshooting.zh.md)。',
     remedy: '**处理方法：** ',
+    remedies: '**处理方法（视情况而定）：**',
   },
 };
 
-const escaped = (text) => text.replace(/\s+/g, ' ').replace(/[\\`*_<[]/g, '\\$&');
+/** Escapes Markdown, except for code spans. */
+const escaped = (text) =>
+  text.replace(/\s+/g, ' ').replace(/(`[^`]+`)|[\\`*_<[]/g, (sign, span) => span ?? `\\${sign}`);
 
 /** Returns the messages of each code, in the order of the codes. */
 function allCodes(files) {
@@ -33,7 +36,7 @@ function allCodes(files) {
   const server = Object.values(JSON.parse(textOf(SERVER_CODES))).filter(({ code }) => code);
   const found = [
     ...notes,
-    ...files.filter(isSource).flatMap((file) => codesIn(file, textOf(file))),
+    ...codesIn(new Map(files.filter(isSource).map((file) => [file, textOf(file)]))),
     ...server.map(({ code, cause, remedy }) => ({ code, message: cause, remedy })),
   ];
   const codes = new Map(found.map(({ code }) => [code, []]).sort(([a], [b]) => (a < b ? -1 : 1)));
@@ -41,17 +44,29 @@ function allCodes(files) {
   return codes;
 }
 
-/** Returns the section of a code. Above MOST_MESSAGES, it leaves out only messages without a remedy. */
+/** Returns each distinct message with its distinct remedies. */
+function remediesByMessage(entries, locale) {
+  const messages = new Map(entries.map(({ message }) => [message[locale], new Set()]));
+  for (const { message, remedy } of entries) if (remedy) messages.get(message[locale]).add(remedy[locale]);
+  return [...messages].map(([message, remedies]) => [message, [...remedies]]);
+}
+
+/** Returns the section of a code. The general remedy applies to the messages that have none of their own. */
 export function codeSection(code, entries, generalRemedy, locale) {
-  const label = PAGES[locale].remedy;
-  const item = ({ message, remedy }) =>
-    `- ${escaped(message[locale])}${remedy ? `\n  ${label}${escaped(remedy[locale])}` : ''}`;
-  const items = [...new Set(entries.map(item))];
-  const withRemedy = new Set(entries.filter(({ remedy }) => remedy).map(item));
-  const others = items.filter((each) => !withRemedy.has(each));
-  const omitted = others.slice(Math.max(0, MOST_MESSAGES - withRemedy.size));
-  const list = items.filter((each) => !omitted.includes(each)).join('\n');
-  return `## ${code}\n\n${list}${generalRemedy ? `\n\n${label}${escaped(generalRemedy[locale])}` : ''}`;
+  const advice = (remedy) => `${PAGES[locale].remedy}${escaped(remedy)}`;
+  const messages = remediesByMessage(entries, locale);
+  const general = generalRemedy ? [generalRemedy[locale]] : [];
+  const shared = messages.every(([, own]) => own.length === 0);
+  const items = messages.map(([message, own]) => {
+    const remedies = own.length > 0 || shared ? own : general;
+    const isBare = entries.some((each) => each.message[locale] === message && !each.remedy);
+    const varies = own.length > (isBare ? 0 : 1);
+    const lines = varies
+      ? [PAGES[locale].remedies, ...own.map((each) => `- ${escaped(each)}`)]
+      : remedies.map(advice);
+    return [`- ${escaped(message)}`, ...lines].join('\n  ');
+  });
+  return [`## ${code}`, items.join('\n'), ...(shared ? general.map(advice) : [])].join('\n\n');
 }
 
 function page(codes, locale) {
@@ -63,6 +78,8 @@ function page(codes, locale) {
 /** Returns one line for each code without a remedy in both languages, and for each unnecessary entry of `remedies`. */
 export function remedyFaults(codes, remedies) {
   const hasOwn = (code) => codes.get(code).some(({ remedy }) => remedy);
+  const allHaveOwn = (code) =>
+    hasOwn(code) && remediesByMessage(codes.get(code), 'en').every(([, own]) => own.length > 0);
   const hasGeneral = (code) => Object.keys(PAGES).every((locale) => remedies[code]?.[locale]?.trim());
   return [
     ...[...codes.keys()]
@@ -70,7 +87,7 @@ export function remedyFaults(codes, remedies) {
       .map((code) => `${code} has no remedy: add one in English and Chinese to ${REMEDIES}`),
     ...Object.keys(remedies).flatMap((code) => {
       if (!codes.has(code)) return `${code} is not a code: remove it from ${REMEDIES}`;
-      return hasOwn(code) ? `${code} already has a remedy: remove it from ${REMEDIES}` : [];
+      return allHaveOwn(code) ? `${code} already has a remedy: remove it from ${REMEDIES}` : [];
     }),
   ];
 }
