@@ -136,6 +136,13 @@ function startOnly({ context, nodes }: Scope): NodeArgs[] {
   return nodes.filter((node) => isWorker(node) && !chosen.has(agentFor(context, node)?.alias ?? ''));
 }
 
+/** The same plan can start other agents later, and keys must be unique. */
+const withOwnKeys = (stage: PlanStage): PlanStage => ({
+  ...stage,
+  key: `${stage.key}-first`,
+  steps: stage.steps.map((step) => ({ ...step, key: `${step.key}-first` })),
+});
+
 function plan(verb: Verb, it: It): PlanStage[] {
   const scope = scopeOf(verb, it);
   const { context, nodes } = scope;
@@ -154,10 +161,14 @@ function plan(verb: Verb, it: It): PlanStage[] {
     return [check, ...startStages(context, agents), ...rollingRestartStages(context, aliases, rolling)];
   }
   const since = verb === 'restart' ? it.at : undefined;
+  // A node must not be stopped before the agent that will start it again is known to work.
+  const early = verb === 'restart' && it.facts.leader ? agents : [];
+  const late = early.length > 0 ? [] : agents;
   return [
     ...(isWhole(verb, it.input) ? [] : [check]),
+    ...startStages(context, early).map(withOwnKeys),
     ...(verb === 'start' ? [] : stopStages(context, nodes)),
-    ...(verb === 'stop' ? [] : startStages(context, [...agents, ...nodes], since)),
+    ...(verb === 'stop' ? [] : startStages(context, [...late, ...nodes], since)),
   ];
 }
 

@@ -140,6 +140,22 @@ describe('blocking findings', () => {
     expect(codes(plan({ ...input, aliases: ['datanode1', 'agent1'] }, facts))).toEqual([]);
   });
 
+  test('a restart starts the missing agent before it stops any node', () => {
+    const facts = { online: everything.filter((alias) => alias !== 'agent1') };
+    const restart = plan(
+      { operation: 'restart', aliases: ['datanode1', 'agent2'], startAgents: true },
+      facts,
+    );
+    expect(stages(restart).slice(0, 4)).toEqual([
+      'check',
+      'agents-first',
+      'agents-online-first',
+      'stop-nodes',
+    ]);
+    const keys = restart.plan.stages.flatMap(({ steps }) => steps.map(({ key }) => key));
+    expect(new Set(keys).size).toBe(keys.length);
+  });
+
   test('blocks starting data nodes without a leader, unless the controllers are started too', () => {
     const facts = { leader: null, controllersUp: ['controller1'], online: [] };
     expect(codes(plan({ operation: 'start', aliases: ['datanode1'] }, facts))).toEqual(['OPERATE-NO-LEADER']);
