@@ -60,6 +60,29 @@ const step = (key: string, hostId: string, path: string, content: string) => ({
   args: { path, content },
 });
 
+test('a step after a stop is not reported as done, because the stop will change what it checks', async () => {
+  const base = {
+    args: z.object({ done: z.boolean() }),
+    describe: () => ({ commands: [] }),
+    apply: async () => {},
+  };
+  const check = async (_ctx, { done }) => (done ? 'done' : 'needed');
+  registerAction({ ...base, check, name: 'halt', effects: () => ({ stops: ['a'] }) });
+  registerAction({ ...base, check, name: 'other' });
+  const states = async (stopped: boolean) => {
+    const steps = ['other', 'halt', 'other'].map((action, at) => ({
+      key: `s${at}`,
+      action,
+      args: { done: action === 'other' || stopped },
+    }));
+    return (await previewPlan({ clusterId: 'c', plan: planOf({ steps }), deps })).steps.map(
+      ({ state }) => state,
+    );
+  };
+  expect(await states(false)).toEqual(['done', 'needed', 'needed']);
+  expect(await states(true)).toEqual(['done', 'done', 'done']);
+});
+
 test('a dry run reports steps as done, needed or refused, applies nothing, and tolerates an unreachable host', async () => {
   const plan = planOf({
     steps: [

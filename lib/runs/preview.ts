@@ -11,7 +11,7 @@ import type { Plan, PlanStage, PlanStep } from './plan';
 import { parsePlan } from './plan-schema';
 import { compareFile } from './preview-file';
 import { PreviewHosts } from './preview-hosts';
-import { bindStep } from './registry';
+import { bindStep, effectsOf } from './registry';
 import { settledOrLeft, stopScope } from './stop';
 import type { PlanDryRun, StepDryRun } from './view';
 
@@ -44,10 +44,31 @@ export async function previewPlan({ clusterId, plan, onStep, deps }: PreviewInpu
         return dryRun;
       }),
     );
-    return { steps: await Promise.all(steps), madeAt: new Date().toISOString() };
+    return {
+      steps: inPlanOrder(
+        await Promise.all(steps),
+        staged.map(({ step }) => step),
+      ),
+      madeAt: new Date().toISOString(),
+    };
   } finally {
     hosts.close();
   }
+}
+
+/**
+ * Each step was checked against the hosts as they are now. Once an earlier step has stopped nodes, that no longer
+ * shows that a later step will be skipped.
+ */
+function inPlanOrder(results: StepDryRun[], steps: PlanStep[]): StepDryRun[] {
+  const stop = steps.findIndex(
+    (step, at) => results[at]?.state === 'needed' && effectsOf(step).stops.length > 0,
+  );
+  const isOutdated = (step: PlanStep | undefined, result: StepDryRun) =>
+    step && result.state === 'done' && result.files.length === 0 && effectsOf(step).stops.length === 0;
+  return results.map((result, at) =>
+    stop >= 0 && at > stop && isOutdated(steps[at], result) ? { ...result, state: 'needed' } : result,
+  );
 }
 
 interface Inspection {
