@@ -54,6 +54,13 @@ export async function directAddresses(): Promise<Map<string, string>> {
   );
 }
 
+/** This connection does not use SSH, so its failure must read like that of any direct one. */
+function asSystemError(error: unknown): never {
+  throw error instanceof Error && error.cause
+    ? error.cause
+    : Object.assign(new Error('timed out'), { code: 'ETIMEDOUT' });
+}
+
 class Routes {
   readonly readAt = performance.now();
   private readonly hosts = Promise.all([hostsThroughSsh(), directAddresses()]);
@@ -63,7 +70,7 @@ class Routes {
   async open(address: string, port: number, timeoutMs: number): Promise<Duplex | undefined> {
     const [tunnelled, direct] = await this.hosts;
     const other = direct.get(address);
-    if (other) return openSocket({ address: other, port }, { timeoutMs });
+    if (other) return openSocket({ address: other, port }, { timeoutMs }).catch(asSystemError);
     const id = tunnelled.get(address);
     if (!id) return undefined;
     const target = this.targets.get(id) ?? targetFor(id);

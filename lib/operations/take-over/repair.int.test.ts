@@ -3,6 +3,7 @@ import { removeByHand, setUpByHand } from '@/e2e/support/typing';
 import { VERSION_DIR as dir, hostNameOf as nameOf, withNamesAsDdb } from '@/e2e/support/with-names';
 import { resolveCluster } from '@/lib/clusters/resolve-cluster';
 import { db } from '@/lib/db/client';
+import { openSession } from '@/lib/dolphindb/session';
 import { setTunnel } from '@/lib/dolphindb/tunnel';
 import { forbids, keyOf } from '@/lib/finding';
 import { startNodePorts } from '@/lib/hosts/node-ports';
@@ -64,6 +65,15 @@ test('a wrong user and a wrong address are reported as separate errors, each wit
   await applyRepair(unreachable?.repair as Repair, admin);
   expect((await scan()).errors).toEqual([]);
   expect(await db().host.count({ where: { nodePorts: 'ssh-address' } })).toBe(3);
+});
+
+test('a closed node port at the SSH address is not reported as an SSH fault', async () => {
+  const error = await openSession({ host: nameOf(addresses[0] ?? ''), port: 7999 }).catch((caught) => caught);
+  expect(error).toMatchObject({
+    code: 'DDB-UNREACHABLE',
+    detail: { seen: expect.stringContaining('ECONNREFUSED') },
+  });
+  expect(JSON.stringify([error.text, error.detail.remedy])).not.toContain('SSH');
 });
 
 test('repairing one host copies its shared credential, and an inaccessible directory is reported with a remedy', async () => {
