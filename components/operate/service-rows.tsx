@@ -29,7 +29,7 @@ function notesOf({ file, active, differs, process, other }: ServiceState): Text[
       ? [
           {
             en: 'the systemd unit file differs from the one Deck generates: install the service again to update the file',
-            zh: '服务文件与 Deck 生成的不一致，可重新安装以更新',
+            zh: 'systemd 服务文件与 Deck 生成的不一致，重新安装服务即可更新该文件',
           },
         ]
       : []),
@@ -37,11 +37,12 @@ function notesOf({ file, active, differs, process, other }: ServiceState): Text[
       ? [
           {
             en: `process ${process.pid} was started outside systemd, so systemd will not manage it until the process restarts`,
-            zh: `进程 ${process.pid} 并非由 systemd 启动，下次重启后由其接管`,
+            zh: `进程 ${process.pid} 并非由 systemd 启动，该进程重启后才会由 systemd 接管`,
           },
         ]
       : []),
-    ...(other ? [{ en: `also run by ${other}`, zh: `同时由 ${other} 运行` }] : []),
+    ...(other && installed ? [{ en: `also run by ${other}`, zh: `同时由 ${other} 运行` }] : []),
+    ...(other && !installed ? [{ en: `already managed by ${other}`, zh: `已由 ${other} 管理` }] : []),
     ...(!process && active !== 'active' ? [{ en: 'no process', zh: '没有进程' }] : []),
   ];
 }

@@ -20,6 +20,7 @@ function startWords(by: StartedBy | undefined): Text {
   if (!by) return { en: 'its agent', zh: '代理节点' };
   if (by === 'script') return { en: 'start script', zh: '启动脚本' };
   if (by === 'command') return { en: 'shell command', zh: '命令行' };
+  if (by === 'supervisord') return { en: by, zh: by };
   return 'unit' in by ? { en: by.unit, zh: by.unit } : { en: 'Docker Compose', zh: 'Docker Compose' };
 }
 

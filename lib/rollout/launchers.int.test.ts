@@ -1,20 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { setUpByHand } from '@/e2e/support/typing';
 import { resolveCluster } from '@/lib/clusters/resolve-cluster';
 import { db } from '@/lib/db/client';
-import { type Finding, forbids, keyOf } from '@/lib/finding';
 import { launchStore } from '@/lib/installations/launch/store';
-import { operate } from '@/lib/operations/operate/operation';
-import { review } from '@/lib/operations/operation';
 import { services } from '@/lib/operations/services/operation';
-import { discoverClusters } from '@/lib/operations/take-over/discover';
-import { reviewTakeOver, takeOver } from '@/lib/operations/take-over/take-over';
+import { blockers, hostIds, run, signInAs, takeOverCluster } from '@/lib/testing/launcher-cluster';
 import * as by from '@/lib/testing/launcher-setups';
 import {
   clear,
-  DEMO,
-  file,
-  launchedBy,
   only,
   processesOn,
   rcLocal,
@@ -27,38 +19,8 @@ import { ended } from '@/lib/testing/runs/plans';
 import { addresses, everywhere } from '@/lib/testing/sandbox';
 import { onHost, until } from '@/lib/testing/ssh/sandbox';
 import { admin, beginAccepting, withNodesWorld } from '@/lib/testing/world';
-import type { Operation } from './operate-facts';
 
-const hostIds = addresses.slice(0, 3).map((address) => `host-${address}`);
 let clusterId: string;
-
-async function takeOverCluster(lines: string[]): Promise<void> {
-  await db().cluster.deleteMany();
-  await db().credential.updateMany({ data: { workAs: 'ddb' } });
-  await clear();
-  await setUpByHand(launchedBy(lines));
-  const [found] = (await discoverClusters(hostIds)).clusters;
-  const input = { hostIds, found: found?.id ?? '', name: 'by-hand', user: 'admin', password: '123456' };
-  const accepted = (await reviewTakeOver(input)).findings.map(keyOf);
-  const run = await ended(await takeOver({ ...input, accepted }, admin));
-  expect(run.error).toBeUndefined();
-  clusterId = (await db().cluster.findFirstOrThrow()).id;
-}
-
-async function run(verb: Operation, aliases?: string[]): Promise<void> {
-  const id = await beginAccepting(operate(verb), { clusterId, ...(aliases && { aliases }) }, admin);
-  expect((await ended(id)).error).toBeUndefined();
-}
-
-const findings = async (verb: Operation, aliases?: string[]): Promise<Finding[]> =>
-  (await review(operate(verb), { clusterId, ...(aliases && { aliases }) })).findings;
-const blockers = async (verb: Operation, aliases?: string[]) =>
-  (await findings(verb, aliases)).filter(forbids).map(({ rule, alias }) => `${rule} ${alias}`);
-
-async function signInAs(username: string, work: () => Promise<void>): Promise<void> {
-  await db().credential.updateMany({ data: { username, workAs: null } });
-  await work().finally(() => db().credential.updateMany({ data: { username: 'root', workAs: 'ddb' } }));
-}
 
 withNodesWorld(clear);
 
@@ -66,7 +28,7 @@ describe('rc.local with a wrapper, the units of the tutorial, and one unit for a
   let first: Snapshot;
 
   beforeAll(async () => {
-    await takeOverCluster([rcLocal, by.tutorial, by.oneForAll]);
+    clusterId = await takeOverCluster([rcLocal, by.tutorial, by.oneForAll]);
     first = await snapshot();
     expect(first[0]?.agent).toMatchObject({
       unit: 'rc-local.service',
@@ -167,70 +129,13 @@ describe('rc.local with a wrapper, the units of the tutorial, and one unit for a
     }));
 });
 
-describe('supervisord, simple units with the default KillMode, and scripts in another time zone', () => {
-  beforeAll(() =>
-    takeOverCluster([by.supervised, `${by.simple('controller')}\n${by.simple('agent')}`, by.scripts]),
-  );
-
-  test('agents restart under their launchers and leave the data nodes running', async () => {
-    const before = await snapshot();
-    await run('restart', ['agent1', 'agent2', 'agent3']);
-    const after = await snapshot();
-    expect(only(after, 'pid', ['controller', ...WORKERS])).toEqual(
-      only(before, 'pid', ['controller', ...WORKERS]),
-    );
-    expect(only(after, 'settings')).toEqual(only(before, 'settings'));
-    expect(await onHost(0, 'supervisorctl pid ddb-agent')).toBe(after[0]?.agent?.pid);
-    expect(await show(1, 'ddbagent', 'MainPID')).toBe(after[1]?.agent?.pid);
-  });
-
-  test('an edit of the start script takes effect at the next restart', async () => {
-    await onHost(
-      2,
-      `cd ${DEMO}; sed -i '2i export ADDED=1' startAgent.sh; touch -d '+5 seconds' startAgent.sh`,
-    );
-    await run('restart', ['agent3']);
-    expect((await processesOn(2)).agent?.settings).toContain('ADDED=1');
-  });
-
-  test('the review warns that the time zones differ', async () => {
-    const found = (await findings('restart', ['agent1'])).find(({ rule }) => rule === 'LAUNCH-TIME-ZONE');
-    expect(found?.seen).toMatch(
-      /^UTC\+08:00: controller1, .*computenode2\nUTC\+00:00: controller3, .*computenode3$/,
-    );
-  });
-
-  test('a cron watchdog blocks stopping the node that it would restart, and the finding names the cron entry', async () => {
-    const watchdog = `pgrep -f 'dolphindb.*-mode agent' || (cd ${DEMO} && sh startAgent.sh)`;
-    await onHost(
-      2,
-      `${file('/home/ddb/watch.sh', watchdog)}\n${file('/etc/cron.d/ddb', '# DolphinDB\n* * * * * ddb sh /home/ddb/watch.sh')}`,
-    );
-    const found = (await findings('stop')).filter(forbids);
-    await onHost(2, 'rm /etc/cron.d/ddb /home/ddb/watch.sh');
-    expect(found).toMatchObject([
-      { rule: 'LAUNCH-WATCHDOG', alias: 'agent3', seen: '/etc/cron.d/ddb:2: * * * * *' },
-    ]);
-  });
-
-  test('a login that cannot reach supervisord, or cannot see the processes, is blocked in the review', async () => {
-    await signInAs('ddb', async () =>
-      expect(await blockers('stop', ['agent1'])).toEqual(['LAUNCH-SUPERVISOR agent1']),
-    );
-    await onHost(2, 'useradd -m other; cp -r /root/.ssh ~other/; chown -R other: ~other');
-    await signInAs('other', async () =>
-      expect(await blockers('stop', ['agent3'])).toContain('LAUNCH-USER agent3'),
-    ).finally(() => onHost(2, 'userdel -rf other 2>/dev/null; true'));
-  });
-});
-
 // Adds half a minute, so it runs only with ALL_LAUNCHERS=1.
 if (process.env.ALL_LAUNCHERS)
   describe('a oneshot unit, a wrapper in the foreground, and user units', () => {
     let first: Snapshot;
 
     beforeAll(async () => {
-      await takeOverCluster([by.oneshot, by.foreground, by.userUnits]);
+      clusterId = await takeOverCluster([by.oneshot, by.foreground, by.userUnits]);
       first = await snapshot();
       expect(only(first, 'unit', ['agent']).flat()).toEqual([
         'ddb-all.service',

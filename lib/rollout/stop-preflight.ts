@@ -2,15 +2,24 @@ import type { NodeArgs } from '@/lib/clusters/node';
 import type { Finding } from '@/lib/finding';
 import { groupBy } from '@/lib/group-by';
 import { notInheritedCommand, notInheritedFindings } from '@/lib/installations/launch/inherited';
+import { type Inspection, otherStarter } from '@/lib/installations/launch/inspect';
 import { ancestorsOf } from '@/lib/installations/launch/process-table';
 import { inspectNode } from '@/lib/installations/launch/records';
-import { hiddenProcess, stopBlockers, stopNotes } from '@/lib/installations/launch/stop-findings';
+import {
+  hiddenProcess,
+  notHeld,
+  stopBlockers,
+  stopNotes,
+  unloadedEdits,
+} from '@/lib/installations/launch/stop-findings';
 import { launchStore } from '@/lib/installations/launch/store';
+import { groupOf, hasUnloadedEdits } from '@/lib/installations/launch/supervisor';
 import { offsetCommand, parseOffsets, timeZoneFindings } from '@/lib/installations/launch/time-zones';
 import { parseWatchdogs, watchdogFindings, watchdogsCommand } from '@/lib/installations/launch/watchdogs';
 import { serviceOf } from '@/lib/installations/process/compose';
 import { answers } from '@/lib/installations/process/node-watch';
 import { processOf } from '@/lib/installations/process/processes';
+import { unitName } from '@/lib/installations/process/systemd-unit';
 import { hostOf, runCheck } from '@/lib/installations/remote';
 import type { PreflightContext } from '@/lib/runs/action';
 import { effectsOf } from '@/lib/runs/registry';
@@ -60,6 +69,22 @@ async function clusterTimeZones(ctx: PreflightContext): Promise<Finding[]> {
   return timeZoneFindings(zones.flat());
 }
 
+/** Returns the notes and warnings about a node's launcher. None of them blocks the run. */
+async function launcherNotes(ctx: PreflightContext, node: NodeArgs, found: Inspection): Promise<Finding[]> {
+  const { supervision } = found;
+  const holds = stepsBefore(ctx).some((step) => effectsOf(step).holds);
+  const starter = holds && otherStarter(found, unitName(node));
+  const edited =
+    !ctx.runId &&
+    supervision?.reachable &&
+    (await hasUnloadedEdits(await hostOf(ctx, node.hostId), supervision));
+  return [
+    // The usual note would quote a stopwaitsecs that is not in effect.
+    ...(edited ? [unloadedEdits(node, groupOf(supervision.program))] : stopNotes(node, found)),
+    ...(starter ? [notHeld(node, starter)] : []),
+  ];
+}
+
 /** Checks that a controller or agent can be stopped without taking anything else down, and will stay stopped. */
 export async function stopProcessPreflight(ctx: PreflightContext, node: NodeArgs): Promise<Finding[]> {
   if (serviceOf(node)) return [];
@@ -75,7 +100,9 @@ export async function stopProcessPreflight(ctx: PreflightContext, node: NodeArgs
     await runCheck(remote, watchdogsCommand(node, services), 'check cron jobs'),
   );
   return [
-    ...(found ? [...stopBlockers(node, found, stoppedBefore(ctx)), ...stopNotes(node, found)] : []),
+    ...(found
+      ? [...stopBlockers(node, found, stoppedBefore(ctx)), ...(await launcherNotes(ctx, node, found))]
+      : []),
     ...watchdogFindings(
       node,
       watchdogs.filter(({ pid }) => !parents.includes(pid ?? 0)),

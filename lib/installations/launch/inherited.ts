@@ -23,7 +23,7 @@ export function notInheritedFindings(node: NodeArgs, pid: number, output: string
   return [
     finding.warning('LAUNCH-NOT-INHERITED', {
       en: `The listed environment variables are set for node ${node.alias} but not for its agent. The list includes TZ if the node and the agent use different time zones. The next time the agent starts the node, the node will lose these settings.`,
-      zh: `${node.alias} 的部分环境变量在其代理节点中不存在或取值不同，由代理节点重新启动后将会丢失。`,
+      zh: `${node.alias} 设置了所列环境变量，而其代理节点没有（两者时区不同时也会列出 TZ）。下次由代理节点启动该节点时，这些设置将丢失。`,
       ...about(node),
       seen: names.join(', '),
       remedy: {

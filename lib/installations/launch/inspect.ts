@@ -122,6 +122,15 @@ export function launcherOf({ unit, supervision }: Inspection): Launcher {
   return { kind: 'unit', unit: unit.unit, ...(unit.uid !== undefined && { uid: unit.uid }) };
 }
 
+/** Returns what started a process at boot, if it is not `unit`. */
+export function otherStarter(found: Inspection | undefined, unit: string): string | undefined {
+  if (found?.supervision) return 'supervisord';
+  const name = found?.unit?.unit ?? '';
+  if (/^rc[-.]local\./.test(name)) return '/etc/rc.local';
+  if (/^cron(d|ie)?\./.test(name)) return 'cron';
+  return found?.unit?.launches && (name !== unit || found.unit.shared) ? name : undefined;
+}
+
 /** The user that Deck works as on a host. */
 export interface Login {
   user: string;

@@ -81,7 +81,7 @@ export async function startFromRecord(
   const { stdout } = await ctx.conn.exec(as === 'systemd' ? throughSystemd(command) : command, options);
   ctx.log({
     en: `started ${script ?? node.alias} with the environment variables, resource limits and umask that Deck recorded for node ${template.record.alias}`,
-    zh: `已按 ${template.record.alias} 记录的环境变量、资源限制和 umask 启动 ${script ?? node.alias}`,
+    zh: `已启动 ${script ?? node.alias}，沿用 Deck 为节点 ${template.record.alias} 记录的环境变量、资源限制和 umask`,
   });
   const lost = [
     ...limitsAbove(settings.limits, allowed),
@@ -92,7 +92,7 @@ export async function startFromRecord(
     ctx.log(
       {
         en: `Deck could not apply these resource limits or environment variables from the node’s saved start settings: ${lost}`,
-        zh: `以下各项无法按记录设置：${lost}`,
+        zh: `以下资源限制或环境变量未能按节点的启动记录设置：${lost}`,
       },
       'err',
     );

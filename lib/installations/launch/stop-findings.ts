@@ -78,7 +78,7 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
     return blocker(
       {
         en: `Because stopasgroup=true is set in supervisord, stopping this node also stops ${namesIn(hit)}.`,
-        zh: `由于 stopasgroup=true，停止它会同时停止 ${namesIn(hit)}。`,
+        zh: `由于 supervisord 设置了 stopasgroup=true，停止该节点会同时停止 ${namesIn(hit)}。`,
       },
       {
         en: 'supervisord cannot stop this node without stopping other nodes. Select those nodes too when you stop or restart this one.',
@@ -89,7 +89,7 @@ function supervisorBlockers(node: NodeArgs, { supervision, table, pid }: Inspect
     return blocker(
       {
         en: `supervisord stops the node with SIG${stopSignal}, which skips the safe shutdown.`,
-        zh: `它使用 SIG${stopSignal} 停止节点，会跳过安全关机流程。`,
+        zh: `supervisord 使用 SIG${stopSignal} 停止节点，会跳过安全关机流程。`,
       },
       {
         en: 'Set stopsignal=TERM in the node’s [program] section of the supervisord configuration.',
@@ -110,7 +110,7 @@ function restarterBlockers(node: NodeArgs, { table, pid, loop, unit, supervision
       ...about(node),
       remedy: {
         en: 'Stop the watchdog process that restarts the node, but leave the node running. Then try again. If you still want automatic restarts, use a systemd unit or supervisord instead of the watchdog.',
-        zh: '请在不停止节点的前提下结束该守护进程后重试。可改用 systemd 服务或 supervisord。',
+        zh: '请结束自动拉起该节点的守护进程（不要停止节点），然后重试。如仍需自动拉起，请改用 systemd 服务或 supervisord。',
       },
     }),
   ];
@@ -125,6 +125,32 @@ export function stopBlockers(node: NodeArgs, found: Inspection, stopped: string[
     ...supervisorBlockers(node, found, stopped),
     ...restarterBlockers(node, found),
   ];
+}
+
+/** Returns the warning for a program whose stop settings on disk may not be the ones in effect. */
+export function unloadedEdits(node: NodeArgs, group: string): Finding {
+  return finding.warning('LAUNCH-SUPERVISOR-EDITED', {
+    en: `supervisord has not loaded your changes to the configuration of ${node.alias}. It will stop and start the node with the old settings, including the old stopwaitsecs.`,
+    zh: `supervisord 尚未加载对 ${node.alias} 的配置所做的修改，仍会按旧配置（包括旧的 stopwaitsecs）启停该节点。`,
+    ...about(node),
+    remedy: {
+      en: `To load the changes, stop the node in Deck, run “supervisorctl update ${group}” on the host, then start the node.`,
+      zh: `如需加载修改，请先在 Deck 中停止该节点，在主机上执行“supervisorctl update ${group}”，然后启动节点。`,
+    },
+  });
+}
+
+/** Returns the warning for a node that `starter` would start at boot, although the run holds Deck's own services. */
+export function notHeld(node: NodeArgs, starter: string): Finding {
+  return finding.warning('LAUNCH-NOT-HELD', {
+    en: `If ${node.address} reboots during this operation, ${starter} may start ${node.alias} while its files are only partly changed. Deck can suspend only the services that it installed.`,
+    zh: `若 ${node.address} 在本次操作期间重启，${starter} 可能在文件尚未改动完毕时启动 ${node.alias}。Deck 只能暂停由它安装的系统服务。`,
+    ...about(node),
+    remedy: {
+      en: 'Do not reboot the host until the operation has finished.',
+      zh: '操作完成之前请勿重启该主机。',
+    },
+  });
 }
 
 /** Returns what an administrator should know about how the process will be stopped. Pure. */
@@ -145,8 +171,8 @@ export function stopNotes(node: NodeArgs, { unit, supervision }: Inspection): Fi
         zh: `${address} 上的 systemd 服务 ${unit.unit} 除 ${alias} 外还运行着其他进程。Deck 只停止 ${alias}，不停止整个服务。此后 systemd 不会在 ${alias} 崩溃时自动将其拉起；如需恢复自动拉起，请重启整个服务。`,
       }
     : {
-        en: `Deck stops ${alias} by sending SIGTERM directly to its process, so no other process is stopped. This bypasses the ExecStop and KillMode settings of the systemd unit ${unit.unit}. The unit file is not changed.`,
-        zh: `Deck 使用 SIGTERM 停止 ${alias}，并跳过 ${unit.unit} 的 ExecStop 和 KillMode，因此不影响其他进程。单元文件不会被修改。`,
+        en: `Deck stops ${alias} by sending SIGTERM directly to its process. This bypasses the ExecStop and KillMode settings of the systemd unit ${unit.unit}. The unit file is not changed.`,
+        zh: `Deck 使用 SIGTERM 停止 ${alias}，并跳过 ${unit.unit} 的 ExecStop 和 KillMode。单元文件不会被修改。`,
       };
   return [finding.info('LAUNCH-UNIT', { ...text, ...about(node) })];
 }

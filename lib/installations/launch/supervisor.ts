@@ -96,6 +96,19 @@ export async function supervisionOf(
   };
 }
 
+/** True if supervisord has not loaded the program's configuration files as they are now. `reread` only compares. */
+export async function hasUnloadedEdits(ctx: HostContext, { control, program }: Supervised): Promise<boolean> {
+  const command = `${quoteAll([...control, 'reread'])} 2>&1 </dev/null; true`;
+  const lines = (await runCheck(ctx, command, 'ask supervisord')).split('\n');
+  const group = groupOf(program);
+  return lines.some(
+    (line) => [`${group}: changed`, `${group}: disappeared`].includes(line) || line.includes('CANT_REREAD'),
+  );
+}
+
+/** Returns the name under which supervisord loads a program. */
+export const groupOf = (program: string): string => program.replace(/:.*/, '');
+
 /** Returns the supervisorctl command line for a program. */
 export const supervisorctl = ({ control, program }: Supervised, verb: string): string =>
   quoteAll([...control, verb, program]);

@@ -25,13 +25,13 @@ export function timeZoneFindings(nodes: { alias: string; offset: string | undefi
   return [
     finding.warning('LAUNCH-TIME-ZONE', {
       en: 'The nodes run in different time zones, so now() and scheduled jobs differ between them.',
-      zh: '各节点的时区不一致，now() 的结果和定时任务的执行时间会因节点而异。',
+      zh: '各节点的时区不一致，now() 的结果和定时作业的执行时间会因节点而异。',
       seen: [...zones]
         .map(([offset, all]) => `UTC${offset}: ${all.map(({ alias }) => alias).join(', ')}`)
         .join('\n'),
       remedy: {
         en: 'Set the same TZ environment variable for every controller and agent, and restart them with their start scripts or systemd units. Then restart the data and compute nodes, which inherit TZ from their agent.',
-        zh: '请为所有控制节点和代理节点设置相同的 TZ，并通过其脚本或服务重启；然后重启数据节点和计算节点，它们会继承代理节点的时区。',
+        zh: '请为所有控制节点和代理节点设置相同的 TZ 环境变量，并用各自的启动脚本或 systemd 服务重启。然后重启数据节点和计算节点，它们会继承代理节点的时区。',
       },
     }),
   ];

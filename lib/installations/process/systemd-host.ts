@@ -19,7 +19,7 @@ export interface ServiceState {
   differs: boolean;
   /** The process, if running. `outside` means that systemd does not supervise it. */
   process?: { pid: number; outside: boolean };
-  /** A unit with a different name that runs the same installation. */
+  /** What else runs the node: a unit with a different name, or supervisord. */
   other?: string;
   /** The owner of the installation's binary; absent if the binary is missing. */
   owner?: string;

@@ -5,7 +5,13 @@ import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
 import { isAppError } from '@/lib/errors';
 import { groupBy } from '@/lib/group-by';
 import { publicError } from '@/lib/http';
-import { type HostServices, parseServices, servicesCommand } from '@/lib/installations/process/systemd-host';
+import { type LaunchRecord, launchStore } from '@/lib/installations/launch/store';
+import {
+  type HostServices,
+  parseServices,
+  type ServiceState,
+  servicesCommand,
+} from '@/lib/installations/process/systemd-host';
 import { onHost } from '@/lib/revisions/read-files';
 import type { HostConnection } from '@/lib/ssh/types';
 import type { ServicesHost } from './view';
@@ -30,14 +36,26 @@ export function serviceNodes(cluster: Pick<ResolvedCluster, 'installations'>): N
   return [...controllersOf(cluster), ...agentsOf(cluster)];
 }
 
+/** The scan finds a unit by its working directory. The launch record also knows other units, and supervisord. */
+function withLauncher(service: ServiceState, records: LaunchRecord[]): ServiceState {
+  const launcher = records.find(({ alias }) => alias === service.alias)?.launcher;
+  if (service.other || service.file !== 'not-installed' || !launcher || launcher.kind === 'direct')
+    return service;
+  const other = launcher.kind === 'unit' ? launcher.unit : 'supervisord';
+  return other === service.unit ? service : { ...service, other };
+}
+
 /** Inspects the units of a cluster's controllers and agents on all hosts in parallel; an unreachable host gets an error. */
 export async function clusterServices(cluster: ResolvedCluster): Promise<ServicesHost[]> {
   const hosts = groupBy(serviceNodes(cluster), ({ hostId }) => hostId);
+  const records = await launchStore().records(cluster.id);
   return Promise.all(
     [...hosts].map(async ([hostId, own]): Promise<ServicesHost> => {
       const host = { hostId, address: own[0]?.address ?? '' };
       try {
-        return { ...host, ...(await servicesOn(hostId, own)) };
+        const { systemd, services } = await servicesOn(hostId, own);
+        const here = records.filter((record) => record.hostId === hostId);
+        return { ...host, systemd, services: services.map((service) => withLauncher(service, here)) };
       } catch (error) {
         return { ...host, systemd: false, services: [], error: publicError(error) };
       }

@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/finding';
 import { about } from '@/lib/installations/launch/about';
-import { type Inspection, viewHost } from '@/lib/installations/launch/inspect';
+import { otherStarter, viewHost } from '@/lib/installations/launch/inspect';
 import { canBeOwnUnit, serversIn } from '@/lib/installations/launch/launcher';
 import { inspectNode } from '@/lib/installations/launch/records';
 import { unitState } from '@/lib/installations/process/systemd';
@@ -12,15 +12,6 @@ import { unmetNeeds } from '@/lib/runs/needs';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 
-/** Returns what started a process at boot, if it is not `unit`. */
-function otherStarter(found: Inspection | undefined, unit: string): string | undefined {
-  if (found?.supervision) return 'supervisord';
-  const name = found?.unit?.unit ?? '';
-  if (/^rc[-.]local\./.test(name)) return '/etc/rc.local';
-  if (/^cron(d|ie)?\./.test(name)) return 'cron';
-  return found?.unit?.launches && (name !== unit || found.unit.shared) ? name : undefined;
-}
-
 /** Warns if the new unit would compete with what starts the node today. */
 export async function installPreflight(ctx: PreflightContext, { node, unit }: UnitArgs): Promise<Finding[]> {
   const other = otherStarter(await inspectNode(await hostOf(ctx), node), unit);
@@ -28,11 +19,11 @@ export async function installPreflight(ctx: PreflightContext, { node, unit }: Un
   return [
     finding.warning('SERVICES-OTHER-LAUNCHER', {
       en: `When host ${node.address} boots, ${other} already starts node ${node.alias}. The systemd service that Deck installs would start the same node a second time.`,
-      zh: `${node.address} 上的 ${node.alias} 已由 ${other} 启动。安装服务后，开机时两者都会启动该节点。`,
+      zh: `主机 ${node.address} 开机时，${other} 会启动节点 ${node.alias}。Deck 安装的 systemd 服务会重复启动该节点。`,
       ...about(node),
       remedy: {
         en: `Before the host reboots, change the configuration of ${other} so that it no longer starts node ${node.alias}.`,
-        zh: `请在下次开机前将 ${node.alias} 从 ${other} 中移除。`,
+        zh: `请在主机下次重启前修改 ${other} 的配置，使其不再启动 ${node.alias}。`,
       },
       accept: 'read',
     }),
@@ -57,11 +48,11 @@ export async function disablePreflight(ctx: PreflightContext, args: UnitArgs): P
   if (!other) return root;
   const left = finding.warning('SERVICES-STILL-STARTED', {
     en: `When host ${node.address} reboots, ${other} may start node ${node.alias} again. Deck does not change the configuration of ${other}.`,
-    zh: `下次开机时，${other} 可能会在 ${node.address} 上再次启动 ${node.alias}。Deck 不会修改其配置。`,
+    zh: `主机 ${node.address} 重启后，${other} 可能会再次启动 ${node.alias}。Deck 不会修改 ${other} 的配置。`,
     ...about(node),
     remedy: {
       en: `After this operation, change the configuration of ${other} so that it no longer starts node ${node.alias}.`,
-      zh: `请在本次操作完成后将 ${node.alias} 从 ${other} 中移除。`,
+      zh: `请在本次操作完成后修改 ${other} 的配置，使其不再启动 ${node.alias}。`,
     },
     accept: 'read',
   });

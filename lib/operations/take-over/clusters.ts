@@ -44,6 +44,8 @@ export interface SeenHost extends HostAt {
   arch: string;
   /** Names of the systemd units that run controllers and agents, by their pids. */
   units: Record<number, string>;
+  /** Pids of the controllers and agents that supervisord runs. */
+  supervised?: number[];
   /** UTC offsets of controllers and agents, by their pids. */
   offsets?: Record<number, string>;
   /** Docker Compose services that run them, by their pids. */

@@ -9,7 +9,7 @@ import { storedFrom } from './to-installations';
 import { hostAt, validateFound } from './validate';
 
 /** How a controller or agent is started; data and compute nodes are started by the cluster itself. */
-export type StartedBy = 'script' | 'command' | { unit: string } | { service: string };
+export type StartedBy = 'script' | 'command' | 'supervisord' | { unit: string } | { service: string };
 
 export interface FoundNode {
   alias: string;
@@ -75,7 +75,9 @@ function nodesOf(cluster: FoundCluster, hosts: Seen['hosts']): FoundNode[] {
       : member?.at;
     if (!at) return host ? { ...node, running: false } : node;
     const service = member?.host.services[member.started.pid];
-    const by = isWorker(spec) ? {} : { startedBy: startedBy(service ?? starts.get(alias)) };
+    const supervised = member?.host.supervised?.includes(member.started.pid);
+    const launcher = supervised ? 'supervisord' : startedBy(service ?? starts.get(alias));
+    const by = isWorker(spec) ? {} : { startedBy: launcher };
     return { ...node, running: true, programs: at.programs, ...by };
   });
 }

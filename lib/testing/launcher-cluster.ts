@@ -1,0 +1,50 @@
+import { expect } from 'vitest';
+import { setUpByHand } from '@/e2e/support/typing';
+import { db } from '@/lib/db/client';
+import { type Finding, forbids, keyOf } from '@/lib/finding';
+import { operate } from '@/lib/operations/operate/operation';
+import { review } from '@/lib/operations/operation';
+import { discoverClusters } from '@/lib/operations/take-over/discover';
+import { reviewTakeOver, takeOver } from '@/lib/operations/take-over/take-over';
+import type { Operation } from '@/lib/rollout/operate-facts';
+import { clear, launchedBy } from '@/lib/testing/launchers';
+import { ended } from '@/lib/testing/runs/plans';
+import { addresses } from '@/lib/testing/sandbox';
+import { admin, beginAccepting } from '@/lib/testing/world';
+
+export const hostIds = addresses.slice(0, 3).map((address) => `host-${address}`);
+
+const onlyCluster = async () => (await db().cluster.findFirstOrThrow()).id;
+
+/** Builds a cluster by hand with one launcher script per host, takes it over and returns its id. */
+export async function takeOverCluster(lines: string[]): Promise<string> {
+  await db().cluster.deleteMany();
+  await db().credential.updateMany({ data: { workAs: 'ddb' } });
+  await clear();
+  await setUpByHand(launchedBy(lines));
+  const [found] = (await discoverClusters(hostIds)).clusters;
+  const input = { hostIds, found: found?.id ?? '', name: 'by-hand', user: 'admin', password: '123456' };
+  const accepted = (await reviewTakeOver(input)).findings.map(keyOf);
+  const run = await ended(await takeOver({ ...input, accepted }, admin));
+  expect(run.error).toBeUndefined();
+  return onlyCluster();
+}
+
+export async function run(verb: Operation, aliases?: string[]): Promise<void> {
+  const id = await beginAccepting(
+    operate(verb),
+    { clusterId: await onlyCluster(), ...(aliases && { aliases }) },
+    admin,
+  );
+  expect((await ended(id)).error).toBeUndefined();
+}
+
+export const findings = async (verb: Operation, aliases?: string[]): Promise<Finding[]> =>
+  (await review(operate(verb), { clusterId: await onlyCluster(), ...(aliases && { aliases }) })).findings;
+export const blockers = async (verb: Operation, aliases?: string[]): Promise<string[]> =>
+  (await findings(verb, aliases)).filter(forbids).map(({ rule, alias }) => `${rule} ${alias}`);
+
+export async function signInAs(username: string, work: () => Promise<void>): Promise<void> {
+  await db().credential.updateMany({ data: { username, workAs: null } });
+  await work().finally(() => db().credential.updateMany({ data: { username: 'root', workAs: 'ddb' } }));
+}
