@@ -35,10 +35,10 @@ const lateCodes: unknown[] = ['P1008', 'P2028'];
 const databaseBusy = (cause: unknown) =>
   new AppError('DATABASE-BUSY', {
     en: 'Deck timed out while writing to its own database.',
-    zh: 'Deck 未能及时写入自身数据库。',
+    zh: 'Deck 写入自身数据库超时。',
     remedy: {
       en: 'If a backup tool or SQLite shell has locked deck.db, close that program. Then try again.',
-      zh: '如有备份任务或命令行工具锁定了 deck.db，请先结束，然后重试。',
+      zh: '如有备份工具或 SQLite 命令行锁定了 deck.db，请关闭该程序后重试。',
     },
     cause,
   });
@@ -52,7 +52,7 @@ export const diskFull = {
   },
   remedy: {
     en: 'Free up space on the disk that holds Deck’s data directory. Deck then continues automatically.',
-    zh: '请在数据目录所在的磁盘上释放空间，之后 Deck 会自动继续。',
+    zh: '请在 Deck 数据目录所在的磁盘上释放空间，之后 Deck 会自动继续。',
   },
 };
 
@@ -62,7 +62,7 @@ export const databaseUnreachable = {
   text: { en: 'Deck cannot reach its own database.', zh: 'Deck 无法连接自身的数据库。' },
   remedy: {
     en: 'Check PostgreSQL and the network connection to it. See Deck’s log for the cause. Your DolphinDB clusters keep running, and Deck resumes work automatically when PostgreSQL is reachable again.',
-    zh: '请检查 PostgreSQL 和网络，具体原因见 Deck 的日志。集群不受影响，数据库恢复后 Deck 会自动继续。',
+    zh: '请检查 PostgreSQL 及其网络连接，具体原因见 Deck 的日志。DolphinDB 集群不受影响，PostgreSQL 恢复后 Deck 会自动继续。',
   },
 };
 

@@ -44,7 +44,7 @@ function ofDatabase(error: unknown): AppError | undefined {
   if (code !== 'P2003') return undefined;
   return new AppError('REFERENCE', {
     en: 'Deck cannot save this change. The change either refers to an item that no longer exists or deletes an item that is still in use.',
-    zh: '所引用的对象已不存在，或要删除的对象仍被使用。',
+    zh: '无法保存此更改：所引用的对象已不存在，或要删除的对象仍在使用中。',
     remedy,
     cause: error,
   });

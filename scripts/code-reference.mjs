@@ -30,13 +30,17 @@ const PAGES = {
 const escaped = (text) =>
   text.replace(/\s+/g, ' ').replace(/(`[^`]+`)|[\\`*_<[]/g, (sign, span) => span ?? `\\${sign}`);
 
+/** A dialog's prompt to type a name is not advice, so the code's general remedy is shown instead. */
+const withoutPrompt = (entry) =>
+  /^To confirm, type the cluster name/.test(entry.remedy?.en ?? '') ? { ...entry, remedy: undefined } : entry;
+
 /** Returns the messages of each code, in the order of the codes. */
 function allCodes(files) {
   const notes = Object.entries(JSON.parse(textOf(NOTES))).map(([code, note]) => ({ code, ...note }));
   const server = Object.values(JSON.parse(textOf(SERVER_CODES))).filter(({ code }) => code);
   const found = [
     ...notes,
-    ...codesIn(new Map(files.filter(isSource).map((file) => [file, textOf(file)]))),
+    ...codesIn(new Map(files.filter(isSource).map((file) => [file, textOf(file)]))).map(withoutPrompt),
     ...server.map(({ code, cause, remedy }) => ({ code, message: cause, remedy })),
   ];
   const codes = new Map(found.map(({ code }) => [code, []]).sort(([a], [b]) => (a < b ? -1 : 1)));

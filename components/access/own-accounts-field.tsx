@@ -14,7 +14,7 @@ export function OwnAccountsField({ on, disabled, onChange }: Props) {
   const t = useT();
   const own = {
     en: 'Users must log in with their own DolphinDB account to run scripts or view rows. DolphinDB enforces each user’s permissions and audits their actions. Only a Deck administrator can turn this requirement off.',
-    zh: '每个人须先登录 DolphinDB，才能执行脚本或查看数据，DolphinDB 的权限和审计日志随之生效。只有管理员可以关闭此设置。',
+    zh: '用户须登录自己的 DolphinDB 账户，才能执行脚本或查看数据，DolphinDB 会按该账户控制权限并审计操作。只有 Deck 管理员可以关闭此设置。',
   };
   const shared = {
     en: 'Every Deck user with the Operator role runs scripts with the cluster’s DolphinDB administrator account.',

@@ -28,7 +28,7 @@ export function QueryLogin({ clusterId, logIn }: { clusterId: string; logIn: Act
         <p className="text-muted">
           {t({
             en: 'On this cluster, you run scripts under your own DolphinDB account. Deck keeps the password in memory until you sign out.',
-            zh: '该集群使用您自己的 DolphinDB 账户执行脚本。Deck 仅在内存中保留密码，退出登录后即清除。',
+            zh: '在该集群上，脚本以您自己的 DolphinDB 账户执行。Deck 仅在内存中保留密码，您退出登录后即清除。',
           })}
         </p>
         <TextField

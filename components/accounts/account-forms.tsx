@@ -92,7 +92,7 @@ export function ResetPassword(props: {
       <p>
         {t({
           en: `The old password stops working immediately. Clients that sign in as ${name} must use the new one.`,
-          zh: `使用 ${name} 登录的程序须立即改用新密码。`,
+          zh: `旧密码将立即失效，以 ${name} 登录的客户端须改用新密码。`,
         })}
       </p>
       <PasswordField value={password} onChange={setPassword} />

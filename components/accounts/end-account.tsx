@@ -11,7 +11,7 @@ const words = {
     success: { en: 'Account deleted.', zh: '账户已删除。' },
     about: {
       en: 'Clients can no longer sign in with this account. The tables that the account created are not deleted.',
-      zh: '此后使用该账户登录的程序将被拒绝，其创建的表会保留。',
+      zh: '客户端将无法再使用该账户登录。该账户创建的表会保留。',
     },
   },
   disable: {

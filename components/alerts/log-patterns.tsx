@@ -48,7 +48,7 @@ export function LogPatterns({ patterns, clusters, mayEdit, save, remove }: Props
         <EmptyState title={t({ en: 'Logs are not being scanned', zh: '未监控日志' })}>
           {t({
             en: 'Add a pattern to get an alert when a node writes matching text to its log.',
-            zh: '添加内容后，节点日志中出现该内容时将产生告警。',
+            zh: '添加要监控的内容后，节点日志中一旦出现匹配的文本，Deck 就会产生告警。',
           })}
         </EmptyState>
       ) : (

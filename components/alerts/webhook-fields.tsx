@@ -12,15 +12,15 @@ import { presetNames } from './words';
 const secretHelp: Partial<Record<ChannelDraft['preset'], Text>> = {
   json: {
     en: 'Optional. With this key, Deck signs each request’s timestamp and body (HMAC-SHA256) and sends the signature in the X-Deck-Signature header.',
-    zh: '可选：请求头 X-Deck-Signature 将携带时间戳与正文的 HMAC-SHA256 签名。',
+    zh: '可选。填写后，Deck 会用此密钥对每个请求的时间戳和正文签名（HMAC-SHA256），并将签名放在请求头 X-Deck-Signature 中。',
   },
   dingtalk: {
     en: 'Optional: the DingTalk robot’s signing key, which starts with SEC. If the robot is secured with a keyword instead, set that keyword to “DolphinDB Deck”.',
-    zh: '可选：机器人的加签密钥（SEC…）。若机器人使用自定义关键词，请设为“DolphinDB Deck”。',
+    zh: '可选：钉钉机器人的加签密钥，以 SEC 开头。若机器人使用自定义关键词，请将关键词设为“DolphinDB Deck”。',
   },
   feishu: {
     en: 'Optional: the Feishu robot’s signing key. If the robot is secured with a keyword instead, set that keyword to “DolphinDB Deck”.',
-    zh: '可选：机器人的签名校验密钥。若机器人使用自定义关键词，请设为“DolphinDB Deck”。',
+    zh: '可选：飞书机器人的签名校验密钥。若机器人使用自定义关键词，请将关键词设为“DolphinDB Deck”。',
   },
 };
 
@@ -50,7 +50,7 @@ export function WebhookFields({ draft, set, row }: PartProps) {
               })
             : t({
                 en: 'Deck stores this webhook address encrypted, because anyone who knows the address can post messages to it.',
-                zh: '知道地址即可发送消息，因此会加密保存。',
+                zh: '任何人知道此 Webhook 地址都能向其发送消息，因此 Deck 会加密保存该地址。',
               })
         }
       />

@@ -22,7 +22,7 @@ export function BackupActions({ clusterId, id }: { clusterId: string; id: string
           busy={busy}
           title={t({
             en: 'Check every file in the backup against the hash recorded when the backup was taken',
-            zh: '重新计算每个文件的哈希',
+            zh: '重新计算每个文件的哈希，并与备份时记录的哈希比对',
           })}
           onClick={() => begin('verify-backup', { clusterId, id, how: 'hashes' })}
         >

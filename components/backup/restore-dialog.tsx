@@ -14,7 +14,7 @@ const parts: { part: Part; text: Text; help: Text }[] = [
     text: { en: 'Metadata', zh: '元数据' },
     help: {
       en: 'Deck restores the definitions of databases, tables, accounts, permissions and jobs. In a high-availability cluster, Deck also restores cluster.cfg and cluster.nodes, which are part of the metadata.',
-      zh: '数据库、表、账户、权限和作业恢复到备份时的状态；高可用集群还包括 cluster.cfg 和 cluster.nodes。',
+      zh: '将数据库、表、账户、权限和作业的定义恢复到备份时的状态。高可用集群的 cluster.cfg 和 cluster.nodes 属于元数据，也会一并恢复。',
     },
   },
   {

@@ -22,7 +22,7 @@ export const consistencyWords: Record<BackupView['consistency'], { text: Text; h
     text: { en: 'while running', zh: '运行中' },
     help: {
       en: 'The nodes were backed up at slightly different times, so one node’s files may be inconsistent with another’s. Use this backup to recover one lost node, not to roll back an upgrade.',
-      zh: '每个节点的文件取自同一时刻，但各节点之间不是同一时刻：适用于单节点损坏，不适用于版本回退。',
+      zh: '各节点的备份时刻略有不同，节点之间的文件可能不一致。此备份可用于恢复单个损坏的节点，不适用于回退升级。',
     },
   },
 };

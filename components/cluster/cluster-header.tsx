@@ -64,7 +64,7 @@ function LeaderFact({ clusterId, status, https }: Seen & { https: string[] }) {
       <span className="font-semibold">{leader.alias}</span>
       <span className="font-mono text-[12px] text-muted">{`${leader.host}:${leader.port}`}</span>
       {since ? (
-        <span className="text-[13px] text-muted">{t({ en: `since ${since}`, zh: `自 ${since}` })}</span>
+        <span className="text-[13px] text-muted">{t({ en: `since ${since}`, zh: `自 ${since} 起` })}</span>
       ) : null}
       {node ? <ConsoleLink clusterId={clusterId} node={node} https={https} /> : null}
     </Fact>

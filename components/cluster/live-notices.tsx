@@ -39,7 +39,7 @@ function LeadershipNotice({ status }: { status: ClusterStatus }) {
       >
         {t({
           en: `${alive} of ${total} controllers are responding, which is enough to elect a new Raft leader. Operations on the cluster will wait until the election has finished.`,
-          zh: `${total} 个控制节点中有 ${alive} 个响应，已达多数。对集群的操作将等待新的 leader。`,
+          zh: `${total} 个控制节点中有 ${alive} 个响应，足以选出新的 leader。对集群的操作将等到选举完成后再执行。`,
         })}
       </Notice>
     );

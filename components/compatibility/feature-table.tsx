@@ -46,7 +46,7 @@ export function FeatureTable({ report, t }: { report: CompatibilityReport; t: (t
                   {reasons.length > 0 && expected
                     ? t({
                         en: 'These differences are normal for this DolphinDB version.',
-                        zh: '对该版本属于正常情况。',
+                        zh: '这些差异在该 DolphinDB 版本中属于正常情况。',
                       })
                     : null}
                 </p>

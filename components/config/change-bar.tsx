@@ -61,7 +61,7 @@ export function ChangeBar() {
       >
         {t({
           en: `Your ${counted(changes, 'unapplied change')} will be lost. The cluster's configuration does not change.`,
-          zh: `${changes} 处修改将恢复为集群当前的取值。`,
+          zh: `您尚未应用的 ${changes} 处修改将丢失，集群的配置不受影响。`,
         })}
       </ConfirmDialog>
     </section>

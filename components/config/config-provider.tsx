@@ -65,7 +65,7 @@ export function isEditable(mayEdit: boolean, document: CurrentDocument): boolean
 
 const editedMeanwhile = {
   en: 'Deck did not load the earlier version, because you edited the configuration while that version was loading. Your edits are kept. To replace your edits, load the earlier version again.',
-  zh: '加载较早版本期间您又修改了配置，因此 Deck 保留了这些修改。如需用该版本替换，请重试。',
+  zh: '您在加载期间修改了配置，因此 Deck 未加载较早的版本，您的修改仍保留。如需用该版本覆盖这些修改，请再次加载。',
 };
 
 const watchMs = { editing: 20_000, reading: 60_000 };

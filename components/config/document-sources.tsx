@@ -58,7 +58,7 @@ export function DocumentSources({ documents }: { documents: CurrentDocument[] })
             troubled.some((d) => d.source === 'stored')
               ? t({
                   en: 'Deck could not read some config files, so you cannot edit them. Files marked “last saved copy” show the content that Deck last read.',
-                  zh: '部分配置文件无法读取。标为“上次保存的内容”的文件暂不能编辑，统一编辑时也会跳过。',
+                  zh: '部分配置文件无法读取，暂不能编辑，统一编辑时也会跳过。标为“上次保存的内容”的文件显示的是 Deck 上次读取到的内容。',
                 })
               : undefined
           }

@@ -57,7 +57,7 @@ export function DriftView() {
       {data && data.problems.length > 0 ? (
         <Notice
           kind="warning"
-          title={t({ en: 'Some config files could not be compared', zh: '部分内容无法比对' })}
+          title={t({ en: 'Some config files could not be compared', zh: '部分配置文件无法比对' })}
         >
           <ul>
             {data.problems.map((problem) => (

@@ -49,7 +49,7 @@ export function useDrift(clusterId: string) {
 }
 
 const revisionKinds: Record<RevisionKind, Text> = {
-  first: { en: 'first', zh: '初始' },
+  first: { en: 'initial', zh: '初始' },
   change: { en: 'change', zh: '修改' },
   revert: { en: 'revert', zh: '恢复' },
   adopt: { en: 'adopted', zh: '采纳' },

@@ -31,7 +31,7 @@ export function LiveFindings({ of }: { of: (finding: Finding) => boolean }) {
         )}
         {findings.length > errors ? (
           <Badge tone="plain">
-            {t({ en: counted(findings.length - errors, 'notice'), zh: `${findings.length - errors} 条提示` })}
+            {t({ en: counted(findings.length - errors, 'note'), zh: `${findings.length - errors} 条提示` })}
           </Badge>
         ) : null}
       </summary>

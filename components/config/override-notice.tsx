@@ -27,7 +27,7 @@ export function OverrideNotice({ overrides }: { overrides: Override[] }) {
       <OverrideList overrides={overrides} />
       {t({
         en: 'The command-line options listed above override the config file. To use a value from the file, remove the matching option from the node’s start script or systemd unit. Then restart the node with that script or unit.',
-        zh: '实际生效的是以上取值。如需使用文件中的取值，请从启动该节点的脚本或服务单元中删除对应选项，再用它重启节点。',
+        zh: '以上命令行选项优先于配置文件。如需使用文件中的取值，请从该节点的启动脚本或 systemd 服务文件中删除对应选项，再通过该脚本或服务重启节点。',
       })}
     </Notice>
   );

@@ -153,7 +153,7 @@ export function ParameterRow({ row, others, fixed, editable, onChange, onUndo, o
           <p key={alias} className="break-words text-[13px] text-attention">
             {t({
               en: `In effect on ${alias}: ${value} (set in the node’s start command)`,
-              zh: `${alias} 实际生效：${value}（命令行）`,
+              zh: `${alias} 上实际生效的值：${value}（由启动命令指定）`,
             })}
           </p>
         ))}
@@ -238,7 +238,7 @@ function Description({ row, fixed }: { row: FormRow; fixed: boolean }) {
         {meant
           ? t({
               en: `Deck does not know this parameter. Did you mean ${meant}?`,
-              zh: `没有此名称的参数，是否应为 ${meant}？`,
+              zh: `Deck 无法识别此参数，是否应为 ${meant}？`,
             })
           : t({
               en: 'Deck does not know this parameter and saves it exactly as written.',
@@ -262,7 +262,7 @@ function Description({ row, fixed }: { row: FormRow; fixed: boolean }) {
         <p>
           {t({
             en: 'This value comes from the cluster’s node list. Change the nodes in “Nodes Setup”.',
-            zh: '由拓扑决定，请在“节点管理”中修改。',
+            zh: '此值由集群的节点列表决定，请在“节点管理”中修改节点。',
           })}
         </p>
       ) : facts.length > 0 ? (

@@ -15,7 +15,7 @@ const moments = {
   },
   rolling: {
     en: 'Restart these nodes now, one at a time (rolling restart)',
-    zh: '立即逐个滚动重启以上节点，过程中保持多数派与副本可用',
+    zh: '立即逐个重启以上节点（滚动重启）',
   },
 };
 

@@ -97,7 +97,7 @@ function ReviewDialog({ row, offered, rows, accept, onClose }: ReviewProps) {
           <p>
             {t({
               en: 'Someone may be intercepting the connection. On the node’s host, go to the home directory of the controller or agent (set by its -home option). Run the command below there. Accept the new certificate only if its fingerprint matches the command’s output.',
-              zh: '连接可能被劫持。请在控制节点或代理节点的主目录下执行以下命令，指纹一致后再接受：',
+              zh: '连接可能被劫持。请登录该节点所在的主机，在控制节点或代理节点的主目录（由 -home 选项指定）下执行以下命令。仅当输出的指纹与新证书一致时，才接受新证书：',
             })}
             <code className="mt-1 block">openssl x509 -noout -fingerprint -sha256 -in keys/server.crt</code>
           </p>
@@ -134,7 +134,7 @@ export function CertificatesPanel({ rows, mayAccept, accept }: Props) {
         <p className="p-4 text-muted">
           {t({
             en: 'HTTPS is not enabled on any node. To encrypt the passwords that Deck sends to a cluster, turn on enableHTTPS for that cluster’s controllers and agents.',
-            zh: '暂无节点启用 HTTPS。如需加密 Deck 的登录，请为集群的控制节点和代理节点设置 enableHTTPS。',
+            zh: '暂无节点启用 HTTPS。如需加密传输 Deck 发往集群的密码，请为该集群的控制节点和代理节点启用 enableHTTPS。',
           })}
         </p>
       ) : (

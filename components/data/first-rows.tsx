@@ -43,7 +43,7 @@ export function FirstRows(props: { clusterId: string; table: TableRef; mayRead: 
                   en: 'When you view this table’s rows, Deck records the access in the audit log.',
                   zh: '读取数据会记入审计日志。',
                 })
-              : t({ en: 'You need the operator role to view rows.', zh: '操作员可查看数据。' })}
+              : t({ en: 'You need the operator role to view rows.', zh: '查看表中的数据需要操作员角色。' })}
         </p>
       )}
     </Panel>

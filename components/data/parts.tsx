@@ -20,7 +20,7 @@ export function Figure({ shown, meanwhile = '—' }: { shown: Shown; meanwhile?:
 
 const withoutSizes: Text = {
   en: 'These nodes did not report which replicas they store, so the sizes shown exclude those replicas',
-  zh: '以下节点未返回数据信息，所示占用空间不含这些节点上的副本',
+  zh: '以下节点未返回副本信息，所示占用空间不含这些节点上的副本',
 };
 
 /** Nodes that did not report their data. */

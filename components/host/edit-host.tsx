@@ -26,7 +26,7 @@ interface Props {
 
 const whatFor = {
   en: 'Set this only if the DolphinDB nodes must use a different address from the host’s SSH address. Deck writes this address to the cluster’s configuration.',
-  zh: '仅在节点与 SSH 使用不同网络时填写：该地址会写入集群配置。',
+  zh: '仅当 DolphinDB 节点需要使用与主机 SSH 地址不同的地址时填写。该地址会写入集群配置。',
 };
 const inUse = {
   en: 'You cannot change this address while a cluster’s configuration uses it.',

@@ -56,7 +56,7 @@ export function HostKeys({ ids, hosts, actions, done }: Props) {
         <Notice kind="warning" title={t({ en: 'A pinned key has changed', zh: '已固定的密钥发生了变更' })}>
           {t({
             en: 'Either the host was reinstalled, or someone is intercepting the connection. Find out why the SSH host key changed before you accept the new key.',
-            zh: '可能是主机重装，也可能存在中间人。请先查明原因再接受。',
+            zh: '可能是主机重装了系统，也可能是连接被劫持。请先查明 SSH 主机密钥变更的原因，再接受新密钥。',
           })}
         </Notice>
       ) : null}

@@ -74,7 +74,7 @@ export function HostsView({ initial, credentials, mayOperate, mayRoute, actions 
           <EmptyState title={t({ en: 'No hosts yet', zh: '还没有主机' })} action={add}>
             {t({
               en: 'Add your cluster’s servers, for example 10.0.0.[80-82]. You verify each server’s SSH host key once. After that, Deck connects only if the server presents the same key.',
-              zh: '添加集群的服务器，例如 10.0.0.[80-82]。Deck 会显示主机密钥指纹供您核对一次，之后固定使用。',
+              zh: '添加集群的服务器，例如 10.0.0.[80-82]。每台服务器的 SSH 主机密钥只需核对一次，此后密钥一致时 Deck 才会连接。',
             })}
           </EmptyState>
         ) : (

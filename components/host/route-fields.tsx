@@ -40,7 +40,7 @@ export function RouteFields({ way, onChange, hosts }: Props) {
         label={t({ en: 'Node ports', zh: '节点端口' })}
         help={t({
           en: 'Choose how Deck connects to the nodes on this host. If Deck cannot resolve the host name that the nodes use, select “at the SSH address”. If a firewall blocks the nodes’ ports, select “through SSH”.',
-          zh: 'Deck 无法解析节点的主机名时，选择连接 SSH 地址；防火墙不允许 Deck 访问 DolphinDB 节点端口时，选择经 SSH 转发。',
+          zh: '选择 Deck 连接该主机上节点的方式。若 Deck 无法解析节点的主机名，请选择“连接 SSH 地址”；若防火墙拦截了节点端口，请选择“经 SSH 转发”。',
         })}
         value={way.nodePorts}
         onChange={(e) => onChange({ ...way, nodePorts: e.target.value as Way['nodePorts'] })}

@@ -26,7 +26,7 @@ export function Findings({ data, onAgain }: Props) {
           kind="warning"
           title={t({
             en: 'The last licence replacement did not finish.',
-            zh: '上一次更换未完成。',
+            zh: '上一次授权许可更换未完成。',
           })}
           action={
             onAgain ? (
@@ -42,7 +42,7 @@ export function Findings({ data, onAgain }: Props) {
           {broken.canResume
             ? t({
                 en: 'You can resume the run, or apply the new licence again. Either way, Deck skips completed steps. To return to an earlier licence, restore one of the saved licence files below.',
-                zh: '可在任务页继续执行。用同一授权许可再次更换会跳过已完成的部分，也可恢复下方保留的文件。',
+                zh: '您可以继续该任务，或用同一授权许可再次更换，两种方式都会跳过已完成的步骤。如需换回之前的授权许可，请恢复下方保留的授权许可文件。',
               })
             : t({
                 en: 'You cannot resume this run, because a later run has changed the cluster. Apply the same licence again, or restore one of the saved licence files below.',

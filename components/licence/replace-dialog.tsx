@@ -24,7 +24,7 @@ interface Props {
 const restarts = {
   rolling: {
     en: 'Rolling restart: restart one node at a time, ending with the leader controller. A high-availability cluster stays available if the number of data nodes is greater than the number of replicas per partition',
-    zh: '滚动重启：逐个节点进行，leader 最后。高可用集群的数据节点数多于副本数时可保持可用',
+    zh: '滚动重启：逐个重启节点，最后重启 leader。若高可用集群的数据节点数多于每个分区的副本数，重启期间集群仍可用',
   },
   full: {
     en: 'Whole cluster: stop all nodes, then start them in the correct order',

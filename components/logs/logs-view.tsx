@@ -172,7 +172,7 @@ function Start({ nodes, onChoose }: { nodes: LogNode[]; onChoose: (aliases: stri
     >
       {t({
         en: 'Logs of several nodes are merged by time. You can also read the log of a stopped node.',
-        zh: '多个节点的日志按时间合并显示；未运行节点的日志从其主机读取。',
+        zh: '多个节点的日志按时间合并显示。已停止节点的日志也可以查看。',
       })}
     </EmptyState>
   );

@@ -17,7 +17,7 @@ const kinds: ChartKind[] = [
   },
   {
     title: { en: 'Free disk space', zh: '磁盘剩余空间' },
-    lines: [line('diskFreeSpaceRatio', 'fullest node', '最满的节点')],
+    lines: [line('diskFreeSpaceRatio', 'lowest of all nodes', '各节点最低值')],
     show: share,
   },
   {

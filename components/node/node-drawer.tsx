@@ -48,7 +48,7 @@ function Facts({ clusterId, node, hostId }: Pick<Props, 'clusterId' | 'node' | '
       ),
     },
     { name: { en: 'Port', zh: '端口' }, value: node.port },
-    { name: { en: 'Started by', zh: '所属代理' }, value: node.agent },
+    { name: { en: 'Started by', zh: '所属代理' }, value: node.role === 'agent' ? '' : node.agent },
     { name: { en: 'Zone', zh: '区域' }, value: node.zone },
     { name: { en: 'Compute group', zh: '计算组' }, value: node.computeGroup },
     { name: { en: 'Public names', zh: '公网名称' }, value: node.publicNames.join(', ') },
@@ -101,7 +101,7 @@ function Figures({ node }: { node: NodeStatus }) {
               {typeof shown?.short === 'string' ? shown.short : shown && t(shown.short)}
             </td>
             <td className="w-44 py-0.5 text-right font-mono text-[12px] text-muted tabular-nums">
-              {shown?.full}
+              {shown?.full === shown?.short ? null : shown?.full}
             </td>
           </tr>
         ))}

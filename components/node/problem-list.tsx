@@ -114,7 +114,7 @@ function Away({
         <>
           {outage?.run ? (
             <Link className={link} href={`/runs/${outage.run.id}`} title={t(outage.run.title)}>
-              {t({ en: 'Run', zh: '任务' })}
+              {t({ en: 'View run', zh: '查看任务' })}
             </Link>
           ) : null}
           {hostId ? (

@@ -61,11 +61,11 @@ export function TopologyPicture({ spec, shown = spec.nodes, mark }: Props) {
         {spec.ha
           ? t({
               en: `${controllers} controllers form one Raft group. The cluster keeps working with up to ${Math.floor((controllers - 1) / 2)} of them down.`,
-              zh: `${controllers} 个控制节点组成一个 Raft 组，可容忍 ${Math.floor((controllers - 1) / 2)} 个故障。`,
+              zh: `${controllers} 个控制节点组成一个 Raft 组，最多可容忍 ${Math.floor((controllers - 1) / 2)} 个控制节点故障。`,
             })
           : t({
               en: 'The cluster has one controller and no Raft group. If that controller fails, the cluster is unavailable.',
-              zh: '单控制节点，无 Raft 组：其故障将导致集群停止服务。',
+              zh: '集群只有一个控制节点，没有 Raft 组。该控制节点故障时，集群将不可用。',
             })}
       </figcaption>
     </figure>

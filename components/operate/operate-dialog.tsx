@@ -23,11 +23,15 @@ export function OperateDialog({ clusterId, operation, aliases, onClose }: Props)
   const away =
     operation === 'stop' || operation === 'restart' || (operation !== 'start' && aliases?.length === 1);
   const what = aliases ? namesOf(aliases) : t({ en: 'the whole cluster', zh: '整个集群' });
+  const title =
+    operation === 'rolling-restart'
+      ? t({ en: `Rolling restart of ${what}`, zh: `滚动重启 ${what}` })
+      : `${t(operationWords[operation])} ${what}`;
   return (
     <OperationDialog
       kind={operation}
       input={{ clusterId, aliases, startAgents }}
-      title={`${t(operationWords[operation])} ${what}`}
+      title={title}
       verb={operationWords[operation]}
       danger={operation === 'stop'}
       form={

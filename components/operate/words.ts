@@ -15,14 +15,14 @@ export const operationLeads: Record<Operation, Text> = {
   start: { en: 'Nodes that are already running are not affected.', zh: '已在运行的节点不受影响。' },
   stop: {
     en: 'Deck shuts down each node safely. This can take several minutes.',
-    zh: '逐一安全关闭，可能需要数分钟。',
+    zh: 'Deck 会安全关闭各节点，可能需要数分钟。',
   },
   restart: {
     en: 'Deck shuts down all of these nodes safely, then starts them again.',
-    zh: '同时进行：先安全关闭，再重新启动。',
+    zh: 'Deck 会先安全关闭所有这些节点，再重新启动它们。',
   },
   'rolling-restart': {
-    en: 'Deck restarts one node at a time. It stops a node only when it is safe: no data is being recovered, the node’s data has an up-to-date replica elsewhere, and a majority of the controllers will keep running.',
+    en: 'Deck restarts one node at a time. It stops a node only when it is safe: no data recovery is in progress, the node’s data has an up-to-date replica elsewhere, and a majority of the controllers will keep running.',
     zh: '逐个重启节点。重启每个节点之前，Deck 会等待三个条件满足：该节点停止后仍有过半数控制节点在运行；没有 chunk 正在恢复；该节点的数据另有最新的在线副本。',
   },
 };

@@ -26,7 +26,7 @@ const asksToRead = ({ findings }: Asked) => findings.some(({ accept }) => accept
 export function whyNotYet(review: Asked, { read, answered, word }: Consent): Text | undefined {
   if (review.findings.some(forbids)) return { en: 'Fix the errors above first.', zh: '请先修正上述错误。' };
   if ((!read && asksToRead(review)) || questionsOf(review).some((each) => !answered.includes(keyOf(each))))
-    return { en: 'Tick the boxes above first.', zh: '请先勾选上述确认项。' };
+    return { en: 'First tick each confirmation above.', zh: '请先勾选上述确认项。' };
   if (!review.word || review.word === word) return undefined;
   return { en: `Type ${review.word} first.`, zh: `请先输入 ${review.word}。` };
 }

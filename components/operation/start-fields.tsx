@@ -41,7 +41,7 @@ function FrozenNotice({ freeze: { to }, onPostpone }: { freeze: Freeze; onPostpo
           })
         : t({
             en: 'This operation cannot start because of a change freeze that will last at least five more weeks.',
-            zh: '至少五周内处于冻结期，不能执行该任务。',
+            zh: '冻结期还将持续至少五周，期间不能执行该任务。',
           })}
     </Notice>
   );

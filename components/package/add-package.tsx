@@ -44,7 +44,7 @@ export function AddPackage({ base, register, done }: Props) {
           onChange={(e) => setVersion(e.target.value)}
           help={t({
             en: 'For an ABI or JIT build, add the suffix: 2.00.11.3_ABI or 2.00.11.3_JIT.',
-            zh: '带变体：2.00.11.3_ABI 或 2.00.11.3_JIT。',
+            zh: '如需 ABI 或 JIT 版本，请加上后缀，例如 2.00.11.3_ABI 或 2.00.11.3_JIT。',
           })}
         />
         <SelectField

@@ -14,7 +14,7 @@ export interface UploadState {
 const lost: ShownError = {
   code: 'UPLOAD-LOST',
   text: { en: 'The connection was lost during the upload.', zh: '上传过程中连接中断。' },
-  remedy: { en: 'Nothing was saved. Upload the file again.', zh: '未保留任何内容，请重新上传。' },
+  remedy: { en: 'Nothing was saved. Upload the file again.', zh: '文件未保存，请重新上传。' },
 };
 
 function answerOf(xhr: XMLHttpRequest): { id?: string; error?: ShownError } {

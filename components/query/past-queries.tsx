@@ -23,7 +23,7 @@ export function PastQueries({ clusterId, onPick }: { clusterId: string; onPick: 
           <li className="p-3 text-muted">
             {t({
               en: 'Scripts you run appear here, with passwords removed.',
-              zh: '执行过的脚本会显示在此处，密码不会保留。',
+              zh: '执行过的脚本会显示在此处，其中的密码会被移除。',
             })}
           </li>
         ) : null}

@@ -41,7 +41,7 @@ export function BalancePanel({ nodes, measuredAt, onRebalance }: Props) {
   const uneven = Number.isFinite(ratio)
     ? {
         en: `The fullest data node holds ${ratio.toFixed(2)} times as much data as the emptiest.`,
-        zh: `数据量最大的节点是最小节点的 ${ratio.toFixed(2)} 倍。`,
+        zh: `各数据节点中，最大数据量是最小数据量的 ${ratio.toFixed(2)} 倍。`,
       }
     : { en: 'Some data nodes hold no data.', zh: '部分数据节点上没有数据。' };
   const heads = [

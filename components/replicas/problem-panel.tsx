@@ -44,7 +44,7 @@ export function ProblemPanel({ kind, total, problems, checkedAt, onRepair }: Pro
           <Notice>
             {t({
               en: `DolphinDB is recovering ${recovering} of the listed chunks. Wait for the recovery to finish before you try a repair.`,
-              zh: `DolphinDB 正在恢复所列的 ${recovering} 个 chunk，请等待恢复完成后再考虑修复。`,
+              zh: `所列 chunk 中有 ${recovering} 个正在由 DolphinDB 恢复，请等待恢复完成后再尝试修复。`,
             })}
           </Notice>
         ) : null}

@@ -70,7 +70,7 @@ export function ProblemTable({
                 <strong>
                   {t({
                     en: `If you repair this chunk, Deck treats the replica on ${keep} as the correct one.`,
-                    zh: `以 ${keep} 上的副本为准。`,
+                    zh: `修复此 chunk 时，将以 ${keep} 上的副本为准。`,
                   })}
                 </strong>
               ) : null}

@@ -6,13 +6,13 @@ const byHost = {
   paused: { en: 'Paused before the next host.', zh: '已在下一台主机前暂停。' },
   whilePaused: {
     en: 'All hosts are in service and no step is running. Click “Resume” to continue with the next host. Until then, the run stays paused, even if Deck restarts.',
-    zh: '所有主机均在服务中，当前没有正在执行的步骤。“继续”会从下一台主机接着执行。暂停时间不限，Deck 重启后仍保持暂停。',
+    zh: '所有主机均在提供服务，当前没有正在执行的步骤。点击“继续”可从下一台主机接着执行。在此之前任务将保持暂停，即使 Deck 重启也是如此。',
   },
   cancel: { en: 'Cancel before the next host', zh: '在下一台主机前取消' },
   cancelling: { en: 'Cancelling before the next host', zh: '将在下一台主机前取消' },
   finishes: {
     en: 'Deck will finish its work on the current host before stopping the run.',
-    zh: 'Deck 会先完成当前主机上的操作。',
+    zh: 'Deck 会先完成当前主机上的操作，再停止任务。',
   },
   safer: {
     en: 'If you cancel now, Deck stops partway through its work on a host. It is safer to let Deck finish on that host first:',
@@ -26,7 +26,7 @@ const byBatch: typeof byHost = {
   paused: { en: 'Paused between two batches.', zh: '已在两批之间暂停。' },
   whilePaused: {
     en: 'No step is running. Click “Resume” to continue with the next batch. Until then, the run stays paused, even if Deck restarts.',
-    zh: '当前没有正在执行的步骤。“继续”会从下一批接着执行。暂停时间不限，Deck 重启后仍保持暂停。',
+    zh: '当前没有正在执行的步骤。点击“继续”可从下一批接着执行。在此之前任务将保持暂停，即使 Deck 重启也是如此。',
   },
   cancel: { en: 'Cancel after this batch', zh: '本批结束后取消' },
   cancelling: { en: 'Cancelling after this batch', zh: '将在本批结束后取消' },

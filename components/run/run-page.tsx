@@ -83,7 +83,7 @@ export function RunPage({ initial, mayOperate, deeds, next, otherwise }: Props) 
           >
             {t({
               en: 'When you click “Resume”, Deck checks each host and skips completed steps.',
-              zh: '“继续”会先检查各主机的实际状态，并跳过已完成的步骤。',
+              zh: '点击“继续”后，Deck 会先检查各主机的实际状态，并跳过已完成的步骤。',
             })}
           </Notice>
         ) : null}

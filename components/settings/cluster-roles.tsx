@@ -109,7 +109,7 @@ export function SharedAccountWarning({ clusters }: { clusters: GrantableCluster[
         <p>
           {t({
             en: 'In the clusters below, any script that an operator runs on the Query tab uses the DolphinDB administrator account. To change this, open each cluster’s Accounts tab and require users to log in with their own DolphinDB accounts.',
-            zh: '在以下集群的“查询”页中，操作员以集群管理员的身份执行脚本。如需避免，请打开集群并要求使用各自的 DolphinDB 账户。',
+            zh: '在以下集群的“查询”页中，操作员的脚本均以 DolphinDB 管理员账户执行。如需避免，请在各集群的“账户”页要求用户使用自己的 DolphinDB 账户登录。',
           })}
         </p>
         <ul className="flex flex-wrap gap-x-3">

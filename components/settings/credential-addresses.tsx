@@ -33,7 +33,7 @@ export function CredentialAddresses({ row, save, done }: Props) {
         onChange={(e) => setAddresses(e.target.value)}
         help={t({
           en: 'Operators can use this credential only for hosts at these addresses. Write a range as 10.0.0.[80-99]. For an SSH port other than 22, write host:port. When an administrator adds a host with this credential, Deck adds the host’s address to this list.',
-          zh: '操作员只能在这些地址上使用此凭据添加主机。范围写作 10.0.0.[80-99]；非 22 端口写在冒号之后。管理员添加主机时，其地址会自动加入。',
+          zh: '操作员只能用此凭据添加位于这些地址的主机。地址范围写作 10.0.0.[80-99]；SSH 端口不是 22 时写作“主机:端口”。管理员用此凭据添加主机时，该主机的地址会自动加入此列表。',
         })}
       />
     </ActionForm>

@@ -41,7 +41,7 @@ export function CredentialsPanel({ rows, mayEdit, create, update, saveAddresses,
         <EmptyState title={t({ en: 'No credentials yet', zh: '还没有凭据' })} action={add}>
           {t({
             en: 'Deck uses credentials to log in to hosts. It encrypts them with a key that is stored outside Deck’s database.',
-            zh: 'Deck 使用凭据登录主机。机密信息以数据库之外的密钥加密保存。',
+            zh: 'Deck 使用凭据登录主机。凭据均加密保存，加密密钥存放在 Deck 的数据库之外。',
           })}
         </EmptyState>
       ) : (

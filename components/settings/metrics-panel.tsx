@@ -31,7 +31,7 @@ export function MetricsPanel({ enabled, create, remove }: Props) {
           {on
             ? t({
                 en: 'Deck serves its own metrics and those of all nodes at /metrics. Prometheus must send the token that you create here, in an “Authorization: Bearer” header or in the “?token=” URL parameter.',
-                zh: '持有令牌者可从 /metrics 获取 Deck 及所有节点的指标（请求头 Authorization: Bearer，或参数 ?token=）。',
+                zh: 'Deck 通过 /metrics 提供自身及所有节点的指标。Prometheus 须在请求头“Authorization: Bearer”或 URL 参数“?token=”中携带此处生成的令牌。',
               })
             : t({
                 en: '/metrics is off. Create a token to turn this endpoint on.',
@@ -43,7 +43,7 @@ export function MetricsPanel({ enabled, create, remove }: Props) {
             <p>
               {t({
                 en: 'Copy the new token now. It is shown only once:',
-                zh: '新令牌（仅显示这一次）：',
+                zh: '请立即复制新令牌，它只显示这一次：',
               })}
             </p>
             <p className="flex items-center gap-1 font-mono text-[13px]">

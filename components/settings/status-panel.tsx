@@ -14,7 +14,7 @@ const fields: { name: keyof StatusSettings; label: Text; help: Text; min: number
     label: { en: 'Polling interval while viewing (s)', zh: '查看时的轮询间隔（秒）' },
     help: {
       en: 'How often Deck polls a cluster’s status while a user has one of that cluster’s pages open.',
-      zh: '有人打开该集群页面时。',
+      zh: '有人打开集群页面时，Deck 轮询该集群状态的间隔。',
     },
     min: 1,
     max: 60,
@@ -32,7 +32,7 @@ const fields: { name: keyof StatusSettings; label: Text; help: Text; min: number
   {
     name: 'minutesH',
     label: { en: 'Keep one-minute averages (h)', zh: '每分钟均值保留（小时）' },
-    help: { en: 'Older metrics are reduced to ten-minute averages.', zh: '之后合并为每十分钟均值。' },
+    help: { en: 'Older metrics are reduced to ten-minute averages.', zh: '更早的数据会合并为每十分钟均值。' },
     min: 1,
     max: 168,
   },

@@ -33,7 +33,7 @@ export function SyslogForm({ saved, save, test }: Props) {
     success: { en: 'Saved.', zh: '已保存。' },
   });
   const testing = useAction(test, {
-    success: { en: 'The syslog server received the test message.', zh: '服务器已读取测试消息。' },
+    success: { en: 'The syslog server received the test message.', zh: 'syslog 服务器已收到测试消息。' },
   });
   const start = (action: typeof saving) => {
     saving.clear();
@@ -74,7 +74,7 @@ export function SyslogForm({ saved, save, test }: Props) {
                 label={t({ en: 'Client certificate (PEM)', zh: '客户端证书（PEM）' })}
                 help={t({
                   en: 'Needed only if the syslog server requires a client certificate.',
-                  zh: '仅在服务器要求时填写。',
+                  zh: '仅在 syslog 服务器要求客户端证书时填写。',
                 })}
                 {...pem}
                 {...field('clientCert')}

@@ -83,7 +83,7 @@ export default function AddHostDialog({ view, nodeChange, onClose, onChange }: N
         >
           {t({
             en: 'First add the host on the Hosts page, accept its SSH host key and run the host check.',
-            zh: '请先在“主机”中添加，确认密钥并完成检查。',
+            zh: '请先在“主机”页添加主机，确认其 SSH 主机密钥并完成主机检查。',
           })}
         </Notice>
       ) : null}
@@ -168,7 +168,7 @@ function HostFields({ view, free, zones, choice, choose }: HostFieldsProps) {
         <CheckboxField checked={choice.controller} onChange={(controller) => choose({ controller })}>
           {t({
             en: 'Also add a controller on this host. Adding a controller stops the whole cluster. The number of controllers must be odd, so add a second controller on another host in the same change',
-            zh: '同时添加控制节点。此操作会停止整个集群；控制节点数须为奇数，因此一次变更须添加两个',
+            zh: '同时在该主机上添加控制节点。添加控制节点会停止整个集群；控制节点数须为奇数，因此请在本次变更中为另一台主机也添加一个',
           })}
         </CheckboxField>
       ) : null}

@@ -39,7 +39,7 @@ function ofControllers({ spec, claims }: SetupView): Migration {
       title: { en: `Spread over ${count} servers`, zh: `扩展到 ${count} 台服务器` },
       about: {
         en: 'Each controller gets its own server, so the cluster survives the loss of one server. Nodes that move take their data with them and use the same directory paths on the new server.',
-        zh: '每个控制节点独占一台服务器，伪高可用集群升级为高可用集群。节点连同数据一起迁移，路径不变。',
+        zh: '每个控制节点将独占一台服务器，任意一台服务器故障时集群仍可用。节点连同数据一起迁移，目录路径不变。',
       },
       counts: [crowded],
       except,

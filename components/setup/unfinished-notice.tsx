@@ -21,7 +21,7 @@ export function UnfinishedNotice({ clusterId, half, mayEdit, onAgain }: Props) {
   const next = half.held
     ? {
         en: 'A move of nodes to other hosts was interrupted. You cannot start the cluster until you resume or revert that move. The old hosts still have all the data, so you can revert even if a new host has failed.',
-        zh: '节点迁移尚未完成，目前不能启动集群。可继续执行或撤回；即使新主机已永久失效也可撤回，原主机上的数据均已保留。',
+        zh: '节点迁移已中断，须先继续执行或撤回迁移，才能启动集群。原主机上仍保留全部数据，因此即使新主机已故障也可以撤回。',
       }
     : {
         en: 'If the cluster is down, you can start it without first resuming or reverting the change.',
@@ -86,7 +86,7 @@ function HalfControllers({ clusterId, half, mayEdit }: Omit<Props, 'onAgain'>) {
     >
       {t({
         en: 'Deck was interrupted while enabling or disabling high availability, so the cluster may be down. You can resume the run. You can also go back to a single controller, because the original controller’s metadata is intact.',
-        zh: '单控制节点与高可用之间的切换中断，集群可能已停止。可继续执行，或回退到原控制节点，其元数据保持完整。',
+        zh: '启用或停用高可用的任务已中断，集群可能已停止。您可以继续该任务；原控制节点的元数据仍完好，因此也可以回退到单控制节点。',
       })}
     </Notice>
   );

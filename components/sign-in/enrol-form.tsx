@@ -70,7 +70,7 @@ export function EnrolForm({ offer, replaces, enrol, done }: Props) {
         <TextField
           label={t({
             en: 'Code from your old authenticator app, or a recovery code',
-            zh: '原应用的验证码或恢复码',
+            zh: '原身份验证器的验证码或恢复码',
           })}
           required
           mono

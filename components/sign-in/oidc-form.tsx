@@ -41,7 +41,7 @@ export function OidcForm({ redirectUri, ...props }: ProviderProps<OidcConfig> & 
                 <p className="text-[13px] text-muted">
                   {t({
                     en: 'Register this redirect URI with the identity provider. If the URI does not start with the address at which users open Deck, correct the DECK_URL environment variable first.',
-                    zh: '请在身份提供方登记此地址。如果浏览器通过其他地址访问 Deck，请先更正 DECK_URL。',
+                    zh: '请在身份提供方登记此回调地址。如果它不是以用户访问 Deck 的地址开头，请先更正环境变量 DECK_URL。',
                   })}
                 </p>
               </div>
@@ -91,7 +91,7 @@ export function OidcForm({ redirectUri, ...props }: ProviderProps<OidcConfig> & 
                 label={t({ en: 'Scopes', zh: '请求的 Scope' })}
                 help={t({
                   en: 'If you leave this field empty, Deck requests these scopes when the provider supports them: profile, email, groups and offline_access.',
-                  zh: '留空则在 profile、email、groups 和 offline_access 中请求身份提供方支持的项。',
+                  zh: '留空时，Deck 会请求以下 Scope（仅限身份提供方支持的）：profile、email、groups 和 offline_access。',
                 })}
                 mono
                 {...field('scopes')}

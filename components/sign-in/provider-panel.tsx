@@ -52,7 +52,7 @@ export function ProviderPanel({ id, view, address, check }: Props) {
             {failure
               ? t({
                   en: 'Deck could not check whether users were removed from your directory or identity provider. Users keep their access until a check succeeds. Last attempt: ',
-                  zh: '未能检查用户是否已被移除。检查成功前，用户保留原有权限。上次尝试：',
+                  zh: '未能检查用户是否已从目录服务或身份提供方中移除。检查成功前，用户保留原有权限。上次尝试：',
                 })
               : t({ en: 'Last check for removed users: ', zh: '上次检查用户是否被移除：' })}
             <Time at={view.checkedAt} />

@@ -36,7 +36,7 @@ function Estimate({ databases, destination, neededBytes, freeBytes }: BackupRevi
                 <Td>
                   {t({
                     en: `Partitions are backed up in batches. Each batch blocks writes to its partitions for about ${batch}`,
-                    zh: `每批分区的写入阻塞约 ${batch}`,
+                    zh: `分区分批备份，每批会阻塞该批分区的写入约 ${batch}`,
                   })}
                   <br />
                   {measured
@@ -57,13 +57,13 @@ function Estimate({ databases, destination, neededBytes, freeBytes }: BackupRevi
       <p>
         {t({
           en: `The backup needs at least ${needed} of disk space in ${destination}, which has ${free} free.`,
-          zh: `本次备份至少需要 ${destination} 中 ${needed} 的空间，当前可用 ${free}。`,
+          zh: `本次备份要求 ${destination} 至少有 ${needed} 可用空间，当前可用 ${free}。`,
         })}
       </p>
       <p className="text-muted">
         {t({
           en: 'The backup does not affect queries, but it can block writes. A blocked write fails with error S00002, and the client must retry it.',
-          zh: '查询不受影响。被阻塞的写入会报错 S00002，需要写入程序重试。',
+          zh: '备份不影响查询，但可能阻塞写入。被阻塞的写入会报错 S00002，需由客户端重试。',
         })}
       </p>
     </div>

@@ -32,7 +32,7 @@ function Result({ added, known, unreadable, more }: FoundPoints) {
         <p>
           {t({
             en: 'This directory has more restore points than Deck can add in one search. Search again to add the rest.',
-            zh: '还有更多恢复点，请再次查找。',
+            zh: '该目录中的恢复点较多，无法一次全部添加。请再次查找以添加其余恢复点。',
           })}
         </p>
       ) : null}
@@ -40,7 +40,7 @@ function Result({ added, known, unreadable, more }: FoundPoints) {
         <p key={path} className="break-all">
           {t({
             en: `Deck cannot read the manifest (the backup’s list of contents) in ${path}.`,
-            zh: `无法读取 ${path} 中的清单。`,
+            zh: `无法读取 ${path} 中的备份清单。`,
           })}
         </p>
       ))}

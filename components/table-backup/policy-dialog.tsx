@@ -121,7 +121,7 @@ export default function PolicyDialog({ clusterId, row, choices, save, onClose }:
             label={t({ en: 'Directory on the node’s host', zh: '该节点主机上的目录' })}
             help={t({
               en: 'The directory needs space for two full backups of the tables, plus later incremental backups. A separate disk is best.',
-              zh: '需要能容纳两份库表数据及之后的增量，建议使用独立的磁盘。',
+              zh: '该目录需能容纳两份全量备份及之后的增量备份，建议使用独立的磁盘。',
             })}
             {...text('directory')}
           />

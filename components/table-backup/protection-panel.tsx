@@ -59,7 +59,10 @@ export function ProtectionPanel({
   const t = useT();
   const stale = !current && checkedAt && (
     <span className="text-[13px] text-muted">
-      {t({ en: 'Time when Deck last read the cluster’s list of databases: ', zh: '上次从集群读取列表：' })}
+      {t({
+        en: 'Time when Deck last read the cluster’s list of databases: ',
+        zh: '数据库列表上次读取时间：',
+      })}
       <Time at={checkedAt} />
     </span>
   );

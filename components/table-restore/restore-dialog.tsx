@@ -109,7 +109,7 @@ function Fields({
       <CheckboxField small checked={draft.keepReplaced} onChange={(keepReplaced) => set({ keepReplaced })}>
         {t({
           en: 'Save the existing data in a separate table before overwriting it',
-          zh: '将被替换的数据另存为一张表',
+          zh: '覆盖前将现有数据另存为一张表',
         })}
       </CheckboxField>
       {choices.hasSettings ? (
@@ -120,7 +120,7 @@ function Fields({
         >
           {t({
             en: 'Also restore users, permissions and function views (stored functions) that the cluster does not have',
-            zh: '添加缺少的用户、权限和函数视图',
+            zh: '同时恢复集群中缺少的用户、权限和函数视图',
           })}
         </CheckboxField>
       ) : null}

@@ -60,7 +60,7 @@ export function RestorePreview({ lines, nodeAlias, directory }: Preview) {
       <p className="text-[13px] text-muted">
         {t({
           en: `Node ${nodeAlias} restores the tables from a temporary copy of the backup files in ${directory}. Other tables are not changed.`,
-          zh: `${nodeAlias} 将从 ${directory} 中的临时副本恢复，其他表不受影响。`,
+          zh: `节点 ${nodeAlias} 将使用临时复制到 ${directory} 的备份文件恢复这些表，其他表不受影响。`,
         })}
       </p>
     </div>

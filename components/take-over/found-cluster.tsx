@@ -24,11 +24,11 @@ import { RepairableFindings } from './repairable-findings';
 
 const leaving = {
   en: 'Taking over the cluster does not restart anything. Deck only writes a small file, .deck.json, to the installation directory on each host. The file marks the directory as managed by Deck.',
-  zh: '不会重启任何节点，Deck 仅在各主机的安装目录中写入自身的记录文件 .deck.json。',
+  zh: '接管不会重启任何节点。Deck 仅在各主机的安装目录中写入 .deck.json 文件，标记该目录由 Deck 管理。',
 };
 const remaking = {
   en: 'Deck first prepares the new containers while the cluster keeps running. It then stops the cluster to copy the cluster’s files.',
-  zh: 'Deck 先准备新容器，此时集群照常运行；随后复制集群的文件，复制期间集群不可用。',
+  zh: 'Deck 先准备新容器，此时集群照常运行；随后停止集群并复制其文件。',
 };
 const isRemade = ({ findings }: TakeOverReview) => findings.some(({ rule }) => rule === 'TAKE-REMADE');
 

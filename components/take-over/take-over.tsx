@@ -60,7 +60,7 @@ export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOve
       {hosts.length === 0 ? (
         addFirst({
           en: 'Add every server of the cluster. Give Deck the SSH login of the user that runs DolphinDB.',
-          zh: '请添加集群的所有服务器，并使用运行 DolphinDB 的用户登录。',
+          zh: '请添加集群的所有服务器，SSH 登录用户须为运行 DolphinDB 的系统用户。',
         })
       ) : (
         <Form className="flex max-w-3xl flex-col gap-3" onSubmit={submit}>
@@ -100,7 +100,7 @@ function Found({ found: { hostIds, view }, actions }: FoundProps) {
           <EmptyState title={t({ en: 'No running cluster was found', zh: '未找到运行中的集群' })}>
             {t({
               en: 'Deck finds a cluster through its running controllers. If the cluster is stopped, start it. If its controllers run on other hosts, add those hosts to your selection.',
-              zh: 'Deck 通过运行中的控制节点识别集群。请先启动集群，或同时勾选控制节点所在主机。',
+              zh: 'Deck 通过运行中的控制节点识别集群。若集群已停止，请先启动；若控制节点在其他主机上，请一并勾选这些主机。',
             })}
           </EmptyState>
         </Panel>

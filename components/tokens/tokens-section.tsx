@@ -14,7 +14,7 @@ export async function TokensSection() {
         <span className="ml-3 text-muted">
           {t({
             en: 'Scripts and the deck command-line tool use API tokens to access Deck.',
-            zh: '供脚本和 deck 命令访问 Deck。',
+            zh: '脚本和 deck 命令行工具通过 API 令牌访问 Deck。',
           })}
         </span>
       </p>

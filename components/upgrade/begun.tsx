@@ -15,7 +15,10 @@ export function Begun({ upgrade }: { upgrade: UpgradeView }) {
   const way = t(methodNames[upgrade.method]);
   return (
     <p className="text-muted">
-      {t({ en: `${way}. Started by ${createdBy}, ${at}.`, zh: `${way}。${createdBy} 于 ${at} 开始。` })}
+      {t({
+        en: `Method: ${way}. Started by ${createdBy}, ${at}.`,
+        zh: `升级方式：${way}。${createdBy} 于 ${at} 开始。`,
+      })}
     </p>
   );
 }

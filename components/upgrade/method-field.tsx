@@ -15,7 +15,7 @@ const ways: Way[] = [
     id: 'own',
     about: {
       en: 'Deck copies, verifies and unpacks the package while the cluster runs. It then stops the cluster and replaces the files. Downtime is short, and you can resume after an interruption.',
-      zh: '集群运行时即完成分发、校验和解压；停机后逐个文件替换并核对。停机时间短，中断后可从断点继续。',
+      zh: 'Deck 在集群运行期间分发、校验并解压安装包，再停止集群并替换文件。停机时间短，中断后可从断点继续。',
     },
   },
   {
@@ -29,7 +29,7 @@ const ways: Way[] = [
     id: 'script-offline',
     about: {
       en: 'Deck copies the package and runs DolphinDB’s upgrade.sh script on every host. The script unpacks and overwrites files while the cluster is stopped. If the script is interrupted, the host has a mix of old and new files until the script runs again.',
-      zh: 'Deck 分发安装包，并在每台主机上执行官方脚本。脚本在停机期间解压并直接覆盖文件：若中断，会留下部分替换的文件，需要重新执行。',
+      zh: 'Deck 分发安装包，并在每台主机上执行官方 upgrade.sh 脚本。脚本在集群停机期间解压并直接覆盖文件；若中断，主机上会新旧文件混杂，需重新执行脚本。',
     },
   },
   {
@@ -46,7 +46,7 @@ const inContainers: Way[] = [
     id: 'own',
     about: {
       en: 'While the cluster is still running, Deck puts the new container image on every host. Deck then recreates all containers from that image, which causes a short downtime.',
-      zh: '集群运行时即在所有主机上准备好新镜像，随后用其重建全部容器。停机时间短。',
+      zh: 'Deck 在集群运行期间将新镜像分发到所有主机，再用新镜像重建全部容器。停机时间短。',
     },
   },
   ...ways.filter(({ id }) => id === 'rolling'),

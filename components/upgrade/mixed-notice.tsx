@@ -22,7 +22,7 @@ export function MixedNotice({ upgrade }: { upgrade: UpgradeView }) {
     >
       {t({
         en: `Version ${to} is on ${named('new')}. Version ${from} is still on ${named('old')}. Do not leave the cluster on two versions. Continue the upgrade until every host has ${to}, or roll back to ${from}. A rollback stops the whole cluster.`,
-        zh: `${named('new', '、')} 为 ${to}，${named('old', '、')} 仍为 ${from}。该状态仅适用于升级期间：请继续直至所有主机均为 ${to}，或全部回退到 ${from}。回退会停止整个集群。`,
+        zh: `${named('new', '、')} 已升级到 ${to}，${named('old', '、')} 仍为 ${from}。请勿让两个版本长期并存：请继续升级，直至所有主机均为 ${to}，或全部回退到 ${from}。回退会停止整个集群。`,
       })}
     </Notice>
   );

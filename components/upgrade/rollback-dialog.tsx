@@ -10,8 +10,8 @@ const metadataKept = {
   zh: '程序和配置将从本次升级的备份恢复。现有文件会移到主机上的其他目录，不会删除。',
 };
 const metadataPutBack = {
-  en: 'Deck restores the binaries, metadata and configuration from this upgrade’s backup. The current files are moved aside on the hosts, not deleted. If users, permissions, scheduled jobs or stored functions (function views) have changed since the backup, you lose those changes. Deck does not check for such changes.',
-  zh: '程序、元数据和配置将从本次升级的备份恢复。现有文件会移到主机上的其他目录，不会删除。备份之后对用户、权限、函数视图和定时作业所做的修改都将丢失，Deck 不会检查是否存在此类修改。',
+  en: 'Deck restores the binaries, metadata and configuration from this upgrade’s backup. The current files are moved aside on the hosts, not deleted. If the configuration, users, permissions, scheduled jobs or stored functions (function views) have changed since the backup, you lose those changes. Deck does not check for such changes.',
+  zh: '程序、元数据和配置将从本次升级的备份恢复。现有文件会移到主机上的其他目录，不会删除。备份之后对配置、用户、权限、函数视图和定时作业所做的修改都将丢失，Deck 不会检查是否存在此类修改。',
 };
 
 interface Props {
@@ -50,7 +50,7 @@ export function RollbackDialog({ which, upgrade, onClose }: Props) {
               <span>
                 {t({
                   en: 'Keep the current metadata, so that data written since the upgrade is not lost. The old version is guaranteed to read this metadata only if DolphinDB’s release notes rate the upgrade as “compatibility level 5”. If the nodes fail to start, clear this box and roll back again.',
-                  zh: '保留当前元数据，使升级期间写入的数据不会丢失。只有 DolphinDB 发布说明中的兼容性等级为 5 时，才能保证旧版本可以读取这些元数据。若节点无法启动，请取消勾选此项后再次回退。',
+                  zh: '保留当前元数据，以免丢失升级以来写入的数据。只有 DolphinDB 发布说明中的兼容性等级为 5 时，才能保证旧版本可以读取这些元数据。若节点无法启动，请取消勾选此项后再次回退。',
                 })}
               </span>
             </label>

@@ -50,7 +50,7 @@ export function StartUpgrade({ view, mayOperate }: Props) {
           <EmptyState title={t({ en: 'No newer package', zh: '没有更新的安装包' })}>
             {t({
               en: `This cluster runs ${view.current}. To upgrade, add a newer package: upload it, or have the hosts download it. The package must be the same build as the cluster (standard, ABI or JIT). However, a JIT cluster can upgrade to the ABI build of 3.00.6 or later, which replaces the JIT build.`,
-              zh: `该集群版本为 ${view.current}。如需升级，请添加版本更高且类型相同（标准版、ABI 或 JIT）的安装包，可以上传，也可以由主机下载。自 3.00.6 起，JIT 版由 ABI 版取代。`,
+              zh: `该集群版本为 ${view.current}。如需升级，请添加版本更高且类型相同（标准版、ABI 或 JIT）的安装包，可以上传，也可以由主机下载。自 3.00.6 起 ABI 版取代了 JIT 版，因此 JIT 版集群可升级到 3.00.6 及以上的 ABI 版。`,
             })}
           </EmptyState>
         ) : (

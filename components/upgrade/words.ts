@@ -21,7 +21,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     tone: 'attention',
     lead: {
       en: 'The upgrade is paused before the next host. All hosts are in service. When you resume, Deck upgrades the next host.',
-      zh: '任务已在下一台主机前暂停。所有主机均在正常服务；继续后将升级下一台主机。',
+      zh: '升级已暂停，所有主机均在正常服务。继续执行后，Deck 将升级下一台主机。',
     },
   },
   failed: {
@@ -37,7 +37,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     tone: 'attention',
     lead: {
       en: 'Every node runs the new version, all chunks are complete, and Deck wrote and read test data successfully. Test your applications now. Then finalize the upgrade to make it permanent, or roll back.',
-      zh: '所有节点均为新版本，数据完整，读写正常。请验证您的业务，然后确认完成，或在仍可回退时回退。',
+      zh: '所有节点均已运行新版本，所有 chunk 完整，读写测试通过。请验证您的业务，然后确认完成或回退。确认完成后将无法回退。',
     },
   },
   finalized: {

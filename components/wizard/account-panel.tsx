@@ -108,7 +108,7 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
       kind="warning"
       title={t({
         en: `Deck will not send the stored password of the DolphinDB account ${consoleUser} to these addresses until they are confirmed: ${addresses.join(', ')}.`,
-        zh: `在以下地址得到确认之前，Deck 不会向其发送已保存的 ${consoleUser} 密码：${addresses.join('、')}。`,
+        zh: `以下地址尚未确认，Deck 不会向其发送已保存的 DolphinDB 账户 ${consoleUser} 的密码：${addresses.join('、')}。`,
       })}
       action={
         confirm ? (
@@ -121,7 +121,7 @@ function Unconfirmed({ cluster, confirm }: Pick<Props, 'cluster' | 'confirm'>) {
       {confirm
         ? t({
             en: 'These node addresses are new. Confirming them lets Deck send the stored password to them, so confirm only if they belong to this cluster.',
-            zh: '这些是新地址。确认后，Deck 可向其发送已保存的密码，因此请仅在其上的节点确属本集群时确认。',
+            zh: '这些是新的节点地址。确认后，Deck 即可向其发送已保存的密码，请先核实它们属于本集群。',
           })
         : t({
             en: 'Deck will not send the stored password to new node addresses. Retype the password, or ask an administrator to confirm the addresses.',

@@ -157,7 +157,7 @@ function Findings({ check: { findings, problems }, busy, failed, moveToFreePorts
         <Notice kind="warning">
           {t({
             en: 'Deck could not check your latest edits, so the results below may be out of date.',
-            zh: '检查未能完成，结果可能不是最新。',
+            zh: 'Deck 未能检查您最新的修改，下方结果可能已过时。',
           })}
         </Notice>
       ) : null}

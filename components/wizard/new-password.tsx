@@ -40,7 +40,7 @@ export function NewPassword({ clusterId, user, rules, renew }: Props) {
         kind="warning"
         title={t({
           en: `${user} still has the default password.`,
-          zh: `${user} 仍使用公开的初始密码。`,
+          zh: `${user} 仍使用公开的默认密码。`,
         })}
         action={
           <Button small kind="primary" onClick={() => setPassword(madePassword(rules))}>
@@ -50,7 +50,7 @@ export function NewPassword({ clusterId, user, rules, renew }: Props) {
       >
         {t({
           en: 'Anyone who can reach the cluster can sign in with the default password.',
-          zh: '任何能访问集群的人都可以用它登录。',
+          zh: '任何能访问集群的人都可以用初始密码登录。',
         })}
       </Notice>
       <Dialog open={password !== undefined} onClose={close} title={title}>

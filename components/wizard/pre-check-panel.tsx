@@ -53,7 +53,7 @@ export function PreCheckPanel({ clusterId, check, fix }: Props) {
       <p className="px-4 pt-3 text-muted">
         {t({
           en: 'Checks the directory, ports, disk space, limits and clock on each host. Also tests that the hosts can reach each other on every planned port. Changes nothing.',
-          zh: '检查每台主机的目录、端口、空间、系统限制与时钟，并从每台主机逐一连接其他主机的规划端口。不做任何更改。',
+          zh: '检查每台主机的目录、端口、磁盘空间、系统限制和时钟，并测试主机之间各规划端口是否互通。检查不会做任何更改。',
         })}
       </p>
       <div className="flex flex-col gap-2 p-4 pt-2" aria-live="polite">
@@ -63,7 +63,7 @@ export function PreCheckPanel({ clusterId, check, fix }: Props) {
           <p className="text-[13px]">
             {t({
               en: `${report.reached} of ${report.tried} connections between hosts succeeded`,
-              zh: `主机间连接 ${report.tried} 次，成功 ${report.reached} 次`,
+              zh: `主机间连通性测试 ${report.tried} 次，成功 ${report.reached} 次`,
             })}{' '}
             · {when.time(report.at)}
           </p>

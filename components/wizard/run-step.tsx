@@ -129,7 +129,7 @@ export function RunStep(props: Props) {
             (missing.length > 0 &&
               t({
                 en: 'First fill in the missing details in this step and the earlier steps.',
-                zh: '请先完成本步及之前的步骤。',
+                zh: '请先补全本步及之前步骤中缺少的信息。',
               }))
           }
           onClick={() => setAsking(until)}

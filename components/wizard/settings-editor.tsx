@@ -106,7 +106,7 @@ const leads = {
   },
   'cluster.cfg': {
     en: 'These settings apply to data and compute nodes. To limit a setting to some nodes, give it a qualifier (a node name or name pattern). In a pattern, “%” matches any number of characters and “?” matches one character. In a value, <ALIAS> stands for the node’s name.',
-    zh: '适用于数据节点和计算节点。限定词可指定单个节点，或用 %（任意字符）和 ?（单个字符）匹配多个节点；值中的 <ALIAS> 会替换为节点别名。',
+    zh: '适用于数据节点和计算节点。如需让某项配置只对部分节点生效，请在“限定词”中填写节点别名，可使用通配符 %（任意多个字符）和 ?（单个字符）。值中的 <ALIAS> 会替换为节点别名。',
   },
 };
 

@@ -112,7 +112,7 @@ export function SlowTable({ queries }: { queries: SlowQuery[] }) {
       rows={queries}
       none={{
         en: 'No slow queries were reported. With perfMonitoring on, each node records queries on DFS tables. A restart clears the node’s records.',
-        zh: '暂无记录。启用 perfMonitoring 后，节点会记录分布式表查询，重启后清空。',
+        zh: '暂无慢查询。启用 perfMonitoring 后，节点会记录分布式表查询；节点重启后记录会清空。',
       }}
     >
       {(query) => (
@@ -187,7 +187,7 @@ export function ScheduledTable({ jobs, now }: { jobs: ScheduledJob[]; now: numbe
               <Outcome job={job.last} now={now} />
             ) : (
               <span className="text-muted">
-                {t({ en: 'this job has not run since the node started', zh: '节点启动后尚未运行' })}
+                {t({ en: 'this job has not run since the node started', zh: '节点启动后该作业尚未运行' })}
               </span>
             )}
           </Td>

@@ -35,7 +35,7 @@ export const endWords: Record<EndWorkInput['kind'], { verb: Text; title: Text; m
     title: { en: 'Stop this query?', zh: '终止该查询？' },
     means: {
       en: 'The query stops after its current subtask. The user who ran the query gets an error.',
-      zh: '查询将在当前子任务结束后终止，其用户会收到错误提示。',
+      zh: '查询将在当前子任务结束后终止，发起查询的用户会收到错误提示。',
     },
   },
   job: {

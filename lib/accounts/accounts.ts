@@ -63,7 +63,7 @@ function requireOther(names: string[], own: string): void {
     zh: `Deck 使用 ${own} 登录该集群。`,
     remedy: {
       en: 'Switch Deck to a different DolphinDB account before you change this account. To switch, edit “Account that Deck uses” on the Accounts tab.',
-      zh: '请先在“账户”页的“Deck 使用的账户”中改用其他账户。',
+      zh: '如需修改该账户，请先在“账户”页的“Deck 使用的账户”中改用其他账户。',
     },
   });
 }

@@ -15,7 +15,7 @@ export function objectOf({ how, right, object }: Pick<RightChange, 'how' | 'righ
   if (scope === 'prefix' && how === 'deny')
     throw new AppError('ACCOUNT-RIGHT', {
       en: `You cannot deny ${right} for specific databases. You can deny it only for all databases.`,
-      zh: `${right} 只能对全部数据库禁止。`,
+      zh: `不能针对指定数据库禁止 ${right} 权限，只能对全部数据库禁止。`,
       remedy: {
         en: 'To deny the permission on all databases, enter *. If you only want to undo an earlier grant on a database prefix, revoke that grant instead.',
         zh: '如需禁止该权限，请填写 *（全部数据库）。如需去掉按数据库名前缀授予的权限，请改用撤销。',
@@ -24,7 +24,7 @@ export function objectOf({ how, right, object }: Pick<RightChange, 'how' | 'righ
   if (scope === 'prefix' && how === 'grant' && !object.endsWith('*'))
     throw new AppError('ACCOUNT-RIGHT', {
       en: `The ${right} permission needs a database prefix that ends in *, such as dfs://research*.`,
-      zh: `${right} 的对象须为以 * 结尾的前缀，例如 dfs://research*。`,
+      zh: `${right} 权限的对象须为以 * 结尾的数据库名前缀，例如 dfs://research*。`,
     });
   return object;
 }

@@ -72,7 +72,7 @@ function refuseMovedPassword(input: ChannelInput, before: AlertChannel): void {
   if (!before.secretSealed || (host === input.host && port === input.port)) return;
   throw new AppError('ALERT-PASSWORD', {
     en: `The saved password is only for ${host}:${port}. Enter the password for ${input.host}:${input.port}, or remove the saved password.`,
-    zh: `已保存的密码仅用于 ${host}:${port}。请输入 ${input.host}:${input.port} 的密码，或将其删除。`,
+    zh: `已保存的密码仅用于 ${host}:${port}。请输入 ${input.host}:${input.port} 的密码，或删除已保存的密码。`,
   });
 }
 

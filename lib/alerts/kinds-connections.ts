@@ -8,7 +8,7 @@ export const connectionKinds = {
     },
     remedy: {
       en: 'On the Connections page, enter the new password, or choose “Try again” to retry the stored password or key.',
-      zh: '请在“连接”页输入新密码或重试。',
+      zh: '请在“连接”页输入新密码，或点击“重试”再次尝试已保存的密码或密钥。',
     },
     standard: { enabled: true, severity: 'critical', threshold: null, forS: 0, clearS: 0 },
   },
@@ -16,11 +16,11 @@ export const connectionKinds = {
     name: { en: 'Certificate changed', zh: '证书变更' },
     explanation: {
       en: 'A node’s HTTPS certificate is missing or is not the one that Deck trusts. For safety, Deck sends no password to that node.',
-      zh: '节点提供的 HTTPS 证书与已固定的不一致，或未提供证书。Deck 不会向其发送密码。',
+      zh: '节点未提供 HTTPS 证书，或其证书与 Deck 信任的证书不一致。为安全起见，Deck 不会向该节点发送密码。',
     },
     remedy: {
       en: 'Ask an administrator to review the node’s certificate on the Connections page.',
-      zh: '请管理员在“连接”页核实。',
+      zh: '请联系管理员在“连接”页核实该节点的证书。',
     },
     // One slow TLS handshake looks the same for a moment.
     standard: { enabled: true, severity: 'critical', threshold: null, forS: 20, clearS: 0 },

@@ -9,7 +9,7 @@ export const protectionKinds = {
     name: { en: 'Table backup failed', zh: '库表备份失败' },
     explanation: {
       en: 'A backup policy’s most recent backup failed or could not start. The alert clears when a backup succeeds.',
-      zh: '某个策略最近一次备份失败或未能开始。备份成功后解除。',
+      zh: '某个备份策略的最近一次备份失败或未能开始。备份成功后，告警解除。',
     },
     remedy: {
       en: 'Open the failed backup run from the cluster’s Backups tab. Fix the cause, then resume the run or back up again.',
@@ -21,7 +21,7 @@ export const protectionKinds = {
     name: { en: 'Table backup overdue', zh: '库表备份逾期' },
     explanation: {
       en: 'A database’s scheduled backup is late by at least the number of hours set in this rule.',
-      zh: '计划备份时间已过去设定的小时数，数据库仍没有新的恢复点。',
+      zh: '某个数据库的定时备份逾期未完成，且逾期时长已达到本规则设定的小时数。',
     },
     remedy: {
       en: 'Check the backup policy on the cluster’s Backups tab, then choose “Back up now”.',
@@ -34,7 +34,7 @@ export const protectionKinds = {
     name: { en: 'Restore drill failed', zh: '恢复演练失败' },
     explanation: {
       en: 'A backup policy’s last restore drill (test restore) failed, so the policy’s backups may not be restorable. The alert clears when a drill passes.',
-      zh: '某个策略最近一次恢复演练失败，其备份可能无法恢复。演练通过后解除。',
+      zh: '某个备份策略的最近一次恢复演练失败，其备份可能无法恢复。演练通过后，告警解除。',
     },
     remedy: {
       en: 'Read the restore drill’s report on the cluster’s Backups tab. Then take a new backup and test that backup with another drill.',
@@ -46,7 +46,7 @@ export const protectionKinds = {
     name: { en: 'Restore drill overdue', zh: '恢复演练逾期' },
     explanation: {
       en: 'A database’s scheduled restore drill (test restore) is late by at least the number of hours set in this rule.',
-      zh: '计划演练时间已过去设定的小时数，数据库仍未通过恢复演练。',
+      zh: '某个数据库的定时恢复演练逾期未通过，且逾期时长已达到本规则设定的小时数。',
     },
     remedy: {
       en: 'Run a restore drill (test restore) from the cluster’s Backups tab.',

@@ -54,7 +54,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     name: { en: 'Host unreachable', zh: '主机不可达' },
     explanation: {
       en: 'A host is not responding on any of its DolphinDB ports. When no controller is available, Deck first tries to reach the host over SSH. It raises this alert only if that also fails.',
-      zh: '主机上所有节点的端口均无任何响应。没有可用的控制节点时，Deck 还会先尝试通过 SSH 连接。',
+      zh: '主机上所有节点的端口均无响应。没有可用的控制节点时，Deck 会先尝试通过 SSH 连接该主机，连接失败才告警。',
     },
     remedy: {
       en: 'Check the host’s power and network, and any firewall between the host and Deck. When the host responds, Deck checks the nodes on it again.',
@@ -82,7 +82,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     },
     remedy: {
       en: 'Start controllers until more than half of them are running. Do not delete the controllers’ Raft data by hand.',
-      zh: '请启动控制节点直至多数存活，切勿手工删除 Raft 数据。',
+      zh: '请启动控制节点，直至超过半数在运行。切勿手动删除控制节点的 Raft 数据。',
     },
     standard: standard('critical', 10, 15),
   },
@@ -94,7 +94,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     },
     remedy: {
       en: 'Start the controller that is down before you stop or change any other controller.',
-      zh: '请先恢复缺失的控制节点，再操作其他控制节点。',
+      zh: '请先启动已停止的控制节点，在此之前不要停止或变更其他控制节点。',
     },
     standard: standard('warning', 60, 60),
   },
@@ -114,7 +114,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'disk-low': {
     name: { en: 'Free disk space', zh: '磁盘剩余空间' },
     explanation: {
-      en: 'A node’s free disk space has dropped to the percentage set in this rule.',
+      en: 'A node’s free disk space is at or below the percentage set in this rule.',
       zh: '节点所在磁盘的剩余空间比例已降至本规则设定的百分比或以下。',
     },
     remedy: {
@@ -141,7 +141,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     name: { en: 'Licence expiring', zh: '授权许可即将到期' },
     explanation: {
       en: 'The licence expires within the number of days set in this rule.',
-      zh: '授权许可的剩余天数不超过该值。',
+      zh: '授权许可将在本规则设定的天数内到期。',
     },
     remedy: {
       en: 'Order a new licence now and install it on the cluster’s Licence tab. Replacing a licence usually needs no downtime.',
@@ -154,7 +154,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     name: { en: 'Clock skew', zh: '时钟偏差' },
     explanation: {
       en: 'A host’s clock differs from the other hosts’ clocks by more than the limit set in this rule. Deck compares clocks every ten minutes.',
-      zh: '某主机时钟与其他主机的偏差超过该值。Deck 每十分钟比较一次。',
+      zh: '某台主机与其他主机的时钟偏差超过本规则设定的阈值。Deck 每十分钟比较一次时钟。',
     },
     remedy: {
       en: 'Synchronise all hosts with chrony or NTP.',
@@ -167,7 +167,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     name: { en: 'Status stale', zh: '状态过期' },
     explanation: {
       en: 'All of the cluster’s nodes and hosts have been unreachable from Deck for as long as this alert rule specifies.',
-      zh: 'Deck 在该时长内既无法访问集群的任何节点，也无法访问任何主机。',
+      zh: 'Deck 无法访问集群的任何节点和主机，且持续时间已达到本规则设定的时长。',
     },
     remedy: {
       en: 'Check the network between Deck and the cluster.',
@@ -184,7 +184,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     },
     remedy: {
       en: 'Open the cluster’s configuration. For each setting that differs, you can save the cluster’s value in Deck, write Deck’s value back to the cluster, or ignore the difference.',
-      zh: '请打开集群的配置页，对每处差异选择采纳、恢复或忽略。',
+      zh: '请打开集群的“配置”页，对每处差异选择“采纳”（将集群中的值保存到 Deck）、“恢复”（将 Deck 中的值写回集群）或“忽略”。',
     },
     standard: standard('warning', 60, 60),
   },
@@ -218,7 +218,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     name: { en: 'Run failed', zh: '任务失败' },
     explanation: {
       en: 'The latest operation on a cluster, such as a restart, failed or was interrupted. It has not been resumed. A separate alert rule covers scheduled backups.',
-      zh: '集群最近一次任务失败或被中断，且尚未继续执行。定时备份另有规则。',
+      zh: '集群最近一次任务（如重启）失败或被中断，且尚未继续执行。定时备份由单独的告警规则监控。',
     },
     remedy: {
       en: 'Open the run to see why it stopped and how to continue.',
@@ -230,7 +230,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     name: { en: 'Run finished', zh: '任务完成' },
     explanation: {
       en: 'Turn on this rule to be notified when an operation, such as a restart, finishes successfully. The alert clears after ten minutes.',
-      zh: '任务已成功完成。启用后可在任务完成时收到通知。十分钟后解除。',
+      zh: '启用本规则后，任务（如重启）成功完成时会发送通知。告警在十分钟后解除。',
     },
     remedy: { en: 'Nothing to do.', zh: '无需处理。' },
     standard: { ...standard('info', 0, 0), enabled: false },
@@ -239,7 +239,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
     name: { en: 'Job failed', zh: '作业失败' },
     explanation: {
       en: 'A background or scheduled job has failed. The alert clears after the number of hours set in this rule, unless the job fails again. Deck checks jobs every five minutes.',
-      zh: '后台作业或定时作业执行失败。在该时长内没有再次失败则解除。Deck 每五分钟查询一次各节点。',
+      zh: '后台作业或定时作业执行失败。若在本规则设定的小时数内未再失败，告警解除。Deck 每五分钟检查一次作业。',
     },
     remedy: {
       en: 'Find the error on the cluster’s “Jobs & sessions” tab, fix the cause and submit the job again.',
@@ -252,11 +252,11 @@ export const kinds: Record<AlertKind, KindInfo> = {
     name: { en: 'Log pattern matched', zh: '日志内容' },
     explanation: {
       en: 'A line in a node’s log matches one of the log patterns below. The alert clears when you acknowledge it, or when no line has matched for the number of hours set in this rule. Deck reads new log lines every minute.',
-      zh: '节点日志中出现下方列出的内容。确认后解除，或在该时长内不再出现则解除。Deck 每分钟读取新增日志。',
+      zh: '节点日志中出现下方列出的监控内容。您确认告警后，或这些内容在本规则设定的小时数内未再出现时，告警解除。Deck 每分钟读取一次新增日志。',
     },
     remedy: {
       en: 'Open the node’s log at the matching line. Acknowledge the alert when you have dealt with the cause.',
-      zh: '请打开日志中的该行，处理完毕后确认告警。',
+      zh: '请打开节点日志查看匹配的行，排除原因后确认告警。',
     },
     limit: { unit: hours, min: 1, max: 168, step: 1 },
     hasOwnSeverity: true,

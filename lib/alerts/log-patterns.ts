@@ -79,7 +79,7 @@ export async function savePattern(input: PatternInput, actor: Actor): Promise<vo
     if (!id && (await tx.logPattern.count()) >= MOST)
       throw new AppError('ALERT-PATTERNS', {
         en: `You can have at most ${MOST} log patterns.`,
-        zh: `已达上限 ${MOST} 条。`,
+        zh: `日志监控内容最多 ${MOST} 条。`,
       });
     const row = id
       ? await tx.logPattern.update({ where: { id }, data })

@@ -58,7 +58,7 @@ export function* observeQuorumRisk(scene: Scene): Iterable<Observed> {
     state: !whole && alive === majority(total) && alive < total ? 'bad' : 'good',
     message: {
       en: `${alive} of ${total} controllers are responding. If one more fails, the quorum is lost.`,
-      zh: `${total} 个控制节点中有 ${alive} 个响应，不能再有任何一个停止。`,
+      zh: `${total} 个控制节点中有 ${alive} 个响应。再有一个停止，集群将失去多数派。`,
     },
     seen: `${alive}/${total}`,
   };

@@ -11,7 +11,7 @@ export function observeLogLines({ facts, now }: Scene, { threshold }: Rule): Obs
     severity,
     message: {
       en: `A line in the log of ${alias} matches the alert pattern “${name.en}”.`,
-      zh: `${alias} 的日志中出现“${name.zh}”。`,
+      zh: `${alias} 的日志中有一行匹配监控内容“${name.zh}”。`,
     },
     seen: line,
   }));

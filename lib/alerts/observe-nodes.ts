@@ -45,7 +45,7 @@ export function* observeHosts(scene: Scene): Iterable<Observed> {
     const aliases = namesOf(nodes);
     const message = {
       en: `Host ${address} is not responding. Affected nodes: ${aliases}.`,
-      zh: `主机 ${address} 无响应，其上节点：${aliases}。`,
+      zh: `主机 ${address} 无响应，受影响的节点：${aliases}。`,
     };
     yield {
       subject: address,
@@ -112,7 +112,7 @@ export function* observeDisk(scene: Scene, { threshold }: Rule): Iterable<Observ
     const state = share <= limit ? 'bad' : share > limit + band ? 'good' : 'between';
     if (state !== 'bad' && isIgnored(scene, node.alias)) continue;
     const message = {
-      en: `${node.alias} has ${share.toFixed(1)} % free disk space.`,
+      en: `${node.alias} has ${share.toFixed(1)}% free disk space.`,
       zh: `${node.alias} 的磁盘剩余空间为 ${share.toFixed(1)}%。`,
     };
     const { diskFreeSpace: free, diskCapacity: capacity } = node.figures;

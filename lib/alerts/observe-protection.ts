@@ -54,12 +54,12 @@ export function observeProtection(
     case 'table-backup-overdue':
       return aboutDatabases(late('backupDueAt'), ({ en, zh }) => ({
         en: `These databases are overdue for their scheduled backup: ${en}.`,
-        zh: `定时备份已逾期：${zh}。`,
+        zh: `以下数据库的定时备份已逾期：${zh}。`,
       }));
     case 'restore-drill-overdue':
       return aboutDatabases(late('drillDueAt'), ({ en, zh }) => ({
         en: `These databases are overdue for their scheduled restore drill (test restore): ${en}.`,
-        zh: `恢复演练已逾期：${zh}。`,
+        zh: `以下数据库的恢复演练已逾期：${zh}。`,
       }));
     default:
       return aboutDatabases(

@@ -62,7 +62,7 @@ const sentences = {
   'cluster.change-password': { en: 'Change the password of {account}', zh: '修改 {account} 的密码' },
   'cluster.confirm-account': {
     en: 'Approve the node addresses to which Deck may send the password of {account}',
-    zh: '确认 {account} 的密码可发送到的地址',
+    zh: '确认允许接收 {account} 密码的节点地址',
   },
   'cluster.create-draft': { en: 'Create draft {name}', zh: '创建草稿 {name}' },
   'cluster.delete': { en: 'Delete cluster {name}', zh: '删除集群 {name}' },
@@ -91,7 +91,7 @@ const sentences = {
   'credential.delete': { en: 'Delete credential {name}', zh: '删除凭据 {name}' },
   'credential.tie': {
     en: 'Change the allowed host addresses for credential {name}',
-    zh: '修改凭据 {name} 允许的地址',
+    zh: '修改允许使用凭据 {name} 的主机地址',
   },
   'credential.update': { en: 'Change credential {name}', zh: '修改凭据 {name}' },
   'data.read': { en: 'Read rows of {table} in {database}', zh: '读取 {database} 中 {table} 的数据' },
@@ -100,11 +100,11 @@ const sentences = {
   'group.members': { en: 'Change the members of group {account}', zh: '调整用户组 {account} 的成员' },
   'login.new-password': {
     en: 'Update Deck’s stored password for {account} on {name}',
-    zh: '录入 {account} 在 {name} 上的新密码',
+    zh: '更新 Deck 保存的 {account} 在 {name} 上的密码',
   },
   'login.retry': {
     en: 'Try again to log in to {name} as {account}',
-    zh: '重试 {account} 在 {name} 上的登录',
+    zh: '再次尝试以 {account} 登录 {name}',
   },
   'deck.failover': { en: '{name} became the active Deck server', zh: '{name} 成为主 Deck' },
   'deck.restore': { en: 'Restore Deck from a backup', zh: '从备份恢复 Deck' },
@@ -146,7 +146,7 @@ const sentences = {
   'package.delete': { en: 'Delete package {name}', zh: '删除安装包 {name}' },
   'package.register-download': {
     en: 'Add package {name} by entering its download URL',
-    zh: '登记供下载的安装包 {name}',
+    zh: '通过下载地址添加安装包 {name}',
   },
   'package.register-image': { en: 'Add image {name}', zh: '登记镜像 {name}' },
   'package.upload': { en: 'Upload package {name}', zh: '上传安装包 {name}' },
@@ -181,7 +181,7 @@ const sentences = {
   'upgrade.ended': { en: 'The upgrade of {name} was closed', zh: '{name} 的升级已结束' },
   'upgrade.finalized': {
     en: 'Finalize the upgrade of {name} to version {to}',
-    zh: '确认 {name} 已升级到 {to}',
+    zh: '确认完成 {name} 的升级（版本 {to}）',
   },
   'upgrade.roll-back': { en: 'Roll back the upgrade of {name}', zh: '回退 {name} 的升级' },
   'upgrade.rolled-back': { en: '{name} was rolled back to {from}', zh: '{name} 已回退到 {from}' },

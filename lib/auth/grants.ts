@@ -22,7 +22,7 @@ export async function refuseLastAdministrator(tx: Tx, id: string): Promise<void>
   if (isLocal && (await tx.user.count({ where: { ...local, disabledAt: null, id: { not: id } } })) === 0) {
     throw new AppError('USER-LAST-ADMIN', {
       en: 'This is the last active administrator with a local password, and Deck must always have one. Make another local user an administrator first.',
-      zh: '这是最后一个有效的本地管理员，请先将其他本地用户设为管理员。',
+      zh: '这是最后一个有效的本地管理员，Deck 必须至少保留一个。请先将其他本地用户设为管理员。',
     });
   }
 }

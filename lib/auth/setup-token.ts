@@ -30,7 +30,7 @@ export function requireSetupToken(given: unknown): void {
     zh: '初始化令牌不正确。',
     remedy: {
       en: 'Copy the set-up token that Deck printed when it last started. Deck prints a new token at every start.',
-      zh: '请从最近一次的启动输出中复制。Deck 每次启动都会生成新的令牌。',
+      zh: '请从 Deck 最近一次启动时的输出中复制初始化令牌。Deck 每次启动都会生成新的令牌。',
     },
   });
 }

@@ -12,10 +12,10 @@ import { forgetTries, triesOf } from './throttle';
 const managedElsewhere = () =>
   new AppError('USER-EXTERNAL', {
     en: 'This user signs in through your company’s user directory, so their password and roles cannot be changed in Deck.',
-    zh: '该用户通过企业目录登录，其密码和角色由目录决定。',
+    zh: '该用户通过企业目录登录，无法在 Deck 中修改其密码和角色。',
     remedy: {
       en: 'To change this user’s roles, change their groups in the company directory.',
-      zh: '请在目录中调整其所属的组。',
+      zh: '如需修改该用户的角色，请在企业目录中调整其所属的组。',
     },
   });
 

@@ -20,7 +20,7 @@ async function beforeChange(clusterId: string): Promise<void> {
     zh: '该操作会不经审核立即修改集群，已被 Deck 阻止。集群处于变更冻结期或启用了双人审批时，不允许此类操作。',
     remedy: {
       en: 'An administrator can allow immediate changes to the cluster for one hour: open the cluster’s Runs tab, choose “Change control”, and click “Unlock for one hour”.',
-      zh: '管理员可以在集群的“任务 → 变更管控”中将直接变更解锁一小时。',
+      zh: '管理员可以在集群的“任务 → 变更管控”中点击“解锁一小时”，临时允许此类操作。',
     },
   });
 }
@@ -36,7 +36,7 @@ async function beforeRemove(clusterId: string): Promise<void> {
   if (!isInUse(await rulesOf(clusterId))) return;
   throw new AppError('CHANGE-CONTROLLED', {
     en: 'You cannot remove this cluster from Deck, because the cluster has freeze windows or requires a second user to approve changes.',
-    zh: '该集群已设置冻结时段或双人审批，不能移除。',
+    zh: '该集群已设置冻结时段或双人审批，不能从 Deck 中移除。',
     remedy: {
       en: 'Ask an administrator to turn off change control for the cluster first.',
       zh: '请先由管理员关闭该集群的变更管控。',

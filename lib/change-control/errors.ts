@@ -30,7 +30,7 @@ export const approvalNeeded = (): AppError =>
     zh: '该集群的变更需要另一位用户审批。',
     remedy: {
       en: 'Start the operation again and click “Request approval”.',
-      zh: '请重新发起操作以提交审批。',
+      zh: '请重新发起操作，并点击“提交审批”。',
     },
   });
 
@@ -53,7 +53,7 @@ export const selfApproval = (): AppError =>
 export const planChanged = (): AppError =>
   new AppError('CHANGE-PLAN-CHANGED', {
     en: 'The cluster has changed since this change request was made, so the steps listed in the request are out of date.',
-    zh: '集群已发生变化，当前计划与申请时的计划不一致。',
+    zh: '提交申请后集群已发生变化，申请中的执行计划已过时。',
     remedy: { en: 'Start the operation again to review the new plan.', zh: '请重新发起操作并检查新的计划。' },
   });
 

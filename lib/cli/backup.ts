@@ -36,7 +36,7 @@ export async function backup({ argument, flags, locale }: Invocation): Promise<n
   const note = names.includes('key')
     ? {
         en: 'The backup includes the key that encrypts Deck’s secrets, so anyone who reads the backup can decrypt your SSH credentials. Store the backup safely.',
-        zh: '备份中包含密钥，能读取它的人即可获得 SSH 凭据，请妥善保管。',
+        zh: '备份中包含 Deck 的加密密钥，任何能读取该备份的人都可以解密您的 SSH 凭据，请妥善保管。',
       }
     : {
         en: `The backup does not include the key that encrypts Deck’s secrets. To restore the backup, you need ${keyFileOf(dataDir)}.`,

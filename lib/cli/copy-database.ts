@@ -21,7 +21,7 @@ export async function copyDatabase({ flags, locale }: Invocation): Promise<numbe
     console.log(
       {
         en: `The data that was already in the PostgreSQL database has been backed up to ${file}.`,
-        zh: `原有数据保存在 ${file}。`,
+        zh: `PostgreSQL 数据库中的原有数据已备份到 ${file}。`,
       }[locale],
     );
   };
@@ -34,11 +34,11 @@ export async function copyDatabase({ flags, locale }: Invocation): Promise<numbe
     { en: `Copied and verified ${tables.length} tables.`, zh: `已复制并校验 ${tables.length} 张表。` },
     ...missingPackages.map((name) => ({
       en: `The package file ${name} is missing. Upload it again on the Packages page.`,
-      zh: `找不到 ${name} 的文件，请在“安装包”页重新上传。`,
+      zh: `找不到安装包文件 ${name}，请在“安装包”页重新上传。`,
     })),
     {
       en: `Start Deck with the DECK_DATABASE_URL value that you used for this command. Every Deck server that uses this database needs a copy of the key file ${keyFileOf(dataDir)}.`,
-      zh: `请使用相同的 DECK_DATABASE_URL 启动 Deck。每个 Deck 都需要密钥文件 ${keyFileOf(dataDir)} 的副本。`,
+      zh: `请使用与本命令相同的 DECK_DATABASE_URL 启动 Deck。使用该数据库的每个 Deck 实例都需要一份密钥文件 ${keyFileOf(dataDir)}。`,
     },
   ];
   for (const note of notes) console.log(note[locale]);

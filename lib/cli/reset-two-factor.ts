@@ -21,7 +21,7 @@ export async function resetSecondFactor({ argument: name, flags, locale }: Invoc
   await resetTwoFactor(user.id, { userName: 'reset-two-factor (command line)' });
   const done = {
     en: `Two-factor sign-in has been reset for ${name}. If two-factor sign-in is required, the user must set it up again at their next sign-in.`,
-    zh: `已重置 ${name} 的双重认证。如果要求必须使用，下次登录时需重新设置。`,
+    zh: `已重置 ${name} 的双重认证。如果已强制要求双重认证，该用户下次登录时需重新设置。`,
   };
   console.log(done[locale]);
   return 0;

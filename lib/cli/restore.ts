@@ -37,7 +37,7 @@ export async function restore({ argument, flags, locale }: Invocation): Promise<
     ...(replaced ? [{ en: `The previous data is in ${replaced}.`, zh: `原有数据保存在 ${replaced}。` }] : []),
     ...missingPackages.map((name) => ({
       en: `The package ${name} is not in the backup. Upload it again on the Packages page.`,
-      zh: `备份中不含 ${name}，请在“安装包”页重新上传。`,
+      zh: `备份中不含安装包 ${name}，请在“安装包”页重新上传。`,
     })),
     { en: 'Start Deck and sign in again.', zh: '请启动 Deck 并重新登录。' },
   ];

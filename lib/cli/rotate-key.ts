@@ -22,7 +22,7 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
     },
     ...unreadable.map((location) => ({
       en: `Some secrets in ${location} could not be decrypted with the old encryption key, so they were not re-encrypted with the new key.`,
-      zh: `${location} 中无法解密的内容保持原样。`,
+      zh: `${location} 中的部分机密信息无法用旧密钥解密，因此未用新密钥重新加密。`,
     })),
     {
       en: `Earlier backups of Deck, including ${backup}, still use the old encryption key. Take a new backup. If the old key was leaked, also delete the earlier backups.`,

@@ -51,7 +51,7 @@ export function blockedText(node: string, seen: Transport): Text {
 
 const reviewIt: Text = {
   en: 'Ask an administrator to review the certificate on the Connections page.',
-  zh: '请管理员在“连接”页核实。',
+  zh: '请联系管理员在“连接”页核实该证书。',
 };
 
 /** Returns DDB-CERTIFICATE or DDB-UNENCRYPTED. */

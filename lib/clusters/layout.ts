@@ -53,7 +53,7 @@ function hostIdOf(hosts: { id: string; address: string }[], address: string): st
   if (found) return found.id;
   throw new AppError('PLAN-HOST-MISSING', {
     en: `The cluster has nodes on the host ${address}, but that host has not been added to the cluster in Deck.`,
-    zh: `集群使用了 ${address}，但该主机不在集群的主机列表中。`,
+    zh: `集群有节点位于主机 ${address}，但该主机不在集群的主机列表中。`,
     remedy: {
       en: `Add host ${address} to the cluster, or move the nodes on that host to another host.`,
       zh: '请添加该主机，或将其节点移到其他主机。',

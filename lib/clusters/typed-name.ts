@@ -4,7 +4,7 @@ import type { Text } from '@/lib/text';
 /** The remedy for a missing confirmation that the page did not ask for. */
 export const reviewAgain = {
   en: 'Confirm the operation in the dialog. If you see no confirmation field or checkbox, the dialog is out of date: close it and open it again.',
-  zh: '若对话框中没有用于确认的输入框，说明打开对话框后操作内容已有变化。请关闭对话框后重新打开。',
+  zh: '请在对话框中确认操作。若没有用于确认的输入框或复选框，说明对话框内容已过时，请关闭后重新打开。',
 };
 
 /** Returns the prompt to type a name, which guards against accidental actions. */

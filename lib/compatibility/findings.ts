@@ -12,7 +12,7 @@ const NEVER_BLOCKED = ['deploy', 'start', 'stop', 'restore', 'upgrade-rollback']
 
 const remedy: Text = {
   en: 'For details, open Compatibility on the Upgrade tab. If the DolphinDB server has changed since the last compatibility check, run the check again there.',
-  zh: '详见“升级 → 兼容性”。如服务器已有变化，请在该页重新检查。',
+  zh: '详见“升级 → 兼容性”。如上次检查后 DolphinDB server 有变动，请在该页重新检查。',
 };
 
 /** Returns the error for a feature that the report disables; none otherwise. */
@@ -53,7 +53,7 @@ function newerArgumentFindings(report: CompatibilityReport | undefined, steps: P
     .map(({ alias, zone }) =>
       finding.error('COMPAT-DISABLED', {
         en: `This DolphinDB version cannot add ${alias} to a ${zone ? 'zone' : 'compute group'}, because its addNode function accepts only ${most} arguments.`,
-        zh: `此服务器无法将 ${alias} 加入${zone ? '区域' : '计算组'}：addNode 最多接受 ${most} 个参数。`,
+        zh: `当前 DolphinDB 版本无法将 ${alias} 加入${zone ? '区域' : '计算组'}：其 addNode 函数最多接受 ${most} 个参数。`,
         alias,
         remedy: {
           en: 'Add the node without a zone or compute group, or upgrade the cluster first.',

@@ -32,7 +32,7 @@ export async function refuseOtherKey(): Promise<void> {
   if (known && !mayDiffer)
     throw new AppError('SECRET-KEY-OTHER', {
       en: 'The key file does not match the secrets in the database. Restore the correct key file. If that file is lost, start Deck once with DECK_NEW_KEY=1 and enter all stored passwords and SSH keys again.',
-      zh: '当前密钥文件不是加密数据库中机密信息所用的密钥。请恢复正确的密钥文件；如已丢失，请以 DECK_NEW_KEY=1 启动一次，并重新录入所有机密信息。',
+      zh: '密钥文件与数据库中加密的机密信息不匹配。请恢复正确的密钥文件；如已丢失，请以 DECK_NEW_KEY=1 启动一次 Deck，并重新录入所有已保存的密码和 SSH 密钥。',
     });
   await db().setting.upsert({ where: { key: MARK }, create: { key: MARK, value }, update: { value } });
 }

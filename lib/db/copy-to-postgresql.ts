@@ -27,7 +27,7 @@ async function sealCopy(file: string, keyFile: string): Promise<void> {
     if (!isRight && process.env.DECK_NEW_KEY !== '1' && (await sql.all('SELECT 1 FROM "User"')).length > 0)
       throw new AppError('SECRET-KEY-OTHER', {
         en: `${keyFile} is missing or is not the encryption key for this database. Set DECK_KEY_FILE to the path of the key file that the Deck server uses.`,
-        zh: `${keyFile} 不存在，或不是该数据库的密钥。请将 DECK_KEY_FILE 设为与服务端相同的值。`,
+        zh: `${keyFile} 不存在，或不是该数据库的密钥。请将 DECK_KEY_FILE 设为 Deck 服务所用密钥文件的路径。`,
       });
     if (isRight) await withKey(key, () => sealColumns(sql));
     await sql.commit();

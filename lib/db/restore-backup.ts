@@ -58,7 +58,7 @@ function needsBackupKey(keyFile: string, backupKey: Buffer | undefined, mark: st
   if (process.env.DECK_NEW_KEY === '1') return false;
   throw new AppError('SECRET-KEY-OTHER', {
     en: `Nothing was changed, because ${keyFile} is missing or does not hold this backup’s encryption key. Put the correct key file at that path, or set DECK_KEY_FILE to the path of the correct file. Then restore the backup again.`,
-    zh: `此备份需要创建时所用的密钥，但 ${keyFile} 不存在或不是该密钥。请将密钥放到该位置或设置 DECK_KEY_FILE 后重新恢复。未做任何更改。`,
+    zh: `${keyFile} 不存在，或不是此备份的加密密钥，未做任何更改。请将正确的密钥文件放到该路径，或将 DECK_KEY_FILE 设为其所在路径，然后重新恢复。`,
   });
 }
 

@@ -60,7 +60,7 @@ async function currentKey(sql: PlainSql, file: string): Promise<Buffer> {
   if (key && (mark === undefined || mark === markOf(key))) return key;
   throw new AppError('SECRET-KEY-OTHER', {
     en: `${file} is missing or is not the encryption key for this database. Set DECK_KEY_FILE to the path of the key file that the Deck server uses.`,
-    zh: `${file} 不存在，或不是该数据库的密钥。请将 DECK_KEY_FILE 设为与服务端相同的值。`,
+    zh: `${file} 不存在，或不是该数据库的密钥。请将 DECK_KEY_FILE 设为 Deck 服务所用密钥文件的路径。`,
   });
 }
 

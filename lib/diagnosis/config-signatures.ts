@@ -37,7 +37,7 @@ export const configSignatures: Signature[] = [
     { en: 'The file $1 cannot be read.', zh: '无法读取 $1。' },
     {
       en: 'Open the file named in the error message and correct the invalid line.',
-      zh: '请修正提示中指出的行。',
+      zh: '请打开错误信息中指出的文件，修正有误的行。',
     },
   ),
   {
@@ -140,7 +140,7 @@ export const configSignatures: Signature[] = [
       { en: 'A configuration value is invalid.', zh: '某个配置参数的值无效。' },
       {
         en: 'Correct the value named in the log line, then start the node again.',
-        zh: '请修正该行指出的参数后重新启动节点。',
+        zh: '请修正日志中指出的参数值，然后重新启动节点。',
       },
     ),
     // Functions report bad arguments with the same message.

@@ -3,12 +3,12 @@ import { ANY_LEVEL, type Signature, sign } from './signature';
 
 export const diskRemedy: Text = {
   en: 'Free some disk space. Restart any node that was started while the disk was full. If a run failed, start the operation again.',
-  zh: '请清理磁盘空间，并重启在磁盘写满期间启动的节点；若任务因此失败，请重新制定计划。',
+  zh: '请清理磁盘空间，并重启在磁盘写满期间启动的节点；若任务因此失败，请重新发起操作。',
 };
 
 export const killedRemedy: Text = {
   en: 'Lower maxMemSize until the nodes on this host together use at most 80% of its memory, or add memory.',
-  zh: '请调小 maxMemSize，使该主机上各节点的总和不超过主机内存的 80%，或增加内存。',
+  zh: '请调小 maxMemSize，使该主机上各节点的 maxMemSize 之和不超过主机内存的 80%，或增加内存。',
 };
 
 export const crashRemedy: Text = {
@@ -38,7 +38,7 @@ export const hostSignatures: Signature[] = [
     { en: 'The package was built for a different CPU architecture.', zh: '安装包与主机的 CPU 架构不符。' },
     {
       en: 'Choose the package for the host’s CPU architecture, which `uname -m` shows.',
-      zh: '请选择与该架构（uname -m）匹配的安装包。',
+      zh: '请选择与主机 CPU 架构匹配的安装包，架构可用 uname -m 查看。',
     },
   ),
   sign(
@@ -47,7 +47,7 @@ export const hostSignatures: Signature[] = [
     /^(?!(?:mkdir|touch|cp|mv|rm|ls|Failed to open)\b).*dolphindb['"’”]?[:：] ?(?:Permission denied|cannot execute)|^nohup: .*dolphindb.*Permission denied/,
     {
       en: 'The user who starts the node has no permission to run the dolphindb binary.',
-      zh: '当前用户没有 dolphindb 文件的执行权限。',
+      zh: '启动节点的用户没有 dolphindb 文件的执行权限。',
     },
     {
       en: 'Run `chmod +x server/dolphindb` as the file’s owner, and check that the file system is not mounted noexec.',
@@ -61,7 +61,7 @@ export const hostSignatures: Signature[] = [
     { en: 'The start script cannot find the dolphindb binary.', zh: '启动脚本找不到 dolphindb 可执行文件。' },
     {
       en: 'Run the start script from the directory server/clusterDemo. If the dolphindb binary is missing, unpack the package again.',
-      zh: '请在 server/clusterDemo 目录中执行脚本；若文件缺失，请重新解压安装包。',
+      zh: '请在 server/clusterDemo 目录中执行启动脚本；若 dolphindb 可执行文件缺失，请重新解压安装包。',
     },
   ),
   sign(
@@ -74,7 +74,7 @@ export const hostSignatures: Signature[] = [
     },
     {
       en: 'Convert the start script to Unix line endings with `dos2unix`. If the node runs in a container, convert the script default_cmd and rebuild the image.',
-      zh: '请用 dos2unix 转换该脚本（镜像中为 default_cmd）；若脚本在镜像内，请重新构建镜像。',
+      zh: '请用 dos2unix 将启动脚本转换为 Unix 换行符。若节点运行在容器中，请转换 default_cmd 脚本并重新构建镜像。',
     },
   ),
   sign(
@@ -87,7 +87,7 @@ export const hostSignatures: Signature[] = [
     },
     {
       en: 'In the Compose file, declare the volume under `volumes`. If you meant a directory on the host, start its path with `./` or `/`.',
-      zh: '请在 volumes 中声明该数据卷，或以 ./ 或 / 开头书写宿主机路径。',
+      zh: '请在 Compose 文件的 volumes 中声明该数据卷。若要挂载的是宿主机目录，路径须以 ./ 或 / 开头。',
     },
   ),
   sign(

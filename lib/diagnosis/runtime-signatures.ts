@@ -44,7 +44,7 @@ export const runtimeSignatures: Signature[] = [
     { en: 'The node could not send a heartbeat to the controller.', zh: '节点未能向控制节点发送心跳。' },
     {
       en: 'If the controller was restarting at the time, you can ignore this error. Otherwise, check the network between the hosts.',
-      zh: '若当时控制节点并未重启，请检查主机之间的网络。',
+      zh: '若当时控制节点正在重启，可忽略此错误；否则请检查主机之间的网络。',
     },
   ),
   sign(
@@ -57,7 +57,7 @@ export const runtimeSignatures: Signature[] = [
     },
     {
       en: 'Assign large query results to a variable instead of displaying them, or limit the rows with `select top`.',
-      zh: '请将较大的查询结果赋值给变量，或用 top 限制行数。',
+      zh: '请将较大的查询结果赋值给变量，不要直接显示；或用 select top 限制行数。',
     },
   ),
   sign(
@@ -150,7 +150,7 @@ export const stopSignature: Signature = {
     'START-STOPPED',
     'stop',
     /^(?:Received signal|MainServer shutdown)/,
-    { en: 'A user or another program stopped the process.', zh: '进程被人为或其他程序停止。' },
+    { en: 'A user or another program stopped the process.', zh: '进程被用户或其他程序停止。' },
     {
       en: 'Find out who stopped the process (another operator or a service manager), then resume the run.',
       zh: '请查明是谁停止了该进程（其他运维人员或服务管理程序），然后继续执行任务。',

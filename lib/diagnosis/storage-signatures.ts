@@ -9,7 +9,7 @@ export const storageSignatures: Signature[] = [
     { en: 'The Raft files of this controller are damaged.', zh: '该控制节点的 Raft 文件已损坏。' },
     {
       en: 'First make sure that a controller other than the damaged one is the Raft leader. Then move the damaged controller’s raft and dfsMeta directories elsewhere, and start that controller. It will copy the metadata from the leader.',
-      zh: '请务必先确认另一个控制节点已成为 leader，再移走损坏的控制节点的 raft 和 dfsMeta 目录并启动它。该节点会从 leader 重新同步元数据。',
+      zh: '请务必先确认 leader 是另一个控制节点，再将损坏节点的 raft 和 dfsMeta 目录移走，然后启动该节点。它会从 leader 重新同步元数据。',
     },
   ),
   sign(
@@ -19,7 +19,7 @@ export const storageSignatures: Signature[] = [
     { en: 'The redo log of this data node is damaged.', zh: '该数据节点的 redo log 已损坏。' },
     {
       en: 'Back up the redo log directories (redoLogDir and TSDBRedoLogDir). Move the file head.log out of both directories, then start the node. The node will skip the redo log, so committed writes may be lost. Check recently written data and reload any that is missing.',
-      zh: '请先备份 redoLogDir 和 TSDBRedoLogDir，移走其中的 head.log 后启动节点。节点将跳过 redo log 回放，已提交的写入可能丢失。启动后请核对最近写入的数据并补齐。',
+      zh: '请先备份 redoLogDir 和 TSDBRedoLogDir，再移走这两个目录中的 head.log，然后启动节点。节点将跳过 redo log 回放，已提交的写入可能丢失。启动后请核对最近写入的数据，并补写缺失的部分。',
     },
   ),
   sign(
@@ -52,7 +52,7 @@ export const storageSignatures: Signature[] = [
     { en: 'The plugin $1 cannot be loaded.', zh: '无法加载插件 $1。' },
     {
       en: 'The line quoted from the node’s log gives the reason. To start the node without the plugin, remove the plugin from preloadModules.',
-      zh: '原因见该行日志。可先将该插件从 preloadModules 中移除后启动。',
+      zh: '原因见所引用的节点日志。如需在不加载该插件的情况下启动节点，请将其从 preloadModules 中移除。',
     },
   ),
   sign(
@@ -78,7 +78,7 @@ export const storageSignatures: Signature[] = [
     },
     {
       en: 'Remove the module from preloadModules and start the node. Then remove the conflicting stored function with dropFunctionView.',
-      zh: '请从 preloadModules 中移除该模块，启动节点后删除该视图。',
+      zh: '请从 preloadModules 中移除该模块，启动节点后用 dropFunctionView 删除重名的函数视图。',
     },
   ),
   sign(
@@ -91,7 +91,7 @@ export const storageSignatures: Signature[] = [
     },
     {
       en: 'If a scheduled job uses the shared table, create the table in the startup script (startup.dos). If a stored function uses it, upgrade DolphinDB to 2.00.11.1 or later (on 1.30, to 1.30.23.1 or later), or contact DolphinDB support.',
-      zh: '若是定时作业使用该共享表，请在启动脚本 startup.dos 中创建该表。若是函数视图使用该表，请升级到 2.00.11.1 或 1.30.23.1 及以上版本，或联系 DolphinDB 技术支持。',
+      zh: '若是定时作业使用该共享表，请在启动脚本 startup.dos 中创建该表。若是函数视图使用该表，请将 DolphinDB 升级到 2.00.11.1 及以上版本（1.30 系列为 1.30.23.1 及以上），或联系 DolphinDB 技术支持。',
     },
   ),
   sign(
@@ -104,7 +104,7 @@ export const storageSignatures: Signature[] = [
     },
     {
       en: 'If a shared table is missing, create it in startup.dos. If the file of scheduled jobs is damaged, move jobEditlog.meta and jobCheckPoint.* out of the sysmgmt directory and schedule all jobs again. If a stored function is damaged, contact DolphinDB support.',
-      zh: '请先在 startup.dos 中创建其使用的共享表。若定时作业文件损坏，请移走 sysmgmt 下的 jobEditlog.meta 和 jobCheckPoint.*，启动后重新提交所有定时作业。若是函数视图，请联系 DolphinDB 技术支持。',
+      zh: '若缺少共享表，请在 startup.dos 中创建。若定时作业文件损坏，请移走 sysmgmt 目录下的 jobEditlog.meta 和 jobCheckPoint.*，启动后重新提交所有定时作业。若函数视图损坏，请联系 DolphinDB 技术支持。',
     },
   ),
   sign(

@@ -73,7 +73,7 @@ const rules: Rule[] = [
     text: { en: 'This controller is not the Raft leader.', zh: '该控制节点不是 leader。' },
     remedy: {
       en: 'Connect to the leader controller, or wait until the controllers have elected a leader.',
-      zh: '请访问 leader，或等待选举完成。',
+      zh: '请连接 leader 控制节点，或等待选举完成。',
     },
   },
   {
@@ -82,7 +82,7 @@ const rules: Rule[] = [
     text: { en: 'The server rejected the sign-in.', zh: '服务器未接受登录。' },
     remedy: {
       en: 'Check the DolphinDB account and password that Deck uses for this cluster.',
-      zh: '请检查该集群的账户与密码。',
+      zh: '请检查 Deck 连接该集群所用的 DolphinDB 账户和密码。',
     },
   },
   {
@@ -102,7 +102,7 @@ const rules: Rule[] = [
     when: /(?:can't|cannot) recogni[sz]e (?:the )?function|S00015/i,
     text: {
       en: 'This DolphinDB version does not have the function that was called.',
-      zh: '该服务器版本没有此函数。',
+      zh: '该 DolphinDB 版本没有所调用的函数。',
     },
   },
 ];

@@ -7,7 +7,7 @@ export const fromConfig: Text = {
 };
 export const byRestart: Text = {
   en: 'If this DolphinDB function is unavailable, changes to the setting that it controls take effect only after a restart.',
-  zh: '该参数在重启后生效。',
+  zh: '缺少此函数时，对应参数的修改须重启节点才能生效。',
 };
 export const ownSetter: Text = {
   en: 'If this DolphinDB function is unavailable, Deck calls a separate function for each setting, such as setMaxMemSize for maxMemSize.',
@@ -27,7 +27,7 @@ export const identityOverSsh: Text = {
 };
 export const stateFromLeader: Text = {
   en: 'If this DolphinDB function is unavailable, Deck gets the node’s state from the leader controller.',
-  zh: '以 leader 的节点列表为准。',
+  zh: '缺少此函数时，Deck 改从 leader 获取节点状态。',
 };
 export const editNodeList: Text = {
   en: 'If this DolphinDB function is unavailable, Deck removes a node by deleting it from the cluster’s node list. The node still appears as stopped until the controllers restart.',
@@ -35,7 +35,7 @@ export const editNodeList: Text = {
 };
 export const readAtStart: Text = {
   en: 'If this DolphinDB function is unavailable, changes to a node’s config files take effect only when the node next starts.',
-  zh: '节点在启动时读取已保存的配置。',
+  zh: '缺少此函数时，配置文件的修改要到节点下次启动时才生效。',
 };
 export const progressPerTable: Text = {
   en: 'If this DolphinDB function is unavailable, Deck shows the progress of a restore per table, not per partition.',
@@ -43,9 +43,9 @@ export const progressPerTable: Text = {
 };
 export const noSlowQueries: Text = {
   en: 'If this DolphinDB function is unavailable, Deck cannot list slow queries.',
-  zh: '不显示慢查询。',
+  zh: '缺少此函数时，Deck 无法列出慢查询。',
 };
 export const noSubscriptions: Text = {
   en: 'If this DolphinDB function is unavailable, Deck cannot check for stream subscriptions before an upgrade.',
-  zh: '升级前无法统计流订阅。',
+  zh: '缺少此函数时，Deck 无法在升级前检查流数据订阅。',
 };

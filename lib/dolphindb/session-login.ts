@@ -14,7 +14,7 @@ function rejected(user: string, seen: string, isStored: boolean): DdbError {
       ? pausedRemedy
       : {
           en: 'Check the DolphinDB account and password that Deck uses for this cluster.',
-          zh: '请检查该集群的账户与密码。',
+          zh: '请检查 Deck 连接该集群所用的 DolphinDB 账户和密码。',
         },
   });
 }

@@ -67,7 +67,7 @@ function makeRoom(owner: string): void {
     zh: '所有查询会话都在执行脚本。',
     remedy: {
       en: 'Wait for a running script to finish, or cancel a script.',
-      zh: '请等待其中一个完成，或取消它。',
+      zh: '请等待正在运行的脚本结束，或取消其中一个。',
     },
   });
 }

@@ -31,7 +31,7 @@ function faultError({ site, dial }: Where): DdbError | undefined {
   if (dial.fault === 'extra-answer') {
     return new DdbError('DDB-CLOSED', {
       en: `${site} sent an unexpected response, so Deck closed the connection.`,
-      zh: `${site} 发送了未经请求的应答，连接已关闭。`,
+      zh: `${site} 返回了非预期的响应，Deck 已关闭连接。`,
     });
   }
   return new DdbError('DDB-UNREACHABLE', {

@@ -33,11 +33,11 @@ function noLeader(view: LeaderView | undefined, electionMs: number): DdbError {
   const up = all.length - down.length;
   return new DdbError('DDB-NOT-LEADER', {
     en: `The cluster had no leader controller for ${electionMs / 1000} s. Controllers responding: ${up} of ${all.length}.`,
-    zh: `集群在 ${electionMs / 1000} 秒内没有 leader：${all.length} 个控制节点中有 ${up} 个应答。`,
+    zh: `集群持续 ${electionMs / 1000} 秒没有 leader：${all.length} 个控制节点中有 ${up} 个应答。`,
     seen: down.length > 0 ? `no answer: ${down.join(', ')}` : undefined,
     remedy: {
       en: 'Start the controllers that are down. More than half of all controllers must be running.',
-      zh: '请启动缺失的控制节点：须有半数以上的控制节点在运行。',
+      zh: '请启动已停止的控制节点。运行中的控制节点必须超过半数。',
     },
   });
 }

@@ -65,10 +65,10 @@ export async function deleteHost(id: string, actor: Actor): Promise<void> {
       const names = host.behind.map(({ name }) => name).join(', ');
       throw new AppError('HOST-IN-USE', {
         en: `${host.name} is the jump host for ${names}.`,
-        zh: `Deck 须经 ${host.name} 连接 ${names}。`,
+        zh: `${host.name} 是 ${names} 的跳板机。`,
         remedy: {
           en: 'First edit the hosts that use this jump host, and choose another jump host (or none) under “Connect through”.',
-          zh: '请先修改这些主机的“跳板机”设置。',
+          zh: '请先编辑使用该跳板机的主机，在“跳板机”中改选其他主机，或不使用跳板机。',
         },
       });
     }

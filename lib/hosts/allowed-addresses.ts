@@ -28,10 +28,10 @@ export function requireAllowedAddress(
   if (locations.length === 0) return;
   throw new AppError('CREDENTIAL-ADDRESS', {
     en: `The credential ${credential.name} cannot be used for ${locations.join(', ')}. Deck uses a credential only for the addresses in its list of allowed addresses.`,
-    zh: `凭据 ${credential.name} 不允许用于 ${locations.join('、')}。`,
+    zh: `凭据 ${credential.name} 不能用于 ${locations.join('、')}：不在该凭据“允许的地址”中。`,
     remedy: {
       en: 'Ask an administrator to add the host’s address to the credential’s allowed addresses in Settings, or enter a new credential of your own.',
-      zh: '请管理员在“设置”中将该地址加入此凭据，或新建凭据并自行输入密码或私钥。',
+      zh: '请联系管理员在“设置”中将主机地址加入此凭据的“允许的地址”，或自行录入新凭据。',
     },
   });
 }
@@ -51,7 +51,7 @@ export async function chooseCredential(
   if (!mayChoose(credential, actor)) {
     throw new AppError('CREDENTIAL-PRIVATE', {
       en: `You cannot use the credential ${name}, because it belongs to another operator.`,
-      zh: `${name} 由其他操作员录入，仅供其本人添加主机时使用。`,
+      zh: `凭据 ${name} 属于其他操作员，您无法使用。`,
     });
   }
   if (!mayAllowAddress(credential, actor)) requireAllowedAddress(credential, hosts);
@@ -91,7 +91,7 @@ export async function saveAddresses(raw: SaveAddressesInput, actor: Actor): Prom
         zh: `仍有主机在使用此凭据：${cutOff.join('、')}。`,
         remedy: {
           en: 'Keep these hosts in the credential’s list of allowed addresses, or switch the hosts to another credential first.',
-          zh: '请保留这些地址，或先为这些主机更换凭据。',
+          zh: '请在“允许的地址”中保留这些主机，或先为它们更换凭据。',
         },
       });
     }

@@ -19,10 +19,10 @@ async function freeHosts(hostIds: string[]) {
   const names = used.clusters.map(({ cluster }) => cluster.name).join(', ');
   throw new AppError('HOST-IN-USE', {
     en: `You cannot change the SSH user for host ${used.name}. Deck needs the existing SSH user to manage these clusters on the host: ${names}.`,
-    zh: `无法更改 ${used.name} 的 SSH 用户：Deck 正以该用户管理其上的集群 ${names}。`,
+    zh: `无法更改主机 ${used.name} 的 SSH 用户：Deck 需要用现有用户管理该主机上的集群 ${names}。`,
     remedy: {
       en: 'Deck uses only one SSH user on each host. Run all clusters on this host as the same user.',
-      zh: 'Deck 在每台主机上只使用一个用户，请以同一用户运行这些集群。',
+      zh: 'Deck 在每台主机上只使用一个 SSH 用户，请以同一用户运行该主机上的所有集群。',
     },
   });
 }

@@ -38,7 +38,7 @@ export async function acceptHostKey(
   if (offered.fingerprint !== input.fingerprint) {
     throw new AppError('HOST-KEY-MOVED', {
       en: `The SSH host key that ${offered.address} now presents is not the key you were asked to accept.`,
-      zh: `${offered.address} 提供的密钥与页面所示不一致。`,
+      zh: `${offered.address} 当前的 SSH 主机密钥与页面上请您确认的密钥不一致。`,
       seen: offered.fingerprint,
     });
   }

@@ -66,7 +66,7 @@ async function makeDirectory(ctx: HostContext, dir: string): Promise<void> {
 function notWritable(address: string, dir: string, seen?: string): AppError {
   return new AppError('DEPLOY-NOT-WRITABLE', {
     en: `Deck’s SSH user on ${address} cannot create or write to ${dir}.`,
-    zh: `登录 ${address} 的用户无法创建或写入目录 ${dir}。`,
+    zh: `Deck 的 SSH 用户无法在 ${address} 上创建或写入目录 ${dir}。`,
     seen,
     remedy: {
       en: 'Create the directory and make the SSH user its owner (mkdir, chown). You can also choose a directory in that user’s home directory, or use a credential with sudo.',

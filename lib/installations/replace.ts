@@ -28,11 +28,11 @@ export function otherPackage(
 ): AppError {
   return new AppError('DEPLOY-OTHER-PACKAGE', {
     en: `${found.fileName} is already installed in ${dir} on ${address}, but you chose to deploy ${wanted.fileName}.`,
-    zh: `${address} 上的 ${dir} 已在使用 ${found.fileName}，而计划要部署 ${wanted.fileName}。`,
+    zh: `${address} 上的 ${dir} 中已安装 ${found.fileName}，而您选择部署的是 ${wanted.fileName}。`,
     seen: `${found.fileName}, SHA-256 ${found.sha256}`,
     remedy: {
       en: 'Select the package that is already installed, or choose another directory. To change the version, upgrade the cluster instead.',
-      zh: '请选择相同的安装包、对集群执行升级，或更换安装目录。',
+      zh: '请选择已安装的那个安装包，或更换安装目录。如需更换版本，请升级集群。',
     },
   });
 }

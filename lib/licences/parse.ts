@@ -62,7 +62,7 @@ function textOf(bytes: Uint8Array): string {
   if (/^\s*<(!doctype|html|\?xml|head|body)\b/i.test(text)) {
     throw refuse('HTML', {
       en: 'This is a web page, not a licence. The download may have returned a sign-in form.',
-      zh: '这是网页而不是授权许可：下载时得到的是页面（可能是登录页）。',
+      zh: '这是网页，不是授权许可文件。下载到的可能是登录页面。',
     });
   }
   return text;

@@ -107,7 +107,7 @@ function memory(
         }
       : {
           en: `${host} has ${gb} GB of memory available, of which ${taken} GB is reserved for controllers and the agent. The suggested limit is 85% of the remainder, divided by the number of data and compute nodes on the host (${count})`,
-          zh: `${host} 的内存 ${gb} GB，扣除控制节点和代理节点 ${taken} GB，由 ${count} 个节点均分后取 85%`,
+          zh: `${host} 可用内存为 ${gb} GB，其中 ${taken} GB 预留给控制节点和代理节点。其余由 ${count} 个数据节点和计算节点均分，建议值为每份的 85%`,
         };
   const suggestions: Suggestion[] = [
     { file: 'cluster.cfg', name: 'maxMemSize', value: String(value), reason },
@@ -123,7 +123,7 @@ function memory(
       value: String(half),
       reason: {
         en: `The current cache size is more than half of the ${value} GB suggested for maxMemSize`,
-        zh: `不超过 maxMemSize=${value} 的一半`,
+        zh: `当前缓存大小超过了 maxMemSize 建议值（${value} GB）的一半`,
       },
     });
   }
@@ -191,7 +191,7 @@ function executors(workers: readonly NodeSpec[]): Suggestion[] {
       value,
       reason: {
         en: `The suggested value is the number of data and compute nodes (${workers.length}) minus 1`,
-        zh: `数据节点和计算节点共 ${workers.length} 个，减 1`,
+        zh: `建议值为数据节点和计算节点的总数（${workers.length}）减 1`,
       },
     },
   ];

@@ -108,7 +108,7 @@ function* sitesFindings(agent: OwnCfg, controllers: readonly Site[], ha: boolean
   yield finding.error('V-AGT-04', {
     ...locationIn(location),
     en: `The sites parameter must list all of this cluster’s controllers and no others, each as host:port:alias:controller. The current list ${en}`,
-    zh: `sites 须恰好列出所有控制节点（主机:端口:别名:controller）：${zh}`,
+    zh: `sites 须列出本集群的所有控制节点，不能多也不能少，每项格式为“主机:端口:别名:controller”。当前${zh}`,
     ...more,
   });
 }
@@ -159,7 +159,7 @@ function* outdated({ controllers, agents }: Model): Iterable<Finding> {
     yield finding.error('V-AGT-07', {
       ...locationIn(locationOf(own, 'localSite')),
       en: `localSite is ${siteOf(site)}, but every agent still refers to this controller as ${siteOf(former)}. Update controllerSite and sites in every agent.cfg`,
-      zh: `localSite 为 ${siteOf(site)}，但所有代理节点仍为 ${siteOf(former)}：须更新全部 agent.cfg 的 controllerSite 和 sites`,
+      zh: `localSite 为 ${siteOf(site)}，但所有代理节点仍通过 ${siteOf(former)} 连接该控制节点。请更新每个 agent.cfg 中的 controllerSite 和 sites`,
       ...aboutNode(site),
     });
   }

@@ -41,7 +41,7 @@ function* sameNameInFiles({ controllers, agents, tree, rows }: Model): Iterable<
     yield finding.error('V-TOP-01', {
       ...locationIn(locationOf(own, 'localSite')),
       en: `localSite uses the alias ${show(own.site.alias)}, but in cluster.nodes that alias belongs to a node whose role is ${row.role}`,
-      zh: `别名 ${show(own.site.alias)} 在 cluster.nodes 中属于 ${row.role}`,
+      zh: `localSite 使用了别名 ${show(own.site.alias)}，但在 cluster.nodes 中，该别名属于一个类型为 ${row.role} 的节点`,
       alias: own.site.alias,
     });
   }

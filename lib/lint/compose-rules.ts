@@ -61,7 +61,7 @@ function* commandFaults({ known }: Project, { raw, ports = [] }: Service, report
   if (moved) {
     yield report('V-CMP-03', 'error', {
       en: `the host port and the container port differ in the mapping ${show(moved)}, so the node cannot be reached on its configured port`,
-      zh: `端口 ${show(moved)} 内外不一致，无法通过节点自身的端口访问`,
+      zh: `端口映射 ${show(moved)} 的宿主机端口与容器端口不一致，无法通过节点配置的端口访问该节点`,
     });
   }
 }
@@ -70,13 +70,13 @@ function* stopFaults({ role, words, grace }: Service, report: Report): Iterable<
   if (grace < ENOUGH_SECONDS) {
     yield report('V-CMP-04', 'warning', {
       en: `the container is killed ${grace} seconds after the stop signal, possibly before caches are flushed. Set stop_grace_period to 5m`,
-      zh: `收到停止信号 ${grace} 秒后即被强制结束，缓存可能尚未落盘；请将 stop_grace_period 设为 5m`,
+      zh: `容器收到停止信号 ${grace} 秒后即被强制结束，此时缓存可能尚未落盘。请将 stop_grace_period 设为 5m`,
     });
   }
   if (role === 'agent' && !/\btrap\b/.test(words)) {
     yield report('V-CMP-05', 'warning', {
       en: 'stopping this container kills its data nodes, because the stop signal is not passed on to them. Stop the data nodes before you stop the container',
-      zh: '停止该容器时，数据节点收不到停止信号而被强制结束；请先在集群中停止数据节点',
+      zh: '停止该容器时，数据节点收不到停止信号，会被强制结束。请先停止数据节点，再停止容器',
     });
   }
 }
@@ -87,7 +87,7 @@ function* mountFaults({ mounts }: Service, report: Report): Iterable<Finding> {
   const name = show(path.posix.basename(single.target));
   yield report('V-CMP-06', 'warning', {
     en: `${name} is mounted as a single file, so the controller cannot replace the file when it saves changes. Mount the file’s directory instead`,
-    zh: `${name} 以单个文件挂载，控制节点无法整体替换；请挂载其所在目录`,
+    zh: `${name} 以单个文件挂载，控制节点保存修改时无法替换该文件。请改为挂载其所在目录`,
   });
 }
 
@@ -106,7 +106,7 @@ function* sharedFolders({ file, services }: Project): Iterable<Finding> {
     yield finding.warning('V-CMP-07', {
       ...locationIn(location),
       en: `The nodes in the Compose services ${en} share the directory ${folder}, so you cannot move or restore one node’s files separately`,
-      zh: `${zh} 共用目录 ${folder}，无法单独迁移或恢复`,
+      zh: `Compose 服务 ${zh} 中的节点共用目录 ${folder}，无法单独迁移或恢复某个节点的文件`,
     });
   }
 }

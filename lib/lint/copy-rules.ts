@@ -63,8 +63,8 @@ function* ownedByRaft({ ha, nodesFile, input }: Model): Iterable<Finding> {
   if (!ha || !nodesFile || !input.files) return;
   yield finding.info('V-FIL-11', {
     ...inFile(nodesFile),
-    en: 'A high-availability cluster reads cluster.nodes and cluster.cfg only at its first start. After that, editing the files has no effect: make changes through the leader controller',
-    zh: '高可用集群：cluster.nodes 与 cluster.cfg 仅在首次启动时读取，之后须通过 leader 控制节点修改，直接改文件无效',
+    en: 'A high-availability cluster reads cluster.nodes and cluster.cfg only at its first start. After that, editing the files on the hosts has no effect. Make changes in Deck, which saves them through the leader controller',
+    zh: '高可用集群仅在首次启动时读取 cluster.nodes 和 cluster.cfg，之后直接修改主机上的文件不会生效。请在 Deck 中修改，Deck 会通过 leader 保存',
   });
 }
 

@@ -123,7 +123,7 @@ function* names(tree: ConfigFile[], { files = {} }: Files): Iterable<Finding> {
       yield finding.warning('V-FIL-19', {
         ...inFile({ path }),
         en: 'Deck did not recognise this file. To have the file checked, name it controller.cfg, agent.cfg, cluster.cfg or cluster.nodes',
-        zh: '未读取此文件。如需检查，请命名为 controller.cfg、agent.cfg、cluster.cfg 或 cluster.nodes',
+        zh: 'Deck 无法识别此文件。如需检查，请将其命名为 controller.cfg、agent.cfg、cluster.cfg 或 cluster.nodes',
       });
   }
 }

@@ -82,7 +82,7 @@ function* entryFindings(file: ConfigFile, entry: CfgEntry): Iterable<Finding> {
   const problem = checkValue(OWN_RANGE.has(known.name) ? bare : known, entry.value);
   if (problem) {
     const hidden = known.sensitive
-      ? { en: `The value of ${known.name} is not valid`, zh: `${known.name} 的取值不可用` }
+      ? { en: `The value of ${known.name} is not valid`, zh: `${known.name} 的取值无效` }
       : problem.text;
     const line =
       problem.suggested && !known.sensitive ? `${show(entry.key)}=${problem.suggested}` : undefined;

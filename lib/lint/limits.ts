@@ -8,7 +8,7 @@ export const LIMITS = { nodes: 20_000, lines: 100_000, lineLength: 65_536, wildc
 
 const tooMany = (most: number, en: string, zh: string): Text => ({
   en: `The file is too large to check: it has more than ${most} ${en}`,
-  zh: `文件中的${zh}超过 ${most}，未做任何检查`,
+  zh: `文件过大，无法检查：${zh}超过 ${most}`,
 });
 
 /** Stops at the first exceeded limit, and keeps no lines in memory. */

@@ -50,7 +50,7 @@ function* lanCluster(sides: readonly Side[]): Iterable<Finding> {
     yield finding.warning('V-NET-01', {
       ...locationIn(entryLine(side, 'lanCluster')),
       en: `lanCluster is 1${how.en} in this file but 0 in other files. Nodes with different lanCluster values do not receive each other’s heartbeats. Use the same value in controller.cfg, agent.cfg and cluster.cfg`,
-      zh: `此处 lanCluster 为 1${how.zh}，其他文件为 0：心跳会丢失，controller.cfg、agent.cfg、cluster.cfg 须一致`,
+      zh: `此文件中 lanCluster 为 1${how.zh}，其他文件中为 0。取值不同的节点收不到彼此的心跳，请在 controller.cfg、agent.cfg 和 cluster.cfg 中使用相同的值`,
       remedy: { en: 'Set lanCluster=0', zh: '设置 lanCluster=0' },
     });
   }
@@ -75,7 +75,7 @@ function* publicName(value: string, location: SourceLocation, https: boolean): I
     yield finding.warning('V-NET-03', {
       ...locationIn(location),
       en: `publicName contains the loopback address ${show(local)}, which other machines cannot reach`,
-      zh: `publicName ${show(local)} 仅能在本机访问`,
+      zh: `publicName 包含回环地址 ${show(local)}，其他机器无法访问`,
     });
     return;
   }

@@ -60,7 +60,7 @@ function* settingFindings(
     yield finding.error('V-PTH-01', {
       ...locationIn(location),
       en: `This setting applies only to node ${show(qualifier)}, so its value cannot contain the <ALIAS> placeholder. The node will not start`,
-      zh: `在明确指定别名 ${show(qualifier)} 时不能使用 <ALIAS>，节点将无法启动`,
+      zh: `此配置仅针对节点 ${show(qualifier)}，取值中不能使用 <ALIAS> 占位符，否则节点无法启动`,
       remedy: {
         en: `Change to ${show(value.replaceAll(MACRO, qualifier))}`,
         zh: `改为 ${show(value.replaceAll(MACRO, qualifier))}`,
@@ -112,7 +112,7 @@ function* pathFindings(location: SourceLocation, name: string, value: string): I
     yield finding.warning('V-PTH-07', {
       ...locationIn(location),
       en: `The path ${show(odd)} in ${name} contains spaces or non-ASCII characters, which break the node’s command line`,
-      zh: `${name}：${show(odd)} 含有空格或非 ASCII 字符，路径会作为命令行参数传给节点而出错`,
+      zh: `${name} 中的路径 ${show(odd)} 含有空格或非 ASCII 字符，会导致节点的启动命令出错`,
     });
   }
 }

@@ -68,7 +68,7 @@ function* ofController(model: Model, own: OwnCfg): Iterable<Finding> {
     yield finding.warning('V-REP-06', {
       ...locationIn(location),
       en: `dfsReplicationFactor is ${factor}${unset.en} and the cluster has only ${data.length} data nodes, so writes fail whenever one of them is down`,
-      zh: `dfsReplicationFactor 为 ${factor}${unset.zh}，数据节点共 ${data.length} 个，任一宕机即无法写入`,
+      zh: `dfsReplicationFactor 为 ${factor}${unset.zh}，而集群只有 ${data.length} 个数据节点，任一数据节点宕机都会导致写入失败`,
     });
   }
   const levelLocation = locationOf(own, 'dfsReplicaReliabilityLevel');
@@ -83,7 +83,7 @@ function* ofController(model: Model, own: OwnCfg): Iterable<Finding> {
     yield finding.warning('V-REP-05', {
       ...locationIn(levelLocation),
       en: `All replicas of a chunk can end up on the same host, even though the cluster has ${hosts} hosts, because dfsReplicaReliabilityLevel is 0`,
-      zh: `dfsReplicaReliabilityLevel 为 0：虽有 ${hosts} 台主机，副本仍可能位于同一主机`,
+      zh: `dfsReplicaReliabilityLevel 为 0，即使集群有 ${hosts} 台主机，一个 chunk 的所有副本仍可能位于同一主机`,
       remedy: { en: 'Set dfsReplicaReliabilityLevel=1', zh: '设置 dfsReplicaReliabilityLevel=1' },
     });
   }
@@ -113,7 +113,7 @@ function* recoveryWait(own: OwnCfg): Iterable<Finding> {
   yield finding.info('V-REP-07', {
     ...locationIn(locationOf(own, 'dfsRecoveryWaitTime')),
     en: `dfsRecoveryWaitTime=${wait} is below the minimum, so DolphinDB uses 60000 ms`,
-    zh: `dfsRecoveryWaitTime=${wait} 实际按最小值 60000 毫秒生效`,
+    zh: `dfsRecoveryWaitTime=${wait} 低于最小值，DolphinDB 将按 60000 毫秒处理`,
   });
 }
 

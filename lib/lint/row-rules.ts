@@ -40,7 +40,7 @@ function* headerFindings(file: ConfigFile, rows: readonly NodeRow[]): Iterable<F
   const text = header?.columns.join(',');
   if (text === undefined || !HEADERS.includes(text)) {
     const seen =
-      text === undefined ? { en: 'no header', zh: '没有表头' } : { en: show(text), zh: show(text) };
+      text === undefined ? { en: 'no header', zh: '（无表头）' } : { en: show(text), zh: show(text) };
     yield finding.error('V-TOP-06', {
       ...locationIn(location),
       en: `The header must be localSite,mode[,computeGroup[,zone]], but the file has ${seen.en}`,
@@ -162,7 +162,7 @@ function* groups(nodes: readonly Process[]): Iterable<Finding> {
       yield finding.warning('V-TOP-21', {
         ...locationIn(node),
         en: `${show(alias)} is not a compute node, so its compute group ${show(group)} has no effect`,
-        zh: `${show(alias)} 不是计算节点，计算组 ${show(group)} 无意义`,
+        zh: `${show(alias)} 不是计算节点，为其设置的计算组 ${show(group)} 不会生效`,
         ...aboutNode(node),
       });
       continue;

@@ -133,7 +133,7 @@ function* spill(model: Model, node: Process): Iterable<Finding> {
   yield finding.error('V-PTH-14', {
     ...locationIn(given),
     en: 'tempResultsSpillDir is emptied at every start, so it must not be the root directory',
-    zh: 'tempResultsSpillDir 为根目录：该目录每次启动都会被清空',
+    zh: 'tempResultsSpillDir 不能是根目录：节点每次启动都会清空该目录',
     alias: node.alias,
   });
 }

@@ -49,20 +49,20 @@ function* groupFindings(
   if (!/^\d{1,9}$/.test(id) || Number(id) < 2)
     yield report({
       en: `the id of Raft group ${show(group)} must be a number above 1`,
-      zh: `组 ${show(group)} 的编号必须为大于 1 的整数`,
+      zh: `Raft 组 ${show(group)} 的编号必须为大于 1 的整数`,
     });
   const distinct = new Set(members);
   if (distinct.size < 3)
     yield report({
       en: `Raft group ${show(id)} needs at least 3 different data nodes, but it has ${distinct.size}`,
-      zh: `组 ${show(id)} 至少需要 3 个不同的数据节点，当前为 ${distinct.size} 个`,
+      zh: `Raft 组 ${show(id)} 至少需要 3 个不同的数据节点，当前为 ${distinct.size} 个`,
     });
   const unknown = nodesFile ? [...distinct].filter((member) => !data.has(member)) : [];
   if (unknown.length > 0) {
     const names = some(unknown);
     yield report({
       en: `Raft group ${show(id)} has members that cluster.nodes does not list as data nodes: ${names.en}`,
-      zh: `组 ${show(id)} 中的 ${names.zh} 不是 cluster.nodes 中的数据节点`,
+      zh: `Raft 组 ${show(id)} 中的 ${names.zh} 不是 cluster.nodes 中的数据节点`,
     });
   }
 }

@@ -27,7 +27,7 @@ function* beginning(file: ConfigFile, lines: readonly SourceLine[], bom: boolean
     yield finding.error('V-FIL-01', {
       ...inFile(file, 1),
       en: `${en}, so the node will not read any settings from this file and will not start`,
-      zh: `${zh}：节点会将其视为空文件而无法启动`,
+      zh: `${zh}，节点读不到此文件中的任何配置，将无法启动`,
       remedy: {
         en: 'Remove the blank lines at the start of the file',
         zh: '删除开头的空行，从第一项配置写起',
@@ -83,7 +83,7 @@ function* lineFindings(file: ConfigFile, line: SourceLine): Iterable<Finding> {
       zh: '此文件不支持以 // 开头的注释',
       remedy: {
         en: 'In .cfg files, start comments with #. Do not put comments in cluster.nodes',
-        zh: '.cfg 文件请使用 #，cluster.nodes 中不要写注释',
+        zh: '.cfg 文件中的注释请以 # 开头；cluster.nodes 中不要写注释',
       },
     });
   }
@@ -93,7 +93,7 @@ function* lineFindings(file: ConfigFile, line: SourceLine): Iterable<Finding> {
     yield finding.error('V-FIL-15', {
       ...locationIn(location),
       en: 'The line has bytes that are neither UTF-8 nor GBK, or a character damaged by an encoding conversion',
-      zh: '该行含有既非 UTF-8 也非 GBK 的字节，或转码时丢失的字符',
+      zh: '该行含有既非 UTF-8 也非 GBK 的字节，或因编码转换而损坏的字符',
     });
   }
   const strange = control(text);

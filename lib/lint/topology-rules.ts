@@ -100,7 +100,7 @@ function* controllerSpread({ processes, ha }: Model): Iterable<Finding> {
       yield finding.warning('V-TOP-14', {
         ...locationIn(second),
         en: `If ${first.host} fails, the cluster will stop, because only ${left} of the ${controllers.length} controllers will be left. The cluster needs at least ${majority}`,
-        zh: `${first.host} 宕机后 ${controllers.length} 个控制节点仅剩 ${left} 个，不足多数，集群将不可用`,
+        zh: `若 ${first.host} 宕机，${controllers.length} 个控制节点将只剩 ${left} 个，集群将不可用（至少需要 ${majority} 个）`,
         host: first.host,
       });
     }
@@ -127,7 +127,7 @@ function* controllerListed({ ha, controllers, rows, nodesFile }: Model): Iterabl
     yield finding.error('V-TOP-15', {
       ...locationIn(locationOf(own, 'localSite')),
       en: `localSite ${show(site)} is not listed in cluster.nodes${near ? `. Line ${near.line} of that file has a similar entry: ${siteOf(near)}` : ''}`,
-      zh: `cluster.nodes 中没有 ${show(site)}${near ? `，其第 ${near.line} 行为 ${siteOf(near)}` : ''}`,
+      zh: `localSite ${show(site)} 未列在 cluster.nodes 中${near ? `；该文件第 ${near.line} 行有相近的条目：${siteOf(near)}` : ''}`,
       alias: own.site.alias,
     });
   }

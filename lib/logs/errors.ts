@@ -4,7 +4,7 @@ import { AppError } from '@/lib/errors';
 export function rotated(location: string): AppError {
   return new AppError('LOG-ROTATED', {
     en: `${location} was rotated or replaced after you opened it.`,
-    zh: `${location} 自打开后已被轮转或替换。`,
+    zh: `${location} 在您打开之后已被轮转或替换。`,
     remedy: { en: 'Reload the newest lines.', zh: '请重新查看最新日志。' },
   });
 }
@@ -25,7 +25,7 @@ export function missing(location: string, address: string): AppError {
 export function denied(location: string, address: string): AppError {
   return new AppError('LOG-DENIED', {
     en: `The SSH user has no permission to read ${location} on ${address}.`,
-    zh: `凭据对应的用户无权读取 ${address} 上的 ${location}。`,
+    zh: `SSH 用户无权读取 ${address} 上的 ${location}。`,
     remedy: {
       en: 'Give the SSH user read access to the log, or use a credential for the user that runs DolphinDB.',
       zh: '请为该用户授予读取权限，或改用运行 DolphinDB 的用户的凭据。',
@@ -40,7 +40,7 @@ export function searchSlow(address: string, seconds: number): AppError {
     zh: `${address} 未能在 ${seconds} 秒内完成日志检索。`,
     remedy: {
       en: 'To shorten the search, first choose a time with “Go to time”. Deck then searches only the log lines before that time.',
-      zh: '请先跳转到某一时间，再检索该时间之前的日志。',
+      zh: '请先输入时间并点击“跳转”，以缩小检索范围。Deck 将只检索该时间之前的日志。',
     },
   });
 }
@@ -49,6 +49,6 @@ export function searchSlow(address: string, seconds: number): AppError {
 export function noServerLog(alias: string): AppError {
   return new AppError('LOG-NO-FILE', {
     en: `DolphinDB reports that node ${alias} has no log file.`,
-    zh: `服务器没有 ${alias} 的日志文件信息。`,
+    zh: `DolphinDB 报告节点 ${alias} 没有日志文件。`,
   });
 }

@@ -117,7 +117,7 @@ export class HostLogReader implements LogReader {
 function noGrep(address: string): AppError {
   return new AppError('LOG-NO-GREP', {
     en: `Log search needs a grep command that can report byte offsets. The grep command on ${address} cannot.`,
-    zh: `${address} 上的工具无法按字节偏移检索文件。`,
+    zh: `${address} 上的 grep 命令不支持输出字节偏移量，无法检索日志。`,
     remedy: { en: 'Install GNU grep on that host.', zh: '请在该主机上安装 GNU grep。' },
   });
 }

@@ -40,7 +40,7 @@ const reasons = {
   }),
   agent: (alias: string): Text => ({
     en: `Agent ${alias} is responding, so Deck asks that agent for the logs of the nodes it manages.`,
-    zh: `代理节点 ${alias} 可正常应答，由其读取所管理节点的日志。`,
+    zh: `代理节点 ${alias} 响应正常，Deck 通过它读取其所管理节点的日志。`,
   }),
   kind: {
     en: 'Only the server log can be read through DolphinDB. Deck reads other log files directly from the host.',
@@ -49,7 +49,7 @@ const reasons = {
   chosen: { en: 'You selected this source.', zh: '由您指定。' },
   searching: {
     en: 'Deck searches the log file directly on the host, which is faster than downloading the file first.',
-    zh: '由主机直接检索文件，比传回后检索更快。',
+    zh: 'Deck 直接在主机上检索日志文件，这比先下载再检索更快。',
   },
   rotated: { en: 'Deck reads rotated log files directly from the host.', zh: '轮转后的文件从主机读取。' },
   noTeller: { en: 'This node has no agent.', zh: '该节点没有所属的代理节点。' },
@@ -59,7 +59,7 @@ const reasons = {
   }),
   unsearched: ({ text }: AppError): Text => ({
     en: `The search on the host failed: ${text.en}`,
-    zh: `主机无法检索：${text.zh}`,
+    zh: `在主机上检索失败：${text.zh}`,
   }),
 };
 
@@ -94,7 +94,7 @@ async function throughServer(node: ResolvedNode, options: OpenLogOptions, why?: 
 function noSuchKind(node: ResolvedNode): AppError {
   return new AppError('LOG-NO-KIND', {
     en: `${node.alias} does not write this kind of log file.`,
-    zh: `${node.alias} 不产生此类文件。`,
+    zh: `${node.alias} 不产生此类日志文件。`,
   });
 }
 

@@ -55,7 +55,7 @@ const denied = (seen: string): AppError =>
     seen,
     remedy: {
       en: 'Check the access key, the secret key and their permissions on the bucket. Check that the clock of Deck’s host is correct.',
-      zh: '请检查访问密钥及其对存储桶的权限，并确认 Deck 所在主机的时间准确。',
+      zh: '请检查 Access Key、Secret Key 及其对存储桶的权限，并确认 Deck 所在主机的时间准确。',
     },
   });
 

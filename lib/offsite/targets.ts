@@ -40,7 +40,7 @@ export function secretKeyFor(
   if (saved && saved.endpoint === endpoint) return saved.key;
   throw new AppError('OFFSITE-KEY', {
     en: `Enter the secret key for ${endpoint}. Deck does not reuse a key that was saved for a different endpoint.`,
-    zh: `请输入 ${endpoint} 的 Secret Key。已保存的密钥只用于录入时对应的 Endpoint。`,
+    zh: `请输入 ${endpoint} 的 Secret Key。Deck 不会沿用为其他 Endpoint 保存的密钥。`,
   });
 }
 

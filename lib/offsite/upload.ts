@@ -15,7 +15,7 @@ export const notVerified = (files: PointFile[]): AppError =>
       .join('\n'),
     remedy: {
       en: 'Check the off-site storage and any proxy between Deck and that storage. Then try again.',
-      zh: '请检查该存储及其前面的代理，然后重试。',
+      zh: '请检查异地存储，以及 Deck 与该存储之间的代理服务器，然后重试。',
     },
   });
 

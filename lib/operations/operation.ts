@@ -102,11 +102,11 @@ function watchedOnly({ installations }: ResolvedCluster, stages: PlanStage[]): F
   return [...new Set(hosts.map(({ address }) => address))].map((host) =>
     finding.error('HOST-WATCHED', {
       en: `This operation needs SSH access to ${host}, but Deck cannot sign in to that host. Without SSH access, Deck can only monitor the host.`,
-      zh: `此操作需要登录 ${host}，而 Deck 无法登录该主机，仅能监视。`,
+      zh: `此操作需要通过 SSH 访问 ${host}，但 Deck 无法登录该主机，目前只能对其进行监控。`,
       host,
       remedy: {
         en: 'On the Hosts page, give the host a working SSH credential. Then remove the cluster from Deck and add it again with “Take over a running cluster”. The nodes keep running throughout.',
-        zh: '请先在“主机”页为该主机配置可用的凭据，再将集群从 Deck 移除并重新接管，期间节点不会停止。',
+        zh: '请先在“主机”页为该主机配置可用的 SSH 凭据，再将集群从 Deck 移除，并通过“接管运行中的集群”重新添加。节点在此期间不会停止。',
       },
     }),
   );

@@ -17,7 +17,7 @@ export type RunOutage = Omit<Outage, 'lines'> & { completed?: boolean };
 const unplanned: Pick<Outage, 'why' | 'remedy'> = {
   why: {
     en: 'The node went down unexpectedly while Deck was running an operation.',
-    zh: '该节点在任务执行期间意外停止，不在计划之内。',
+    zh: '该节点在任务执行期间意外停止。',
   },
   remedy: {
     en: 'Check the node’s log, start the node, then resume the run.',

@@ -42,7 +42,7 @@ function alive({ port, health, evidence }: Gone, { pid, portTaken }: NodeEvidenc
       died: false,
       why: {
         en: `Another process is listening on port ${port}.`,
-        zh: `其端口 ${port} 已被其他进程占用。`,
+        zh: `该节点的端口 ${port} 已被其他进程占用。`,
       },
       remedy: {
         en: 'Stop that process, then start the node.',
@@ -88,7 +88,7 @@ function byShutdown(log: string[], at: number): Found | undefined {
     at,
     why: {
       en: `The node was shut down cleanly${how.en}. The shutdown request came from a person, a script or a service, not from Deck.`,
-      zh: `已正常关闭${how.zh}，但并非由 Deck 执行：可能是其他管理员、脚本或系统服务。`,
+      zh: `该节点已正常关闭${how.zh}。关闭请求来自用户、脚本或系统服务，而非 Deck。`,
     },
   };
 }
@@ -134,7 +134,7 @@ export function diagnoseOutage(node: Gone, host: HostEvidence, observed: NodeEvi
       },
       remedy: {
         en: 'Give the SSH user read access to the log, or allow that user to use sudo.',
-        zh: '请授予该用户日志的读取权限，或允许其使用 sudo。',
+        zh: '请授予 SSH 用户读取该日志的权限，或允许其使用 sudo。',
       },
     };
   if (wroteAt === undefined)

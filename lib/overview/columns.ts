@@ -66,7 +66,7 @@ const names: NodeColumn[] = [
   plain('mode', 112, 'Role', '类型'),
   plain('zone', 80, 'Zone', '区域'),
   plain('computeGroup', 112, 'Compute group', '计算组'),
-  plain('isLeader', 80, 'Leader', '主节点'),
+  plain('isLeader', 80, 'Leader', 'leader'),
   plain('state', 164, 'State', '状态'),
   plain('serverLog', 84, 'Log', '运行日志'),
   plain('site', 168, 'Address', '地址'),

@@ -32,14 +32,14 @@ const refusals = {
   'UNSAFE-PATH': {
     text: {
       en: 'The archive contains a duplicate path, or a path that points outside the archive.',
-      zh: '压缩包中含有指向目录之外或重复的路径。',
+      zh: '压缩包中含有重复的路径，或指向压缩包之外的路径。',
     },
     remedy: untouched,
   },
   'UNSAFE-LINK': {
     text: {
       en: 'The archive contains a device file, or a link that points outside the archive.',
-      zh: '压缩包中含有指向目录之外的链接或设备文件。',
+      zh: '压缩包中含有设备文件，或指向压缩包之外的链接。',
     },
     remedy: untouched,
   },
@@ -47,14 +47,14 @@ const refusals = {
   BOMB: {
     text: {
       en: 'The archive’s unpacked size or file count is too large for a DolphinDB package.',
-      zh: '压缩包解压后的体积或文件数量异常，不是正常的安装包。',
+      zh: '压缩包解压后体积过大或文件过多，不是正常的 DolphinDB 安装包。',
     },
     remedy: untouched,
   },
   NESTED: {
     text: {
       en: 'The server/ directory is not at the top level of the archive.',
-      zh: '压缩包中的 server/ 目录被包在另一层目录内。',
+      zh: 'server/ 目录不在压缩包的顶层。',
     },
     remedy: untouched,
   },
@@ -78,11 +78,11 @@ const refusals = {
   ARCH: {
     text: {
       en: 'The package’s file name states one CPU architecture, but the binary inside the package is built for another.',
-      zh: '文件名与压缩包内程序的处理器架构不一致。',
+      zh: '安装包文件名标明的 CPU 架构与包内程序的实际架构不一致。',
     },
     remedy: {
       en: 'Rename the package file to the name that DolphinDB gave it. In that name, Linux64 means x86-64 and ARM64 means aarch64.',
-      zh: '请恢复官方文件名：Linux64 对应 x86-64，ARM64 对应 aarch64。',
+      zh: '请将安装包改回官方文件名。文件名中的 Linux64 表示 x86-64，ARM64 表示 aarch64。',
     },
   },
 } satisfies Record<string, Refusal>;

@@ -65,7 +65,7 @@ function noImage(seen: string): AppError {
     seen: seen.slice(0, 300),
     remedy: {
       en: 'Export the image with docker save, giving its name and tag. For example: docker save -o dolphindb.tar dolphindb/dolphindb:v3.00.5',
-      zh: '请按名称导出：docker save -o dolphindb.tar dolphindb/dolphindb:v3.00.5',
+      zh: '请用 docker save 导出镜像，并指定镜像名称和标签，例如：docker save -o dolphindb.tar dolphindb/dolphindb:v3.00.5',
     },
   });
 }

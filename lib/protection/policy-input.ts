@@ -39,7 +39,7 @@ const LIMITS = { keepDaily: 366, keepWeekly: 520, keepMonthly: 360 } as const;
 
 const badSchedule: Text = {
   en: 'Enter a cron expression with five fields, such as 30 2 * * *. It must not specify an impossible date, such as 30 February.',
-  zh: '请输入能匹配到日期的五段式 cron 表达式，例如 30 2 * * *。',
+  zh: '请输入五段式 cron 表达式，例如 30 2 * * *。不能指定不存在的日期（如 2 月 30 日）。',
 };
 
 export function directoryProblem(path: string): Text | undefined {

@@ -137,7 +137,10 @@ export async function logIn(
     throw new AppError('QUERY-NO-NODE', {
       en: 'No data or compute node is running.',
       zh: '当前没有运行中的数据节点或计算节点。',
-      remedy: { en: 'Start a data or compute node on the Overview tab.', zh: '请在“概览”页启动节点。' },
+      remedy: {
+        en: 'Start a data or compute node on the Overview tab.',
+        zh: '请在“概览”页启动一个数据节点或计算节点。',
+      },
     });
   }
   const details = { account: account.user };

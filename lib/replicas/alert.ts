@@ -20,7 +20,7 @@ export const replicaAlertKind = {
   },
   remedy: {
     en: 'On the cluster’s Data tab, open Replicas to see the damaged replicas and their repair options. Try the first option listed.',
-    zh: '请打开集群“数据”页的“副本”，先尝试其中的第一种修复方式。',
+    zh: '请在集群的“数据”页打开“副本”，查看异常副本及其修复方式，并先尝试列出的第一种方式。',
   },
   // Long enough for the next check to overrule one that ran while a node was starting.
   standard: { enabled: true, severity: 'warning', threshold: null, forS: 120, clearS: 0 },

@@ -13,21 +13,21 @@ export const problemTexts: Record<ProblemKind, { name: Text; explanation: Text }
     name: { en: 'All replicas are stale', zh: '所有副本版本落后' },
     explanation: {
       en: 'The leader controller recorded a write to these partitions, but none of their usable replicas contains that write. DolphinDB cannot repair this by itself. If you have a recent backup, restore the partitions from it.',
-      zh: 'leader 记录的某次写入在所有可用副本上都不存在，DolphinDB 无法自行修复。如有较新的备份，请优先从备份恢复这些分区。',
+      zh: 'leader 记录了对这些分区的一次写入，但所有可用副本中都没有这次写入，DolphinDB 无法自行修复。如有较新的备份，请优先从备份恢复这些分区。',
     },
   },
   ahead: {
     name: { en: 'Replica newer than recorded', zh: '副本版本高于 leader' },
     explanation: {
       en: 'A replica contains a write that the leader controller did not record. This can happen after a crash during a commit, or after the controllers’ metadata is restored from an older backup. DolphinDB cannot repair this by itself.',
-      zh: '副本中存在 leader 未记录的写入，常见于提交过程中宕机或恢复了较旧的元数据。DolphinDB 无法自行修复。',
+      zh: '副本中存在 leader 未记录的写入。可能的原因是事务提交过程中宕机，或控制节点的元数据是从较旧的备份恢复的。DolphinDB 无法自行修复。',
     },
   },
   corrupted: {
     name: { en: 'Corrupted replica', zh: '副本损坏' },
     explanation: {
       en: 'DolphinDB found damaged files in a replica. Check the disk of the node that stores the replica. If a chunk has no good replica, restore its partition from a backup.',
-      zh: 'DolphinDB 发现副本文件已损坏，请检查该节点的磁盘。若 chunk 已无完好副本，请从备份恢复对应分区。',
+      zh: 'DolphinDB 发现副本文件已损坏，请检查该副本所在节点的磁盘。若 chunk 已无完好副本，请从备份恢复对应分区。',
     },
   },
   different: {
@@ -55,7 +55,7 @@ export const problemTexts: Record<ProblemKind, { name: Text; explanation: Text }
     name: { en: 'Stuck chunk', zh: 'chunk 状态停滞' },
     explanation: {
       en: 'A transaction or recovery on these chunks has not finished, so writes to the chunks can fail. If the repair below does not help, restart the data nodes that store the chunks.',
-      zh: '这些 chunk 上的事务或恢复迟迟未结束，写入可能失败。若重新汇报无效，请重启其所在的数据节点。',
+      zh: '这些 chunk 上的事务或恢复迟迟未结束，写入可能失败。若下方的“重新汇报”未能解决问题，请重启这些 chunk 所在的数据节点。',
     },
   },
 };
@@ -93,14 +93,14 @@ export const repairTexts: Record<RepairKind, { name: Text; effect: Text }> = {
     name: { en: 'Discard the latest writes', zh: '放弃最后的写入' },
     effect: {
       en: 'The leader controller lowers the chunk’s recorded version number to the version of the newest replica. Any writes made after that version are lost.',
-      zh: 'leader 将回退到最新副本的版本，该版本之后的写入将丢失。',
+      zh: 'leader 会将其记录的 chunk 版本号降为最新副本的版本号，该版本之后的写入将丢失。',
     },
   },
   forget: {
     name: { en: 'Remove from the metadata', zh: '从元数据中移除' },
     effect: {
       en: 'The leader controller deletes its record of these chunks. Queries then succeed but leave out the rows in these chunks, even if the chunks’ files reappear.',
-      zh: 'leader 将删除这些 chunk 的元数据。此后查询可以执行，但不包含其中的数据，即使文件重新出现也是如此。',
+      zh: 'leader 将删除这些 chunk 的元数据。此后查询可以成功执行，但结果不包含这些 chunk 的数据，即使其文件重新出现也是如此。',
     },
   },
 };

@@ -101,7 +101,7 @@ export class NodeLink {
         if (++lost > MAX_LOST) throw jobFailed(alias, `${alias} restarted ${lost} times during the job`);
         this.ctx.log({
           en: `${alias} restarted and lost the job that Deck had submitted to it. Deck is submitting the job again.`,
-          zh: `${alias} 已重启，作业丢失，Deck 正在重新提交。`,
+          zh: `${alias} 已重启，Deck 提交给它的作业已丢失，正在重新提交。`,
         });
         continue;
       }

@@ -77,7 +77,7 @@ function silent(cause: unknown): AppError {
   const why = isAppError(cause) ? `${cause.code}: ${cause.detail.seen ?? cause.text.en}` : undefined;
   return new AppError('GROUP-SILENT', {
     en: 'Cannot read the configuration from any controller.',
-    zh: '没有控制节点可供读取集群配置。',
+    zh: '无法从任何控制节点读取集群配置。',
     ...(why ? { seen: why } : {}),
     cause,
   });

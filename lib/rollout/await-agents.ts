@@ -24,7 +24,7 @@ function agentsOffline(missing: NodeArgs[], seen: string): AppError {
     seen,
     remedy: {
       en: 'In agent.cfg, check that localSite and sites match the addresses in cluster.nodes. Also check that the hosts can reach each other. If UDP is blocked, set lanCluster=0 so that heartbeats use TCP.',
-      zh: '请检查 agent.cfg 的 localSite、sites 与 cluster.nodes 是否一致，主机间网络是否互通，UDP 受限时请设置 lanCluster=0。',
+      zh: '请检查 agent.cfg 中的 localSite 和 sites 是否与 cluster.nodes 中的地址一致，以及主机间网络是否互通。若 UDP 不通，请设置 lanCluster=0，使心跳改用 TCP。',
     },
   });
 }

@@ -152,14 +152,14 @@ function closedError({ leaving }: GateArgs, seen: Text): AppError {
       }
     : {
         en: 'Deck timed out while waiting for the cluster’s replicas to finish recovering.',
-        zh: '数据未能在规定时间内恢复完整。',
+        zh: '等待集群的副本恢复完成时超时。',
       };
   return new AppError('ROLLING-GATE', {
     ...what,
     seen: seen.en,
     remedy: {
       en: 'Start the cluster to bring back any stopped nodes. Nodes that are already running are not affected. Wait until data recovery and any long transactions have finished, then resume this run.',
-      zh: '请启动集群（已在运行的节点不受影响）并等待恢复和长事务结束，然后继续执行此任务。',
+      zh: '请启动集群，使已停止的节点恢复运行（运行中的节点不受影响）。待数据恢复完成、长事务结束后，再继续执行此任务。',
     },
   });
 }
@@ -168,7 +168,7 @@ function loneError({ leaving }: GateArgs, seen: Text): AppError {
   const data = namesOf(leaving.filter(({ role }) => role === 'datanode'));
   return new AppError('ROLLING-LAST-REPLICA', {
     en: `Some data is stored only on ${data}, so stopping ${data} would make that data unavailable. Waiting will not help, because the cluster is not creating another replica of that data.`,
-    zh: `部分数据仅存于 ${data}：停止期间无法读写这些数据，继续等待也不会改变。`,
+    zh: `部分数据仅存于 ${data}，停止 ${data} 会导致这些数据无法读写。集群并未在为这些数据创建其他副本，继续等待无法解决问题。`,
     seen: seen.en,
     remedy: {
       en: 'Add a second replica of the affected data, then resume the run. If this run is an upgrade, you can roll it back instead. If it is a rolling restart, another option is to restart the remaining nodes with a new rolling restart from the Overview tab. That option makes the affected data temporarily unavailable.',

@@ -15,7 +15,7 @@ function restartNotice({ restart, restartUnknown }: OperateFacts): Finding[] {
   if (restartUnknown)
     return notice(true, 'OPERATE-INTERVAL', {
       en: 'Deck could not read the datanodeRestartInterval parameter. If it is set, the leader controller may automatically restart the nodes that you stop.',
-      zh: '无法读取 datanodeRestartInterval。如已设置，leader 可能自动重启已停止的节点。',
+      zh: 'Deck 无法读取 datanodeRestartInterval 参数。如果设置了该参数，leader 可能会自动重启您停止的节点。',
     });
   if (!restart || restart.seconds <= 0) return [];
   const { seconds, level } = restart;
@@ -26,7 +26,7 @@ function restartNotice({ restart, restartUnknown }: OperateFacts): Finding[] {
     }),
     ...notice(level !== 'OFFLINE', 'OPERATE-INTERVAL', {
       en: `If you stop a node through the leader controller, it stays stopped. If a node stops in any other way, this cluster treats that as a crash and restarts the node after ${seconds} s (datanodeRestartInterval).`,
-      zh: `datanodeRestartInterval 已生效（${seconds} 秒，级别 CRASH）：通过 leader 停止的节点不会被自动启动，以其他方式退出的节点会被重新启动。`,
+      zh: `通过 leader 停止的节点会保持停止。以其他方式停止的节点会被集群视为崩溃，并在 ${seconds} 秒后自动重启（datanodeRestartInterval）。`,
     }),
   ];
 }
@@ -35,7 +35,7 @@ function leaderNotice(away: NodeArgs[], { leader }: OperateFacts): Finding[] {
   const leaves = away.some(({ alias }) => alias === leader);
   return notice(leaves, 'OPERATE-LEADER', {
     en: `${leader} is the leader controller. When it stops, the other controllers take 8 to 16 s to elect a new leader. During the election, clients cannot write and no node can be started.`,
-    zh: `${leader} 是当前 leader：停止后其余控制节点需 8～16 秒重新选举，期间无法写入，也无法启动节点。`,
+    zh: `${leader} 是当前 leader。它停止后，其余控制节点需要 8～16 秒选出新的 leader。选举期间客户端无法写入，任何节点都无法启动。`,
   });
 }
 
@@ -55,7 +55,7 @@ function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
     }),
     ...notice(agents.length > 0, 'OPERATE-AWAY', {
       en: `${long ? 'After you stop' : 'While you restart'} an agent, the leader controller cannot start or stop nodes on that agent’s host. Running nodes keep running. Affected agents: ${namesOf(agents)}.`,
-      zh: `${namesOf(agents, 'zh')} ${long ? '停止后' : '重启期间'}，leader 无法启停这些主机上的节点；节点本身继续运行。`,
+      zh: `代理节点 ${namesOf(agents, 'zh')} ${long ? '停止后' : '重启期间'}，leader 无法启停代理节点所在主机上的节点。运行中的节点不受影响。`,
     }),
   ];
 }
@@ -63,7 +63,7 @@ function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
 /** Shown when Deck could not check for other replicas. */
 const loneUnknown: Text = {
   en: 'Deck could not check with the leader controller whether the data on these nodes has replicas elsewhere. Some data may therefore be unavailable while these nodes are stopped.',
-  zh: '这些节点停止期间，部分数据可能不可用：无法向 leader 确认其他节点是否持有数据副本。',
+  zh: 'Deck 无法向 leader 确认这些节点上的数据在其他节点上是否有副本，因此这些节点停止期间，部分数据可能不可用。',
 };
 
 /** Returns notes on what will be unavailable and what may restart the nodes. `away` are the nodes that stop. */

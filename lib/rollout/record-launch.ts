@@ -32,7 +32,7 @@ export const recordLaunch = hostAction<z.infer<typeof RecordLaunchArgs>>({
             : '';
       ctx.log({
         en: `${node.alias}: saved the node’s environment variables and resource limits (runs as user ${settings.user}${by})`,
-        zh: `${node.alias}：用户 ${settings.user}，已记录环境变量和资源限制${by}`,
+        zh: `${node.alias}：已记录环境变量和资源限制（运行用户 ${settings.user}${by.replace(', ', '，启动方式为 ')}）`,
       });
     }
   },

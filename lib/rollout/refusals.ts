@@ -22,8 +22,8 @@ export function majorityRefusal(away: NodeArgs[], left: number, total: number): 
     en: `Stopping ${namesOf(away)} leaves only ${left} of ${total} controllers. The cluster needs ${needed} controllers to elect a leader.`,
     zh: `停止 ${namesOf(away, 'zh')} 后，${total} 个控制节点仅剩 ${left} 个；集群至少需要 ${needed} 个才能选出 leader。`,
     remedy: {
-      en: 'Do one of the following: use a rolling restart, start the controllers that are down, or stop the whole cluster.',
-      zh: '请改用滚动重启逐个重启，或先启动已停止的控制节点，或停止整个集群。',
+      en: 'Select fewer controllers, or first start any controller that is down. You can also use a rolling restart, or stop the whole cluster.',
+      zh: '请少选几个控制节点；如有控制节点已停止，可先将其启动。也可以改用滚动重启，或停止整个集群。',
     },
   });
 }
@@ -33,8 +33,8 @@ export function loneRefusal(away: { alias: string }[], lone: { count: number; ex
   const some = lone.examples.slice(0, 3).join(', ');
   const [only, ...more] = away;
   return finding.error('OPERATE-LAST-REPLICA', {
-    en: `This operation stops ${namesOf(away)}, and ${lone.count === 1 ? '1 chunk has' : `${lone.count} chunks have`} no online replica on any other node. Clients cannot read or write that data during the operation. Affected chunks include ${some}.`,
-    zh: `${lone.count} 个 chunk 仅在 ${namesOf(away, 'zh')} 上有在线副本（例如 ${some}）。操作期间这些数据无法读写。`,
+    en: `This operation stops ${namesOf(away)}, and ${lone.count === 1 ? '1 chunk has' : `${lone.count} chunks have`} no online replica on any other node. Clients cannot read or write that data until one of its nodes is running again. Affected chunks include ${some}.`,
+    zh: `此操作会停止 ${namesOf(away, 'zh')}，而有 ${lone.count} 个 chunk 在其他节点上没有在线副本。在其副本所在的节点恢复运行之前，客户端无法读写这些数据。受影响的 chunk 包括 ${some}。`,
     accept: 'word',
     ...(only && more.length === 0 && { alias: only.alias }),
     remedy: {
@@ -48,7 +48,7 @@ export function loneRefusal(away: { alias: string }[], lone: { count: number; ex
 export function wholeRefusal(clusterName: string): Finding {
   return finding.warning('OPERATE-CONFIRM', {
     en: 'Deck safely shuts down the data and compute nodes, then the agents, then the controllers. This can take several minutes. Clients cannot read or write until you start the cluster again.',
-    zh: '依次安全关闭数据节点和计算节点、代理节点、控制节点，可能需要数分钟。再次启动之前无法读写数据。',
+    zh: 'Deck 会先安全关闭数据节点和计算节点，再关闭代理节点，最后关闭控制节点，可能需要数分钟。再次启动集群之前，客户端无法读写数据。',
     accept: 'word',
     remedy: typeName(clusterName),
   });
@@ -58,7 +58,7 @@ export function wholeRefusal(clusterName: string): Finding {
 export function agentRefusal(nodes: NodeArgs[], agents: NodeArgs[]): Finding {
   return finding.error('OPERATE-AGENT-DOWN', {
     en: `${namesOf(nodes)} cannot be started without a running agent on ${agents.map(({ address }) => address).join(', ')}. The leader controller reports ${namesOf(agents)} as offline.`,
-    zh: `无法启动 ${namesOf(nodes, 'zh')}：leader 未检测到负责启动的代理节点 ${namesOf(agents, 'zh')}（${agents.map(({ address }) => address).join('、')}）。`,
+    zh: `无法启动 ${namesOf(nodes, 'zh')}：需要 ${agents.map(({ address }) => address).join('、')} 上的代理节点处于运行状态，但 leader 报告 ${namesOf(agents, 'zh')} 离线。`,
     remedy: {
       en: 'Start the agents first. If an agent is already running, check its log and the network between its host and the controllers.',
       zh: '请先启动代理节点。若代理节点已在运行，请检查其日志，以及该主机与控制节点之间的网络。',
@@ -85,7 +85,7 @@ export function rollingRefusal(nodes: NodeArgs[], up: number, total: number): Fi
     ...leaderRefusal(nodes, up, total),
     message: {
       en: `A rolling restart needs a leader controller, but the cluster has none. Controllers responding: ${up} of ${total}.`,
-      zh: `滚动重启需要 leader：${total} 个控制节点中有 ${up} 个应答。`,
+      zh: `滚动重启需要 leader，但集群当前没有 leader（${total} 个控制节点中有 ${up} 个应答）。`,
     },
   };
 }

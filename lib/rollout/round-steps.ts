@@ -24,7 +24,7 @@ const dataNodes = (nodes: NodeArgs[]) => nodes.filter(({ role }) => role === 'da
 function leadsHere(view: LeaderView, leader: string, old: NodeArgs[]): AppError {
   return new AppError('ROLLING-LEADER', {
     en: `Deck cannot upgrade this host yet, because its controller, ${leader}, has become the leader. The leader’s host must be upgraded last, and these nodes on other hosts still need the upgrade: ${namesOf(old)}.`,
-    zh: `该主机上的 ${leader} 现为 leader，而 ${namesOf(old, 'zh')} 仍为旧版本。leader 所在主机应最后升级。`,
+    zh: `暂时不能升级该主机：其上的控制节点 ${leader} 已成为 leader。leader 所在主机必须最后升级，而其他主机上的 ${namesOf(old, 'zh')} 尚未升级。`,
     seen: view.controllers
       .map(({ alias, reachable }) => `${alias ?? ''}: ${reachable ? 'up' : 'down'}`)
       .join('\n'),

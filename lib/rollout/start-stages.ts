@@ -61,7 +61,7 @@ export function startStages(
     ...(workers.nodes.length > 0 ? [clusterStage('start-nodes', work, workers, 5 * MINUTE, 'nodes')] : []),
     ...stageOf(
       'nodes-ready',
-      { en: 'Data and compute nodes ready', zh: '数据节点和计算节点就绪' },
+      { en: 'Wait until the data and compute nodes are ready', zh: '等待数据节点和计算节点就绪' },
       locations.filter((at) => at.nodes.length > 0).map(proofStep),
     ),
   ];

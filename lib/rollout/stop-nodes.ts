@@ -68,7 +68,7 @@ async function waitUntilGone(ctx: ActionContext, before: Running[], until: numbe
       ctx.log(
         {
           en: `${node.alias} stopped but is running again as process ${process.pid}. It was restarted automatically (datanodeRestartInterval) or by another user`,
-          zh: `${node.alias} 已被重新启动（进程 ${process.pid}）：datanodeRestartInterval 生效，或由他人启动`,
+          zh: `${node.alias} 停止后又被启动（进程 ${process.pid}），可能是集群自动重启（datanodeRestartInterval），也可能是其他用户启动的`,
         },
         'err',
       );

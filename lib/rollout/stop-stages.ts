@@ -79,7 +79,10 @@ export function stillStages(
  */
 export function heldStopStages(...chosen: Parameters<typeof stopStages>): PlanStage[] {
   const [context, nodes = allNodes(context)] = chosen;
-  const title = { en: 'Prevent systemd from starting nodes', zh: '禁止系统服务拉起节点' };
+  const title = {
+    en: 'Prevent Deck’s systemd services from starting nodes',
+    zh: '禁止 Deck 安装的系统服务拉起节点',
+  };
   const hold = steps(context, nodes, 'hold-services', { en: 'Suspend the services on', zh: '暂停系统服务' });
   return [stage('hold', title, hold), ...stopStages(...chosen), ...stillStages(...chosen)];
 }

@@ -26,7 +26,7 @@ export async function activeError(clusterId: string, cause: unknown): Promise<Ap
     ...(run ? { seen: `run ${run.id}, ${run.status}, since ${since}` } : {}),
     remedy: {
       en: 'Wait for the cluster’s current run to finish, or cancel that run. Then try again.',
-      zh: '请等待其结束，或取消后重试。',
+      zh: '请等待集群当前的任务结束，或取消该任务，然后重试。',
     },
     cause,
   });

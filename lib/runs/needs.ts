@@ -50,7 +50,7 @@ const notWritable = (host: string, user: string, dirs: string[]): Finding =>
     host,
     remedy: {
       en: 'Give the SSH user write permission on these directories, or have Deck sign in to the host as the user who owns them.',
-      zh: '请为该用户授予写权限，或为该主机改用目录属主的凭据。',
+      zh: '请授予 SSH 用户对这些目录的写权限，或改用目录属主的凭据登录该主机。',
     },
   });
 

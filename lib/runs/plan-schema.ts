@@ -39,7 +39,7 @@ function hostsIn(value: unknown): string[] {
 function badPlan(seen: string): AppError {
   return new AppError('RUN-PLAN', {
     en: 'The operation’s plan (its list of steps) has an invalid format and cannot be run.',
-    zh: '计划无法使用：格式不正确。',
+    zh: '该操作的执行计划（步骤列表）格式不正确，无法执行。',
     seen,
   });
 }

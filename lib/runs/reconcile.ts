@@ -10,7 +10,7 @@ const interrupted: RunError = {
   text: { en: 'Deck stopped while this run was in progress.', zh: '任务执行期间 Deck 进程终止。' },
   remedy: {
     en: 'Resume the run. Deck skips the completed steps and checks whether each remaining step is still needed before running it.',
-    zh: '可继续执行：已完成的步骤保留，其余步骤先检查再执行。',
+    zh: '请继续执行该任务。Deck 会跳过已完成的步骤，其余步骤会先检查是否仍有必要，再执行。',
   },
 };
 

@@ -20,7 +20,7 @@ export function actionFor(name: string): Action<unknown> {
   if (found) return found;
   throw new AppError('RUN-UNKNOWN-ACTION', {
     en: `The run’s plan uses a step type, "${name}", which this version of Deck does not have.`,
-    zh: `计划中的动作“${name}”在当前版本的 Deck 中不存在。`,
+    zh: `该任务的计划用到了步骤类型“${name}”，但当前版本的 Deck 不支持该类型。`,
     remedy: {
       en: 'Start the operation again. Deck will then create a new plan.',
       zh: '请重新发起操作以生成新的计划。',
@@ -48,7 +48,7 @@ export function bindStep(step: PlanStep): BoundStep {
   if (!parsed.success) {
     throw new AppError('RUN-BAD-ARGS', {
       en: `The step "${step.key}" of this run has invalid arguments.`,
-      zh: `步骤“${step.key}”的参数与其动作不符。`,
+      zh: `该任务中步骤“${step.key}”的参数无效。`,
       seen: z.prettifyError(parsed.error),
     });
   }

@@ -136,7 +136,7 @@ async function refuseSuperseded(run: Parameters<typeof superseding>[0]): Promise
     throw await activeError(run.clusterId, undefined);
   throw new AppError('RUN-SUPERSEDED', {
     en: 'This run cannot be resumed because a newer run has since been started on the cluster.',
-    zh: '该集群已有更新的任务，此任务不能继续。',
+    zh: '该集群此后又发起过其他任务，因此无法继续执行此任务。',
     seen: `run ${newer.id}`,
     remedy: {
       en: 'Start the operation again. Deck skips the steps that are already done.',

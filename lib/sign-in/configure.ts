@@ -57,7 +57,7 @@ export async function testProvider<Id extends ProviderId>(
     report.findings.push(
       finding.warning('SIGN-IN-NAME-TAKEN', {
         en: `The company directory user ${username} cannot sign in, because a local Deck account has the same name. To let this user sign in, delete the local account.`,
-        zh: `已有同名的本地用户 ${username}。删除该本地用户后，目录用户才能登录。`,
+        zh: `企业目录用户 ${username} 无法登录，因为 Deck 中已有同名的本地用户。删除该本地用户后即可登录。`,
       }),
     );
   await writeAudit(db(), actor, {

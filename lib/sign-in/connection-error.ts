@@ -10,7 +10,7 @@ export function connectionError(address: string, thrown: unknown): AppError {
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
     return new AppError('SIGN-IN-CERTIFICATE', {
       en: `The certificate of ${address} was issued for another host name.`,
-      zh: `${address} 的证书是为其他名称签发的。`,
+      zh: `${address} 的证书是为其他主机名签发的。`,
       seen: error.message.slice(0, 400),
       remedy: { en: 'Use a host name that the certificate lists.', zh: '请使用证书中列出的主机名。' },
     });
@@ -37,7 +37,7 @@ export function connectionError(address: string, thrown: unknown): AppError {
   if (/^ERR_SSL|^EPROTO$|^ECONNRESET$/.test(code) || /Connection closed|Socket error/.test(error.message))
     return new AppError('SIGN-IN-UNREACHABLE', {
       en: `${address} closed the connection. The protocol in the URL may not match the server’s TLS setup.`,
-      zh: `${address} 关闭了连接，或未按预期使用 TLS。`,
+      zh: `${address} 关闭了连接。URL 中的协议可能与服务器的 TLS 设置不匹配。`,
       seen,
       remedy: {
         en: 'Check that the protocol in the URL matches the port. The usual ports are 636 for ldaps://, 389 for ldap:// and 443 for https://.',

@@ -68,7 +68,7 @@ const nameTaken = (name: string) =>
     zh: `Deck 中已有另一个名为 ${show(name)} 的用户。`,
     remedy: {
       en: 'Sign in as the existing Deck user with this name. Alternatively, ask an administrator to delete that user, then sign in again.',
-      zh: '请以该用户登录，或请管理员先删除该用户。',
+      zh: '请使用 Deck 中已有的同名用户登录，或请管理员删除该用户后再重新登录。',
     },
   });
 

@@ -33,7 +33,7 @@ function checkShared({ ca, mappings }: { ca: string; mappings: Mapping[] }): voi
   for (const { group, clusterIds } of mappings) {
     check(group, {
       en: 'Enter a group name in every row of the table that assigns roles to groups.',
-      zh: '请为每一行角色填写用户组。',
+      zh: '请在角色分配表的每一行填写用户组名称。',
     });
     check(clusterIds?.length !== 0, {
       en: `Select at least one cluster for ${show(group)}.`,
@@ -75,7 +75,7 @@ export function validateLdap(config: WithSecret<LdapConfig>): void {
   for (const { group } of config.mappings)
     check(isDn(group), {
       en: `Enter the full DN of the group ${show(group)}, such as cn=dba,ou=groups,dc=example,dc=com. To see the DNs of a user’s groups, enter that user’s name and click Test.`,
-      zh: `请输入用户组 ${show(group)} 的完整 DN，例如 cn=dba,ou=groups,dc=example,dc=com。填写用户名后测试，可列出该用户所属的组。`,
+      zh: `请输入用户组 ${show(group)} 的完整 DN，例如 cn=dba,ou=groups,dc=example,dc=com。如需查看某个用户所属各组的 DN，请填写其用户名并点击“测试”。`,
     });
 }
 
@@ -91,7 +91,7 @@ export function validateOidc(config: WithSecret<OidcConfig>): void {
   });
   check(config.nameClaim && config.groupsClaim, {
     en: 'Enter the names of the token claims that hold the user name and the groups.',
-    zh: '请输入用户名声明和用户组声明。',
+    zh: '请输入令牌中用户名和用户组对应的声明（claim）名称。',
   });
   checkShared(config);
 }

@@ -16,7 +16,7 @@ const CAUSES = {
     zh: '这是公钥，Deck 需要的是私钥。',
     remedy: {
       en: 'Paste the private key file. It has the same name as the public key file, without .pub. If you use PuTTY, paste the .ppk file.',
-      zh: '请粘贴不带 .pub 后缀的同名文件，或 PuTTY 的 .ppk 文件。',
+      zh: '请粘贴私钥文件的内容。私钥文件与公钥文件同名，但没有 .pub 后缀；如使用 PuTTY，请粘贴 .ppk 文件的内容。',
     },
   },
   certificate: {

@@ -13,7 +13,7 @@ export function noRouteTo(
 ): AppError {
   return new AppError('SSH-UNREACHABLE', {
     en: `Deck cannot connect to the jump host ${via.address}, which it needs to reach ${address}:${port}: ${text.en}`,
-    zh: `${address}:${port} 须经 ${via.address} 连接，但无法连上后者：${text.zh}`,
+    zh: `Deck 须经跳板机 ${via.address} 连接 ${address}:${port}，但无法连接该跳板机：${text.zh}`,
     ...detail,
   });
 }
@@ -45,7 +45,7 @@ function notForwarded(site: string, via: string, detail: { seen: string; cause: 
     ...detail,
     remedy: {
       en: `Set “AllowTcpForwarding yes” in /etc/ssh/sshd_config on ${via} and reload sshd. Forwarding can also be blocked by PermitOpen in that file, or by the “restrict” option before the key in authorized_keys.`,
-      zh: `请在 ${via} 的 /etc/ssh/sshd_config 中设置“AllowTcpForwarding yes”并重新加载 sshd。PermitOpen 以及 authorized_keys 中密钥前的“restrict”也会禁止转发。`,
+      zh: `请在 ${via} 的 /etc/ssh/sshd_config 中设置“AllowTcpForwarding yes”并重新加载 sshd。该文件中的 PermitOpen，或 authorized_keys 中密钥前的“restrict”选项，也可能阻止转发。`,
     },
   });
 }

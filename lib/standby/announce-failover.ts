@@ -19,7 +19,7 @@ export async function announceFailover({ self, previous }: Term, interrupted: nu
       title: { en: `${self.name} is now the active Deck`, zh: `${self.name} 已成为主 Deck` },
       message: {
         en: `The standby Deck server ${self.name} has taken over from ${previous.name}, which was the active Deck server.${runs.en}`,
-        zh: `${self.name} 上的 Deck 已接替 ${previous.name} 上的 Deck。${runs.zh}`,
+        zh: `${self.name} 上的备用 Deck 已接替 ${previous.name} 上的原主 Deck。${runs.zh}`,
       },
       path: '/runs',
     });

@@ -53,7 +53,7 @@ async function connectionOf({
       seen: failureOf(error),
       remedy: {
         en: 'Paste the certificates in PEM format. If you use a client certificate, also paste its private key. The key must not have a passphrase.',
-        zh: '请粘贴 PEM 格式的内容。客户端证书须附带与之匹配且无口令的私钥。',
+        zh: '请粘贴 PEM 格式的证书。如使用客户端证书，还须粘贴对应的私钥，且私钥不能设有口令。',
       },
     });
   }

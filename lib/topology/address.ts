@@ -79,7 +79,7 @@ export function addressProblem(text: string): Text | undefined {
   if (parts.includes(''))
     return {
       en: 'an address cannot start or end with a dot, or contain two dots in a row',
-      zh: '句点前或句点后缺少内容',
+      zh: '地址不能以句点开头或结尾，也不能含有连续的句点',
     };
   if (/^(\d+\.)*\d+-\d+(\.\d+)*$/.test(text))
     return { en: 'it is a range, not one address', zh: '这是地址范围，不是单个地址' };

@@ -114,11 +114,11 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
   });
   return new AppError('SETUP-BACK-MOVED', {
     en: `Deck cannot revert to this revision in one step. The revision has a different address, role or group for ${aliases.join(', ')}, and Deck cannot remove a node and add it back in the same change.`,
-    zh: `该修订中 ${aliases.join('、')} 的地址、类型或所属组与现在不同，同一次变更无法先移除再添加同名节点。`,
+    zh: `无法一步恢复到该修订：该修订中 ${aliases.join('、')} 的地址、类型或所属组与现在不同，而 Deck 不能在同一次变更中移除节点后再将其加回。`,
     seen: rows.join('\n'),
     remedy: {
       en: 'Revert in two steps. First, on the “Nodes Setup” page, remove each node whose address, role or group the revert would change. Then retry the revert, which adds those nodes back.',
-      zh: '请先在“节点管理”中移除地址、类型或所属组有变化的节点，再恢复该修订。',
+      zh: '请分两步操作：先在“节点管理”页移除地址、类型或所属组与该修订不同的节点，再恢复到该修订，Deck 会重新添加这些节点。',
     },
   });
 }
@@ -126,10 +126,10 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
 function foreignError(): AppError {
   return new AppError('CONFIG-OTHER-NODES', {
     en: 'Deck cannot revert to this configuration revision, because the running cluster’s node list differs from the node list stored in Deck.',
-    zh: '集群自身的节点列表与 Deck 的记录不一致，因此无法恢复该修订。',
+    zh: '运行中集群的节点列表与 Deck 的记录不一致，因此无法恢复到该修订。',
     remedy: {
       en: 'Open Config → Drift and resolve the differences in the node list. Then retry the revert.',
-      zh: '请先在“配置漂移”页面处理该差异，再恢复该修订。',
+      zh: '请先在“配置”→“配置漂移”页处理节点列表的差异，再恢复到该修订。',
     },
   });
 }
@@ -141,7 +141,7 @@ function hostError(gone: string[], add: NewNode[]): AppError {
     zh: `该修订中 ${nodes.join('、')} 所在的主机 ${gone.join('、')} 已不在主机列表中。`,
     remedy: {
       en: 'On the Hosts page, add these hosts again and check each one. Then try again to revert to the configuration revision that you chose.',
-      zh: '请先在“主机”中添加并检查该主机，再恢复该修订。',
+      zh: '请先在“主机”页重新添加并检查这些主机，再恢复到该修订。',
     },
   });
 }

@@ -56,6 +56,6 @@ function* metadataFindings(spec: ClusterSpec, after: ClusterSpec): Iterable<Find
   if (fresh * 2 < all.length) return;
   yield finding.error('SETUP-METADATA', {
     en: `After this change, ${fresh} of the ${all.length} controllers would be new and have no metadata. The new controllers could elect one of themselves as Raft leader, and you would then lose databases, users and permissions. Replace fewer than half of the controllers at a time`,
-    zh: `${all.length} 个控制节点中有 ${fresh} 个是没有元数据的新节点，它们可能自行选出 leader，导致库表、用户和权限丢失。每次更换的控制节点须少于半数`,
+    zh: `变更后，${all.length} 个控制节点中将有 ${fresh} 个是没有元数据的新节点。新节点可能当选 leader，导致库表、用户和权限丢失。每次更换的控制节点须少于半数`,
   });
 }

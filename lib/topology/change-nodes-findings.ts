@@ -190,7 +190,7 @@ function* removalFindings(spec: ClusterSpec, after: ClusterSpec, nodeChange: Nod
     const list = left.join(', ');
     yield finding.error('SETUP-AGENT', {
       en: `Without the agent ${agent.alias}, ${list} cannot be started or stopped. Remove those nodes too, or keep the agent`,
-      zh: `${list} 由 ${agent.alias} 启动和停止，请一并移除，或保留该代理节点`,
+      zh: `移除代理节点 ${agent.alias} 后，将无法启停 ${list}。请一并移除这些节点，或保留该代理节点`,
       alias: agent.alias,
     });
   }
@@ -210,7 +210,7 @@ function* replicationFindings(spec: ClusterSpec, after: ClusterSpec): Iterable<F
     if (left >= before || (left >= factor && left > 0)) continue;
     yield finding.error('V-REP-01', {
       en: `Only ${counted(left, 'data node')} would remain, but ${key} requires ${counted(factor, 'replica')}. All writes would fail`,
-      zh: `仅剩 ${left} 个数据节点，少于 ${key} 要求的 ${factor} 个副本，将无法写入`,
+      zh: `变更后仅剩 ${left} 个数据节点，而 ${key} 要求 ${factor} 个副本，所有写入都将失败`,
     });
   }
 }

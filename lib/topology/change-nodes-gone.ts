@@ -28,7 +28,7 @@ export function goneFindings(
         rule: 'SETUP-HOST-UNSEEN',
         message: {
           en: `Deck cannot confirm that ${host} is permanently lost. The host is not responding, but ${names.en} may still be running on it. The cluster has no leader controller to report node status`,
-          zh: `${host} 对 Deck 无响应，且没有 leader 可确认 ${names.zh} 是否仍在运行，无法认定主机已失效`,
+          zh: `Deck 无法确认 ${host} 已永久失效：该主机无响应，但其上的 ${names.zh} 可能仍在运行，而集群当前没有 leader，无法获知节点状态`,
         },
       };
     const seen = removed.filter(({ alias }) => online.includes(alias)).map(({ alias }) => alias);
@@ -39,7 +39,7 @@ export function goneFindings(
         seen: seen.join(', '),
         message: {
           en: `Deck cannot reach ${host}, but the host is still up. The leader controller reports these nodes as running there: ${list(seen).en}`,
-          zh: `${host} 对 Deck 无响应，但 leader 仍检测到 ${list(seen).zh} 在运行，主机并未失效`,
+          zh: `Deck 无法连接 ${host}，但该主机并未失效：leader 检测到其上的 ${list(seen).zh} 仍在运行`,
         },
       };
     // When a move is reverted, the other hosts start without it.
@@ -49,7 +49,7 @@ export function goneFindings(
         rule: 'SETUP-HOST-NEEDED',
         message: {
           en: `This change restarts the whole cluster, but ${host} is down, so its nodes cannot restart. Remove all nodes on that host from the cluster, or bring the host back online first`,
-          zh: `${host} 上仍保留节点，而该变更需停止并重启整个集群；请移除该主机的全部节点或先恢复该主机`,
+          zh: `此变更需要重启整个集群，但 ${host} 已离线，其上的节点无法重启。请从集群中移除该主机的全部节点，或先使该主机恢复在线`,
         },
       };
     return {
@@ -66,7 +66,7 @@ export function goneFindings(
       },
       remedy: {
         en: 'If the host will come back online, wait for it. Deck can then stop the host’s nodes before removing them.',
-        zh: '若主机还会恢复，请先等其恢复，以便在集群移除节点之前停止其进程。',
+        zh: '若该主机还能恢复，请等它恢复后再操作，以便 Deck 先停止其上的节点，再将其移除。',
       },
     };
   });

@@ -99,21 +99,21 @@ export function changeWay(spec: ClusterSpec, nodeChange: NodeChange): { way: Cha
   if (joining.length > 0) {
     reasons.push({
       en: `When you apply this change, the leader controller adds ${namesOf(joining)} to the cluster immediately, without downtime.`,
-      zh: `${namesOf(joining, 'zh')}：由 leader 在线加入，立即生效。`,
+      zh: `应用此变更后，leader 会立即将 ${namesOf(joining, 'zh')} 加入集群，无需停机。`,
     });
   }
   const compute = of(removed, 'computenode');
   if (compute.length > 0) {
     reasons.push({
       en: `Deck stops and then removes ${namesOf(compute)}. Removing a compute node takes effect immediately, and the cluster keeps running.`,
-      zh: `${namesOf(compute, 'zh')}：先停止，再在线移除，立即生效。`,
+      zh: `Deck 会先停止 ${namesOf(compute, 'zh')}，再将其移除。移除计算节点立即生效，集群无需停机。`,
     });
   }
   const later = of(removed, 'datanode', 'agent');
   if (later.length === 0) return { way: 'online', reasons };
   reasons.push({
     en: `Deck removes ${namesOf(later)} from cluster.nodes immediately. However, each controller keeps listing removed nodes until it restarts.`,
-    zh: `${namesOf(later, 'zh')}：立即从 cluster.nodes 中删除；控制节点重启之前仍会列出该节点。`,
+    zh: `Deck 会立即从 cluster.nodes 中删除 ${namesOf(later, 'zh')}，但各控制节点在重启之前仍会列出已移除的节点。`,
   });
   return { way: 'restart', reasons };
 }
@@ -124,18 +124,18 @@ function otherControllers({ add, remove, ha }: NodeChange): Text {
   return ha
     ? {
         en: `The new controllers (${names}) form a Raft group that replaces the current controller (${left}). The new controllers rebuild the cluster’s metadata from the data nodes.`,
-        zh: `${names} 组成 Raft 组，取代 ${left}。新控制节点初始没有元数据，将从数据节点恢复。`,
+        zh: `新控制节点 ${names} 将组成 Raft 组，取代当前的控制节点 ${left}，并根据数据节点上的信息重建集群元数据。`,
       }
     : {
         en: `The original controller, ${names}, will manage the cluster alone again, using the files and metadata that it still has. Deck will remove the other controllers: ${left}.`,
-        zh: `恢复由 ${names} 单独管理集群，其配置文件和元数据保持原样；${left} 退出。`,
+        zh: `原控制节点 ${names} 将使用其保留的文件和元数据，重新单独管理集群。Deck 会移除其他控制节点：${left}。`,
       };
 }
 
 function fullStopReason(controllers: { alias: string }[]): Text {
   return {
     en: `Adding or removing controllers (${namesOf(controllers)}) changes the Raft group, which requires stopping the whole cluster.`,
-    zh: `${namesOf(controllers, 'zh')}：控制节点 Raft 组的成员只能在整个集群停止时变更。`,
+    zh: `添加或移除控制节点（${namesOf(controllers, 'zh')}）会改变 Raft 组的成员，因此需要停止整个集群。`,
   };
 }
 

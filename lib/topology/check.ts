@@ -128,7 +128,7 @@ function* settingProblems(setting: NodeSetting, path: string): Iterable<SpecProb
   if (setting.qualifier !== undefined && !isQualifier(setting.qualifier)) {
     yield report(`${path}.qualifier`, {
       en: `“${show(setting.qualifier)}” is not a valid node alias or wildcard pattern`,
-      zh: `不是合法的别名或通配：${show(setting.qualifier)}`,
+      zh: `不是合法的节点别名或通配符表达式：${show(setting.qualifier)}`,
     });
   }
   if (!isSettingName(setting.name)) yield notName(`${path}.name`, setting.name);

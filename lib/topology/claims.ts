@@ -167,15 +167,18 @@ function belongs(what: string, { kind, name }: Owner): Text {
   if (kind === 'cluster')
     return { en: `The cluster ${name} already uses ${what}`, zh: `${what} 属于集群 ${name}` };
   if (kind === 'draft')
-    return { en: `The draft cluster ${name} has already reserved ${what}`, zh: `${what} 属于草稿 ${name}` };
+    return {
+      en: `The draft cluster ${name} has already reserved ${what}`,
+      zh: `${what} 已被集群草稿 ${name} 预留`,
+    };
   return name
     ? {
         en: `The last host check found that the program ${name} is using ${what}`,
-        zh: `检查主机时 ${what} 已被 ${name} 占用`,
+        zh: `上次检查主机时，${what} 已被程序 ${name} 占用`,
       }
     : {
         en: `The last host check found that another program is using ${what}`,
-        zh: `检查主机时 ${what} 已被占用`,
+        zh: `上次检查主机时，${what} 已被其他程序占用`,
       };
 }
 

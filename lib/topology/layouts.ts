@@ -40,7 +40,7 @@ const usual: Usual[] = [
     title: { en: 'Several controllers on few servers', zh: '少量服务器上的多控制节点' },
     about: {
       en: 'With this layout, the cluster survives the crash of a controller process, but not the failure of a whole server. This layout needs a licence that allows high availability.',
-      zh: '可应对进程故障，不能应对服务器故障。需要支持高可用的授权许可。',
+      zh: '可容忍单个控制节点进程崩溃，但不能容忍整台服务器故障。需要支持高可用的授权许可。',
     },
     ...{ hosts: [1, 2], ha: true },
   },

@@ -28,7 +28,7 @@ export class SpecError extends AppError {
   constructor(readonly problems: ReturnType<typeof specProblems>) {
     super('SPEC-INVALID', {
       en: 'Deck cannot generate the config files, because some of the cluster’s settings are not valid.',
-      zh: '无法根据该配置生成文件。',
+      zh: '集群的部分设置不合法，Deck 无法生成配置文件。',
       seen: problems
         .slice(0, MOST_NAMED)
         .map(({ path, text }) => `${path}: ${text.en}`)

@@ -93,7 +93,7 @@ async function currentStatus(clusterId: string): Promise<Status> {
   if (!(await shownCluster(clusterId)).deployed)
     throw new AppError('STATUS-DRAFT', {
       en: 'This cluster is a draft that is not deployed yet, so it has no status.',
-      zh: '该集群还是草稿，没有状态。',
+      zh: '该集群仍是草稿，尚未部署，因此没有状态信息。',
     });
   throw new AppError('STATUS-UNKNOWN', {
     en: 'Deck has not polled this cluster yet. Try again in a few seconds.',

@@ -36,7 +36,7 @@ function refuseStale({ files, extra }: Comparison): void {
   if (stale.length + extra.length === 0) return;
   const error = new AppError('CLIENT-STALE', {
     en: 'Deck applied no changes, because the files below are out of sync. Each one either changed in the cluster after your last "deck config pull", exists only in the cluster, or exists only locally.',
-    zh: '未应用任何修改：下列文件在上次执行“deck config pull”后已在集群中变更，或只存在于本地、只存在于集群中。',
+    zh: '未应用任何修改，因为下列文件未同步：它们在上次执行“deck config pull”后已在集群中变更，或仅存在于本地或集群中的一方。',
     seen: [...stale, ...extra].map(({ file }) => file).join('\n'),
     remedy: {
       en: 'Delete any local config files that the cluster does not have. Then run "deck config pull", check the result, and apply your changes again.',
@@ -67,7 +67,7 @@ async function recordApplied(directory: string, context: Context, succeeded: boo
   for (const { file } of masked)
     context.out.progress({
       en: `Replaced the secrets in ${file} with ***.`,
-      zh: `已将 ${file} 中的密钥替换为 ***。`,
+      zh: `已将 ${file} 中的机密信息替换为 ***。`,
     });
   const hashes = Object.fromEntries(applied.map(({ file, liveHash }) => [file, liveHash]));
   await writeLock(directory, { ...lock, files: { ...lock.files, ...hashes } });

@@ -49,7 +49,7 @@ export function reportDifferences({ files, extra }: Comparison, { out }: Context
   for (const { file } of files.filter(holdsSecret))
     out.progress({
       en: `Warning: ${file} contains the value of a secret. Do not commit the file to version control until you have replaced that value with ***.`,
-      zh: `警告：${file} 含有密钥明文。在替换为 *** 之前，请勿提交该文件。`,
+      zh: `警告：${file} 含有明文的机密信息。将其替换为 *** 之前，请勿将该文件提交到版本库。`,
     });
   if (differences.length === 0) out.line({ en: 'The files match the cluster.', zh: '文件与集群一致。' });
   return differences;

@@ -17,11 +17,11 @@ function pulledText({ live, local }: ConfigFile): string {
 const wouldLoseEdits = (files: string[]) =>
   new AppError('CLIENT-LOCAL-EDITS', {
     en: 'Deck did not download the cluster’s config files, because the download would overwrite these local files, which you have edited.',
-    zh: '未拉取：这会覆盖您对下列文件的修改。',
+    zh: '未拉取集群的配置文件，因为拉取会覆盖您对下列本地文件的修改。',
     seen: files.join('\n'),
     remedy: {
       en: 'Commit your edits or copy them elsewhere. Then run "deck config pull" with --force, and make the edits again.',
-      zh: '请先提交或备份您的修改，使用 --force 拉取，再重新修改。',
+      zh: '请先提交或备份您的修改，再执行“deck config pull --force”，然后重新修改。',
     },
   });
 

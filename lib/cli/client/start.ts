@@ -42,7 +42,7 @@ function missingFlags({ findings, word }: Review, { accept = [], confirm }: Flag
 
 const confirmWith = (flags: string[]): Text => ({
   en: `To accept the check results above, add these options to the command: ${flags.join(' ')}`,
-  zh: `如需确认上述检查结果，请添加：${flags.join(' ')}`,
+  zh: `如需接受上述检查结果，请在命令中添加以下选项：${flags.join(' ')}`,
 });
 
 async function preview(path: string, input: object, review: Review, context: Context): Promise<Outcome> {

@@ -84,7 +84,7 @@ async function copyTable(
   if (stored.rows === count && stored.sum === sent.sum) return count;
   throw new AppError('DATABASE-COPY-DIFFERS', {
     en: `The PostgreSQL copy of the table ${table} differs from the original in Deck’s data directory. Nothing was changed.`,
-    zh: `表 ${table} 的副本与源数据不一致，未做任何更改。`,
+    zh: `表 ${table} 复制到 PostgreSQL 后与 Deck 数据目录中的源数据不一致，未做任何更改。`,
     seen: `${count} → ${stored.rows} rows`,
   });
 }

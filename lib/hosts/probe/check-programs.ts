@@ -91,7 +91,7 @@ function* checkRunning(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
       seen: mine.map(describe).join('; '),
       why: {
         en: 'Deploying to this directory would damage the existing installation.',
-        zh: '该目录已有部署，再次部署会造成破坏。',
+        zh: '部署到该目录会破坏其中已安装的 DolphinDB。',
       },
       remedy: {
         en: 'To manage the existing cluster, use Clusters → Take over a running cluster. For a new cluster, choose another directory.',
@@ -101,16 +101,16 @@ function* checkRunning(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
   }
   if (others.length > 0) {
     yield finding.info('H-PRC-02', {
-      en: 'Other DolphinDB processes are running on this host.',
-      zh: '该主机上还有其他 DolphinDB 进程在运行。',
+      en: 'DolphinDB is already running on this host.',
+      zh: '该主机上已有 DolphinDB 进程在运行。',
       seen: others.map(describe).join('; '),
       why: {
-        en: 'The other DolphinDB processes on this host compete with the new nodes for memory, disks and ports. Deck does not stop nodes with DolphinDB’s stopAllNode.sh script, because the script would also stop the other processes.',
-        zh: '该主机上的其他 DolphinDB 进程会与新节点争用内存、磁盘和端口。官方的 stopAllNode.sh 会将这些进程一并停止，因此 Deck 不用该脚本停止节点。',
+        en: 'If you add nodes to this host, they will share its memory, disks and ports with these processes. Deck does not stop nodes with DolphinDB’s stopAllNode.sh script, because the script would also stop these processes.',
+        zh: '如果在该主机上新增节点，它们会与这些进程争用内存、磁盘和端口。官方的 stopAllNode.sh 会将这些进程一并停止，因此 Deck 不用该脚本停止节点。',
       },
       remedy: {
-        en: 'When you choose memory limits and ports for the new nodes, take the other DolphinDB processes on this host into account.',
-        zh: '为新节点规划内存上限和端口时，请将该主机上的其他 DolphinDB 进程考虑在内。',
+        en: 'If you add nodes to this host, take the running processes into account when you choose memory limits and ports.',
+        zh: '如需在该主机上新增节点，规划内存上限和端口时请将这些进程考虑在内。',
       },
     });
   }
@@ -171,11 +171,11 @@ function* checkSelinux({ selinux }: HostFacts): Iterable<Finding> {
     seen: 'enforcing',
     why: {
       en: 'SELinux can prevent services from running binaries in non-standard directories.',
-      zh: '可能阻止非常规目录中的程序以服务方式启动。',
+      zh: 'SELinux 可能阻止系统服务运行非标准目录中的程序。',
     },
     remedy: {
       en: 'If a service does not start, first check the host’s audit log for SELinux denials.',
-      zh: '若服务无法启动，请先查看主机的审计日志。',
+      zh: '若服务无法启动，请先查看主机的审计日志中是否有 SELinux 的拒绝记录。',
     },
   });
 }

@@ -31,7 +31,7 @@ function notSeen(installDir: string): Finding {
     zh: `尚未检查 ${installDir}。`,
     why: {
       en: 'Deck does not know how much disk space is free, or whether the directory is empty.',
-      zh: 'Deck 不清楚该目录是否已有内容，也不清楚可用空间。',
+      zh: 'Deck 无法确定该目录是否为空，以及磁盘还有多少可用空间。',
     },
     remedy: { en: 'Check the host again.', zh: '请重新检查主机。' },
   });
@@ -46,7 +46,7 @@ function checkPath(installDir: string): Finding[] {
       seen: installDir,
       why: {
         en: 'Data nodes cannot start from a path that is relative or contains spaces or non-ASCII characters.',
-        zh: '否则数据节点无法启动。',
+        zh: '使用相对路径，或路径含有空格、非 ASCII 字符时，数据节点无法启动。',
       },
       remedy: { en: 'Choose a path such as /opt/dolphindb.', zh: '请改用如 /opt/dolphindb 的路径。' },
     }),
@@ -62,7 +62,7 @@ function* checkContent({ path, other, entries }: Directory): Iterable<Finding> {
     seen: entries.join(', ') || path,
     why: {
       en: 'Deck never overwrites files that it did not install.',
-      zh: 'Deck 不会覆盖不是由它放置的内容。',
+      zh: 'Deck 不会覆盖不是由它安装的文件。',
     },
     remedy: {
       en: 'Choose another directory, or move this directory’s contents elsewhere.',
@@ -142,7 +142,7 @@ function* checkExecutable({ path, noexec }: Directory): Iterable<Finding> {
     seen: 'noexec',
     why: {
       en: 'Nodes installed in this directory would not start.',
-      zh: '安装包将部署到该目录，节点会无法启动。',
+      zh: '安装在该目录中的节点将无法启动。',
     },
     remedy: {
       en: 'Mount the disk without noexec (/etc/fstab), or choose a directory on another disk.',

@@ -71,7 +71,7 @@ function* checkMemory({ memory }: HostFacts): Iterable<Finding> {
       seen: `${(memory.totalBytes / GB).toFixed(1)} GB`,
       why: {
         en: 'All nodes on the host share its memory. With less than 4 GB, queries and caches would soon use all of it.',
-        zh: '该主机上所有节点共用内存，查询和缓存很快会耗尽。',
+        zh: '该主机上的所有节点共用内存，不足 4 GB 时很快会被查询和缓存耗尽。',
       },
       remedy: {
         en: 'Add memory, or put fewer nodes on this host and lower maxMemSize.',
@@ -86,7 +86,7 @@ function* checkMemory({ memory }: HostFacts): Iterable<Finding> {
       seen: `${(memory.swapBytes / GB).toFixed(1)} GB`,
       why: {
         en: 'A node that is swapped out responds slowly, and the controller may mark it as offline.',
-        zh: '节点被换出后响应变慢，可能被控制节点判为离线。',
+        zh: '节点的内存被换出到 swap 后，响应会变慢，控制节点可能将其判为离线。',
       },
       remedy: {
         en: 'Turn swap off on production hosts: run swapoff -a and remove the swap entry from /etc/fstab.',
@@ -104,11 +104,11 @@ function* checkOpenFiles({ openFiles, user, root }: HostFacts): Iterable<Finding
     seen: `soft ${openFiles.soft}, hard ${openFiles.hard ?? 'unlimited'}`,
     why: {
       en: 'Partitions and connections use file descriptors. Nodes inherit the open files limit from the agent that starts them.',
-      zh: '分区和连接都会占用文件句柄，节点从代理节点继承该限制。',
+      zh: '分区和连接都会占用文件句柄。节点的最大打开文件数继承自启动它的代理节点。',
     },
     remedy: {
-      en: 'Raise this user’s open files limit (nofile) in /etc/security/limits.d. Then restart the nodes on this host, starting with the controller and the agent.',
-      zh: '请在 /etc/security/limits.d 中提高该用户的 nofile，然后先重启该主机的控制节点和代理节点，再重启其余节点。',
+      en: 'Raise this user’s open files limit (nofile) in /etc/security/limits.d. If systemd starts the nodes, set LimitNOFILE in their units instead. If supervisord starts them, set minfds. Then restart the nodes on this host, starting with the controller and the agent.',
+      zh: '请在 /etc/security/limits.d 中提高该用户的 nofile；节点由 systemd 启动时改为在单元文件中设置 LimitNOFILE，由 supervisord 启动时改为设置 minfds。然后先重启该主机的控制节点和代理节点，再重启其余节点。',
     },
     ...(root === 'yes' && user.uid !== 0 ? { fix: 'raise-nofile' } : {}),
   });
@@ -173,7 +173,7 @@ function rightsAdvice(
     message,
     remedy: {
       en: 'If the installation directory and this user’s resource limits (ulimit) are already set up, no action is needed. If they are not, use an SSH credential that has sudo access.',
-      zh: '若目录和系统限制已准备好，则无需处理；否则请使用具有 sudo 权限的凭据。',
+      zh: '若安装目录和该用户的资源限制（ulimit）已配置好，则无需处理；否则请使用具有 sudo 权限的凭据。',
     },
   };
 }

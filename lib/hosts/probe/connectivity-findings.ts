@@ -63,7 +63,7 @@ function blockedPort({ to, port, result, behind }: Reach, group: Reach[], seenFi
     result === 'filtered' ? { en: 'no response', zh: '没有响应' } : { en: 'refused', zh: '连接被拒绝' };
   return finding.error('V-NET-09', {
     en: `Port ${port} on host ${to} cannot be reached from ${from.join(', ')} (${what.en}), although a process is listening on it. The likely cause is that ${cause.en}.`,
-    zh: `从 ${from.join('、')} 无法访问 ${to} 的端口 ${port}（${what.zh}），而该端口已有监听：${cause.zh}。`,
+    zh: `${to} 的端口 ${port} 已有进程监听，但从 ${from.join('、')} 无法访问（${what.zh}）。可能的原因：${cause.zh}。`,
     host: to,
     seen: [...new Set(group.map((one) => `${one.from}: ${one.seen}`))].join('; '),
     why: {
@@ -88,9 +88,9 @@ function causeOf(to: string, firewalls: string[], ownedByOther: boolean): Text {
   if (ownedByOther)
     return {
       en: `the process that uses the port listens on another IP address of the host, not on ${to}`,
-      zh: '占用该端口的程序只监听了其他地址',
+      zh: '占用该端口的进程只监听了该主机的其他 IP 地址',
     };
-  return { en: 'a firewall between the hosts blocks the port', zh: '被中间网络的防火墙拦截' };
+  return { en: 'a firewall between the hosts blocks the port', zh: '被主机之间的防火墙拦截' };
 }
 
 function untested(reaches: Reach[]): Finding[] {
@@ -110,7 +110,7 @@ function untested(reaches: Reach[]): Finding[] {
         : [...new Set(group.map((one) => `${one.from}: ${one.seen}`))].join('; '),
       why: {
         en: 'Without the port test, you will find out about a blocked port only when the nodes start.',
-        zh: '端口若被拦截，只有在启动节点时才会暴露。',
+        zh: '若端口被拦截，要到启动节点时才能发现。',
       },
       remedy: denied
         ? { en: 'Choose ports above 1023.', zh: '请选择大于 1023 的端口。' }

@@ -114,7 +114,7 @@ export function engineFindings(facts: EngineFacts): Finding[] {
   };
   const give = {
     en: 'Create the missing file on the host. Use systemd-machine-id-setup for /etc/machine-id, or timedatectl set-timezone for /etc/localtime.',
-    zh: '请创建该文件：systemd-machine-id-setup 生成 /etc/machine-id，timedatectl set-timezone 生成 /etc/localtime。',
+    zh: '请在主机上创建缺少的文件：/etc/machine-id 用 systemd-machine-id-setup 生成，/etc/localtime 用 timedatectl set-timezone 生成。',
   };
   return [
     ...(facts.engine ? [] : [error('H-CNT-02', silent, start, facts.refusal)]),

@@ -52,7 +52,7 @@ async function requireWritable(conn: HostConnection, dir: string, user: string):
   if (!closed) return;
   throw new AppError('HOST-FIX-FAILED', {
     en: `Deck created ${dir}, but user ${user} cannot write to it because of the permissions on ${closed}.`,
-    zh: `已创建 ${dir}，但用户 ${user} 无权进入 ${closed}。`,
+    zh: `已创建 ${dir}，但用户 ${user} 无权进入 ${closed}，因此无法写入。`,
     remedy: {
       en: `Choose another directory, or run as root: chmod o+x ${closed}`,
       zh: `请选择其他目录，或以 root 执行：chmod o+x ${closed}`,
@@ -69,7 +69,7 @@ function checked<T>(schema: z.ZodType<T>, value: unknown): T {
   if (result.success) return result.data;
   throw new AppError('HOST-FIX-ARGS', {
     en: 'Deck cannot apply this automatic fix, because a port, directory or user name that the fix needs is not valid.',
-    zh: '有一个参数无效，Deck 无法执行此自动修复。',
+    zh: 'Deck 无法执行此自动修复：所需的端口、目录或用户名无效。',
     seen: quote(String(value)),
   });
 }
@@ -81,7 +81,7 @@ const REASONS: Record<number, Text> = {
   },
   82: {
     en: 'The requested open files limit is higher than this host allows, even for root. Nothing was changed.',
-    zh: '该主机即使 root 也不允许如此高的限制，未作任何更改。',
+    zh: '要设置的最大打开文件数超过了该主机的上限，即使 root 也无法设置。未作任何更改。',
   },
   83: {
     en: 'The directory is not empty. Deck changes the owner of empty directories only.',
@@ -89,7 +89,7 @@ const REASONS: Record<number, Text> = {
   },
   84: {
     en: 'Deck can open ports only in firewalld or ufw, and neither is active. If the host has another firewall, change its rules yourself.',
-    zh: 'firewalld 与 ufw 均未启用；其他防火墙的规则请由管理员处理。',
+    zh: 'Deck 只能通过 firewalld 或 ufw 放行端口，但两者均未启用。若主机使用其他防火墙，请自行修改其规则。',
   },
 };
 

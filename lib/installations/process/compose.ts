@@ -42,7 +42,7 @@ export async function stopService(ctx: HostContext, node: NodeArgs, running: Ser
     await terminate(ctx, [running]);
     return ctx.log({
       en: `sent SIGTERM to process ${running.pid}. Its container keeps running, because other nodes run in it`,
-      zh: `已向进程 ${running.pid} 发送 SIGTERM。其容器中还有其他节点，因此保持运行`,
+      zh: `已向进程 ${running.pid} 发送 SIGTERM。其容器中还有其他节点，因此容器保持运行`,
     });
   }
   const command = shell`cd ${project} && setsid nohup docker compose stop ${service}`;

@@ -21,7 +21,7 @@ export function stillRunning(node: NodeArgs, pid: number, seen: string): AppErro
     seen,
     remedy: {
       en: 'A safe shutdown finishes transactions and flushes caches, which can take minutes. Check the node’s log, then resume. Do not use kill -9.',
-      zh: '安全关闭需先完成事务并写入缓存，可能需要数分钟：请查看其日志后继续，不要使用 kill -9。',
+      zh: '节点安全关闭时需先完成事务并将缓存落盘，可能需要数分钟。请查看节点日志，再继续执行任务。请勿使用 kill -9。',
     },
   });
 }

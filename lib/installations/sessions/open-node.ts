@@ -69,7 +69,7 @@ function unproven(node: NodeArgs): DdbError {
     seen: 'Deck cannot identify the node: getHomeDir() needs a login, and the host is unreachable over SSH',
     remedy: {
       en: 'Deck cannot reach the host over SSH, so it cannot check which process is using the node’s port. Check the host’s connection on the Hosts page.',
-      zh: 'Deck 需通过 SSH 查看占用该端口的进程：请在“主机”页检查 SSH 无法连接的原因。',
+      zh: 'Deck 无法通过 SSH 连接该主机，因此无法查看是哪个进程占用了节点端口。请在“主机”页检查该主机的连接。',
     },
   });
 }

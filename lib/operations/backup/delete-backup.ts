@@ -23,7 +23,7 @@ export const deleteBackup = hostAction<DeleteBackupArgs>({
     if (basename(place) !== id || (found && found.manifest.id !== id))
       throw new AppError('BACKUP-OTHER', {
         en: `${place} on ${ctx.conn.address} does not contain the backup that you chose, so nothing was deleted.`,
-        zh: `${ctx.conn.address} 上的 ${place} 不是该备份，未删除任何文件。`,
+        zh: `${ctx.conn.address} 上的 ${place} 中没有您选择的备份，因此未删除任何文件。`,
       });
     const [from, half] = [quote(place), quote(`${place}.part`)];
     // Rename first, so that a partly deleted directory does not have the name of a backup.

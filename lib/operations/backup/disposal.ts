@@ -27,7 +27,7 @@ export async function neededBy(id: string): Promise<Finding[]> {
       zh: `从 ${fromVersion} 到 ${toVersion} 的升级尚未确认完成，回退需要该备份。`,
       remedy: {
         en: 'Before you delete this backup, either finalize the upgrade to make it permanent, or roll the upgrade back.',
-        zh: '请先确认完成升级，或执行回退。',
+        zh: '删除该备份之前，请先确认完成升级，或回退升级。',
       },
     }),
   ];

@@ -47,7 +47,7 @@ export function copyFailed(address: string, path: string, seen: string): AppErro
 export function filesChange(address: string, seen: string): AppError {
   return new AppError('BACKUP-BUSY', {
     en: `The metadata on ${address} kept changing during the copy, so no backup was saved.`,
-    zh: `复制过程中 ${address} 上的元数据持续变化，未保留任何备份。`,
+    zh: `复制过程中 ${address} 上的元数据持续变化，因此本次备份未保存。`,
     seen,
     remedy: {
       en: 'Try again when there are fewer writes, or take the backup with the cluster stopped.',

@@ -32,13 +32,13 @@ interface TakeFacts extends Pick<BackupOptions, 'version' | 'settings'> {
 
 const noCopy = finding.warning('BACKUP-NO-COPY', {
   en: 'This backup will not be copied to another host, because the host chosen for backup copies has been removed from Deck.',
-  zh: '存放副本的主机已从 Deck 移除，本次不会复制。',
+  zh: '用于存放备份副本的主机已从 Deck 移除，因此本次备份不会复制到其他主机。',
   remedy: { en: 'Choose another host under “Schedule and location”.', zh: '请在“定时与位置”中另选主机。' },
 });
 
 const outdated = finding.warning('BACKUP-OLD-CONFIG', {
   en: 'Deck could not read the cluster’s current configuration, so this backup uses the last configuration that Deck applied. If someone later moved a metadata directory without using Deck, the backup will miss that directory.',
-  zh: '无法读取当前配置，将使用最近一次应用的配置。若此后手动修改过元数据目录，备份将遗漏该目录。',
+  zh: 'Deck 无法读取集群的当前配置，本次备份将依据 Deck 最近一次应用的配置。若此后有人在 Deck 之外改变了元数据目录的位置，备份将遗漏该目录。',
 });
 
 async function copyLocation(clusterId: string, { hostId, dir }: { hostId: string; dir: string }) {

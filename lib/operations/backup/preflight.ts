@@ -40,7 +40,7 @@ export async function backupPreflight(
     ...found,
     finding.error('PREFLIGHT-READ', {
       en: `The SSH user on ${host} cannot read all the files to back up.`,
-      zh: `${host} 上的登录用户无法读取备份所需的全部文件。`,
+      zh: `${host} 上的 SSH 用户无权读取部分待备份的文件。`,
       host,
       seen: unreadable.slice(0, 10).join('\n'),
       remedy: {

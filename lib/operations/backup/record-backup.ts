@@ -58,7 +58,7 @@ export const recordBackup: Action<RecordBackupArgs> = {
     if (found.length === 0)
       return ctx.log({
         en: 'no host was backed up, so nothing was added to the list of backups',
-        zh: '没有主机完成备份，无可登记',
+        zh: '没有主机完成备份，因此备份列表中未新增记录',
       });
     await backupStore().record({ ...backup, runId: ctx.runId, places: found });
     const bytes = found.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);

@@ -77,7 +77,7 @@ async function putBack(ctx: HostContext, args: RestoreBackupArgs, item: Manifest
     throw copyFailed(ctx.conn.address, item.path, changed.slice(0, 20).join('\n'));
   ctx.log({
     en: `${item.key}: restored ${item.path} from the backup and moved its previous contents to ${aside}`,
-    zh: `${item.key}：${item.path}；被替换的文件已移至 ${aside}`,
+    zh: `${item.key}：已从备份恢复 ${item.path}，原有内容已移至 ${aside}`,
   });
 }
 

@@ -79,7 +79,7 @@ function requireOutside(address: string, place: string, items: BackupItem[]): vo
   if (!around) return;
   throw new AppError('BACKUP-INSIDE', {
     en: `On ${address}, the backup directory is inside ${around.path}. Deck cannot store a backup inside a directory that it backs up.`,
-    zh: `${address} 上的备份目录位于 ${around.path} 之内，而该目录本身属于备份内容。`,
+    zh: `${address} 上的备份目录位于 ${around.path} 之内。Deck 不能将备份存放在需要备份的目录中。`,
     seen: place,
     remedy: {
       en: 'Choose another directory under “Schedule and location”.',

@@ -66,7 +66,7 @@ export const verifyBackup = hostAction<VerifyBackupArgs>({
     if (await isUntouched(ctx, args))
       return ctx.log({
         en: 'this host was not upgraded, so it has no backup to verify',
-        zh: '升级未涉及该主机',
+        zh: '该主机未升级，没有需要校验的备份',
       });
     const note = (wrong: string[]) =>
       backupStore().noteVerification(

@@ -20,7 +20,7 @@ function rowsElsewhere({ hosts }: ClusterSpec, documents: Documents): { host: st
 
 const removeOrAdd = {
   en: 'Some nodes are on a host that has not been added to this cluster in Deck. If a change in Nodes Setup was interrupted, resume or revert it there. If another tool added the nodes, you can remove them with that tool. To keep the nodes instead, stop them, then add the host and its nodes in Nodes Setup. Use the same aliases and ports.',
-  zh: '部分节点所在的主机未在 Deck 中加入该集群。若是 Deck 中的节点变更中断所致，请在“节点管理”中继续或撤回该变更。若这些节点由其他工具添加，请用该工具将其移除；或先停止这些节点，再在“节点管理”中以相同的别名和端口重新添加。',
+  zh: '部分节点所在的主机未在 Deck 中加入该集群。若是节点变更中断所致，请在“节点管理”中继续执行或撤回该变更。若这些节点由其他工具添加，可用该工具将其移除；如需保留，请先停止这些节点，再在“节点管理”中添加该主机及其节点，别名和端口保持不变。',
 };
 
 /** Returns the error for "no drift" in the named files (default: all), or for files that could not be read. */

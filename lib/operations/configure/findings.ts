@@ -13,11 +13,11 @@ export function overriddenFindings(overridden: readonly Override[] = []): Findin
   return overridden.map(({ alias, name, value }) =>
     finding.warning('CONFIG-OVERRIDDEN', {
       en: `The change to ${name} will not take effect on ${alias}, even after a restart. The node’s start command overrides the parameter with the option -${name} ${show(value)}.`,
-      zh: `对 ${name} 的修改在 ${alias} 上不会生效，重启后也不会：其启动命令带有 -${name} ${show(value)}。`,
+      zh: `对 ${name} 的修改即使重启也不会在 ${alias} 上生效：该节点启动命令中的 -${name} ${show(value)} 会覆盖此参数。`,
       alias,
       remedy: {
         en: 'Remove the command-line option for this parameter from the script or systemd unit that starts the node. Then restart the node using that script or unit.',
-        zh: '请从启动该节点的脚本或服务单元中删除此选项，再用它重启节点。',
+        zh: '请从启动该节点的脚本或 systemd 单元中删除此命令行选项，再通过该脚本或单元重启节点。',
       },
     }),
   );
@@ -30,7 +30,7 @@ export function lossyLines({ key, text }: DocumentChange): Finding[] {
     .map(({ number }) =>
       finding.error('CONFIG-ENCODING', {
         en: `Line ${number} of ${key} is not UTF-8. Deck reads and saves this file as UTF-8, so saving would corrupt that line.`,
-        zh: `${key} 的第 ${number} 行不是 UTF-8 编码，通过 leader 保存会损坏其内容。`,
+        zh: `${key} 的第 ${number} 行不是 UTF-8 编码。Deck 按 UTF-8 读写该文件，保存会损坏该行。`,
         file: key,
         line: number,
         remedy: {

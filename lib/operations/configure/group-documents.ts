@@ -61,16 +61,16 @@ function refused(key: GroupKey, cause: unknown, restored: boolean): AppError {
     ...(restored
       ? {
           en: `The leader controller rejected the change to ${key}. Deck restored the file’s previous content.`,
-          zh: `leader 拒绝了 ${key}，已恢复原内容。`,
+          zh: `leader 拒绝了对 ${key} 的修改，Deck 已恢复该文件的原内容。`,
         }
       : {
           en: `The leader controller rejected the change to ${key}. Nothing was saved.`,
-          zh: `leader 拒绝了 ${key}，未保存任何内容。`,
+          zh: `leader 拒绝了对 ${key} 的修改，未保存任何内容。`,
         }),
     seen,
     remedy: {
       en: 'Correct the line or setting named in DolphinDB’s error message, then apply the change again.',
-      zh: '请按服务器提示修正后重新应用。',
+      zh: '请修正 DolphinDB 报错中指出的行或参数，然后重新应用修改。',
     },
     cause,
   });
@@ -90,7 +90,7 @@ async function reload(
     if (isDdbError(error, 'DDB-UNKNOWN-FUNCTION')) {
       ctx.log({
         en: 'this DolphinDB version has no reloadClusterConfig function, so the change is not validated until the nodes start',
-        zh: '此版本没有 reloadClusterConfig，节点启动时才会校验',
+        zh: '此版本的 DolphinDB 没有 reloadClusterConfig 函数，本次修改要到节点启动时才会校验',
       });
       return;
     }
@@ -127,7 +127,7 @@ async function putBack(
 function stands(key: GroupKey, cause: unknown): AppError {
   return new AppError('CONFIG-REFUSED-STANDS', {
     en: `Deck sent your change to the config file ${key}, and the leader controller reported an error. Deck then lost the connection, so it could not restore the file’s previous content.`,
-    zh: `leader 拒绝了 ${key}，且在恢复原内容之前连接中断。`,
+    zh: `leader 拒绝了对 ${key} 的修改，随后连接中断，Deck 未能恢复该文件的原内容。`,
     ...(isDdbError(cause) ? { seen: cause.detail.seen ?? cause.text.en } : {}),
     remedy: {
       en: 'The config file may still contain the rejected change. Resume the run to restore the previous content.',
@@ -155,7 +155,7 @@ export async function saveDocument(
   if (standing === 'target') {
     ctx.log({
       en: `${key}: already up to date on ${nameOf(leader)}`,
-      zh: `${key}：${nameOf(leader)} 上已是目标内容`,
+      zh: `${nameOf(leader)} 上的 ${key} 已是最新内容`,
     });
     if (key === 'cluster.cfg') await reload(ctx, session, document);
     return;

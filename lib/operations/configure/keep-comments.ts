@@ -70,7 +70,7 @@ async function saveCopies(ctx: ActionContext, args: ControllersArgs): Promise<Co
       ctx.log(
         {
           en: `Deck could not connect to the host to back up the config file ${where}. The comments in that file may be lost, because DolphinDB removes comments when it saves a config file. ${text.en}`,
-          zh: `${where}：无法保留注释。${text.zh}`,
+          zh: `Deck 无法连接主机，未能备份配置文件 ${where}。DolphinDB 保存配置文件时会删除注释，因此该文件的注释可能丢失。${text.zh}`,
         },
         'err',
       );
@@ -128,7 +128,7 @@ async function notices(args: ControllersArgs): Promise<Finding[]> {
   return [
     finding.info('CONFIG-COMMENTS', {
       en: 'DolphinDB removes comments when it rewrites these config files. To keep your comments, Deck copies each file before the rewrite and restores the comments afterwards. Each copy is saved in a .deck-comments directory next to the original file.',
-      zh: 'DolphinDB 重写以下文件时会丢弃注释。Deck 会先将其复制到同目录下的 .deck-comments，保存后再恢复注释。',
+      zh: 'DolphinDB 重写以下配置文件时会删除注释。为保留注释，Deck 会先将各文件复制到其所在目录下的 .deck-comments 目录，重写后再恢复注释。',
       seen: commented.map(({ host, path }) => `${host}:${path}`).join('\n'),
     }),
   ];

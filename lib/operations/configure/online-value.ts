@@ -42,7 +42,7 @@ const notOnline = (text: Text): AppError =>
     ...text,
     remedy: {
       en: 'Save the new value in the configuration instead of setting it on running nodes. Then restart the node to apply the value.',
-      zh: '请保存配置但不在线生效，然后重启该节点。',
+      zh: '请不要在线修改，改为将新值保存到配置中，然后重启该节点使其生效。',
     },
   });
 
@@ -106,7 +106,7 @@ async function restore(node: OnlineNode, set: Setter, previous: Setting): Promis
   }
   return {
     en: `Deck could not confirm that the parameter is back at its previous value. Restart ${node.alias} so that the node reloads the parameter from its configuration.`,
-    zh: `无法确认已恢复原值。请重启 ${node.alias}，使其回到配置文件中的值。`,
+    zh: `Deck 无法确认该参数已恢复原值。请重启 ${node.alias}，使其从配置文件重新加载该参数。`,
   };
 }
 

@@ -29,7 +29,7 @@ function problemOf(it: It): Text | undefined {
       zh: `${name} 只在节点启动时生效，不能在线修改。`,
     };
   if (chosen(it).length === 0)
-    return { en: 'Select at least one node of this cluster.', zh: '未选择集群中的节点。' };
+    return { en: 'Select at least one node of this cluster.', zh: '请至少选择本集群的一个节点。' };
   return checkValue(found, value)?.text;
 }
 

@@ -162,7 +162,7 @@ function validate({ facts, ...it }: It): Finding[] {
         zh: `${key} 在本次编辑开始后已被他人修改。`,
         remedy: {
           en: 'Review the other person’s changes and merge them with yours.',
-          zh: '请查看差异并合并。',
+          zh: '请查看对方的修改，并与您的修改合并。',
         },
       }),
     ),

@@ -35,7 +35,7 @@ async function readGroup(ctx: ActionContext, args: TouchedArgs): Promise<void> {
     ctx.log(
       {
         en: `Controller ${nameOf(silent)} is not responding. It will get the configuration change when it is back online`,
-        zh: `${nameOf(silent)} 未应答，恢复后自动同步`,
+        zh: `控制节点 ${nameOf(silent)} 无响应，重新上线后会自动同步本次配置修改`,
       },
       'err',
     );

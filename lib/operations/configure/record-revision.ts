@@ -22,7 +22,7 @@ export const recordRevision: Action<RecordRevisionArgs> = {
     if (restart.length > 0)
       ctx.log({
         en: `the change takes effect on ${restart.join(', ')} after a restart`,
-        zh: `${restart.join('、')} 重启后生效`,
+        zh: `本次修改将在 ${restart.join('、')} 重启后生效`,
       });
   },
 };

@@ -59,7 +59,7 @@ export const replaceFile = hostAction<ReplaceFileArgs>({
     const bytes = await writeConfigText(ctx, path, text);
     ctx.log({
       en: `wrote ${path} (${bytes} bytes) and saved the old file as .deck-backup/${backup}`,
-      zh: `${path}：${bytes} 字节；旧文件保存在 .deck-backup/${backup}`,
+      zh: `已写入 ${path}（${bytes} 字节），旧文件保存为 .deck-backup/${backup}`,
     });
   },
 });

@@ -32,10 +32,10 @@ async function inspect(ctx: ActionContext, args: SaveGroupArgs): Promise<Found[]
 function unknown(keys: string, cause: unknown): AppError {
   return new AppError('CONFIG-UNKNOWN', {
     en: `Deck lost the connection to the leader controller while saving ${keys} and has not reached any leader since then. The change may or may not have been saved.`,
-    zh: `保存 ${keys} 时与 leader 的连接中断，此后没有 leader 可供确认：是否已保存尚不清楚。`,
+    zh: `保存 ${keys} 时，Deck 与 leader 的连接中断，此后一直未能连上任何 leader，因此无法确定修改是否已保存。`,
     remedy: {
       en: 'Start a majority of the controllers, then resume the run. Deck checks which of your changes were already saved and saves only the rest.',
-      zh: '请恢复多数控制节点后继续执行：Deck 会先核对，只保存缺失的部分。',
+      zh: '请启动半数以上的控制节点，然后继续执行。Deck 会核对哪些修改已保存，只保存其余部分。',
     },
     cause,
   });
@@ -48,7 +48,7 @@ async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): 
   ctx.log(
     {
       en: `the leader controller did not respond (${why}), so Deck is checking whether the change was saved`,
-      zh: `leader 应答丢失（${why}），正在向当前 leader 确认结果`,
+      zh: `leader 未响应（${why}），Deck 正在确认修改是否已保存`,
     },
     'err',
   );
@@ -66,7 +66,7 @@ async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): 
     else {
       ctx.log({
         en: `The leader controller ${by} confirms that the previous attempt did not save ${document.key}. Deck is trying again`,
-        zh: `${document.key}：${by} 确认未保存，将重新保存`,
+        zh: `leader ${by} 确认上次未能保存 ${document.key}，Deck 正在重试`,
       });
     }
   }

@@ -31,7 +31,7 @@ async function verifyGroup(
         throw await editConflict(clusterId, document.key, nameOf(leader), now, document.text);
       ctx.log({
         en: `${document.key} has not changed on ${nameOf(leader)} since you reviewed your edits`,
-        zh: `${document.key}：${nameOf(leader)} 确认与审阅时一致`,
+        zh: `自您审阅以来，${nameOf(leader)} 上的 ${document.key} 没有变化`,
       });
     }
   });

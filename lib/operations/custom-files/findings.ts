@@ -20,7 +20,7 @@ function copiedFinding(host: string, surveys: Survey[]): Finding[] {
   const message = surveys.some(({ isUncompared }) => isUncompared)
     ? {
         en: `Deck will copy the listed files to ${host}, except for files that are identical to those in the downloaded DolphinDB package`,
-        zh: `以下文件中与下载的安装包不同的部分将复制到 ${host}`,
+        zh: `以下文件将复制到 ${host}；与下载的 DolphinDB 安装包中内容相同的文件除外`,
       }
     : {
         en: `Deck will copy these plugins, modules, scripts and other files to ${host}`,
@@ -53,7 +53,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
       'closed',
       finding.error('SETUP-FILES-CLOSED', {
         en: `The cluster’s configuration refers to files that Deck must copy to ${host}, but Deck has no permission to create them there`,
-        zh: `配置中引用了以下文件，但 Deck 无权在 ${host} 上创建`,
+        zh: `集群配置引用了以下文件，需要复制到 ${host}，但 Deck 无权在该主机上创建这些文件`,
         remedy: {
           en: 'Do one of the following: copy the listed files to the new host yourself, make their directories writable for the SSH user, or allow that user to use sudo.',
           zh: '请手动复制这些文件，或授予 SSH 用户对其所在目录的写权限，或允许使用 sudo。',
@@ -64,7 +64,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
       'leftOut',
       finding.warning('SETUP-FILES-LEFT', {
         en: `Deck will not copy the listed paths to ${host}. Deck skips paths that are unreadable or larger than ${limit}. It also skips directories that contain node data, another DolphinDB installation or too many files`,
-        zh: `以下内容不会复制到 ${host}：其中含有节点数据或另一套安装、超过 ${limit}、文件过多或无法读取`,
+        zh: `以下路径不会复制到 ${host}。Deck 会跳过无法读取或超过 ${limit} 的路径，以及含有节点数据、另一套 DolphinDB 或文件过多的目录`,
         accept: 'read',
         remedy: {
           en: 'If the nodes need the skipped files or directories, copy them to the new host yourself.',
@@ -76,7 +76,7 @@ function hostFindings(host: string, surveys: Survey[]): Finding[] {
       'kept',
       finding.warning('SETUP-FILES-DIFFER', {
         en: `These files already exist on ${host}, but differ from the files that Deck would copy there. Deck will not overwrite them, so nodes added or moved to that host will use the existing files`,
-        zh: `${host} 上已存在以下文件且内容不同。Deck 不会替换，迁入或新增的节点将使用这些文件`,
+        zh: `${host} 上已存在以下文件，但内容与待复制的文件不同。Deck 不会覆盖，迁入或新增的节点将使用该主机上已有的文件`,
         accept: 'read',
       }),
     ),

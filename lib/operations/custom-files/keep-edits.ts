@@ -78,7 +78,7 @@ async function requireMergeable(ctx: HostContext, args: SaveEditsArgs, saved: Sa
     seen: `${newPathsOf(args.dir).server}/${INIT_SCRIPT}`,
     remedy: {
       en: 'Undo your edits to the original lines of dolphindb.dos. Put your own code at the end of that file or in startup.dos. Then resume the run.',
-      zh: '请恢复原有内容，将新增内容移至文件末尾或 startup.dos，然后继续执行。',
+      zh: '请撤销对 dolphindb.dos 原有各行的修改，将您自己的代码放到该文件末尾或 startup.dos 中，然后继续执行。',
     },
   });
 }

@@ -34,7 +34,7 @@ export const comparePackages: Action<ComparePackagesArgs> = {
       seen,
       remedy: {
         en: 'Compare the checksums of the zip files that the hosts downloaded, and delete any file that differs from the others. Then resume the run to download that file again. Alternatively, upload the DolphinDB package to Deck.',
-        zh: '请删除不一致的 zip 后继续执行以重新下载，或改为将安装包上传到 Deck。',
+        zh: '请比对各主机所下载 zip 文件的校验和，删除与其他主机不一致的文件，然后继续执行以重新下载。也可改为将安装包上传到 Deck。',
       },
     });
   },

@@ -39,7 +39,7 @@ const missing = (en: string, zh: string) => finding.error('DEPLOY-INCOMPLETE', {
 
 const samePassword = finding.info('DEPLOY-PASSWORD', {
   en: 'Deck will reuse the admin password from the earlier attempt to deploy this cluster.',
-  zh: '沿用上次部署时设置的密码。',
+  zh: 'Deck 将沿用上次尝试部署该集群时设置的管理员密码。',
 });
 
 /**

@@ -105,7 +105,7 @@ export function requireDownloadAddress({ source, url, image }: DeployInput['pack
     zh: '安装包需由主机下载，但未设置下载地址。',
     remedy: {
       en: 'In Settings, under “Downloads”, set “Base address” to the URL of the DolphinDB download site. Then add this DolphinDB version again on the Packages page, so that the package gets a download URL.',
-      zh: '请在“设置”中设置下载基址，然后重新添加该版本。',
+      zh: '请在“设置 → 下载”中将“下载基址”设为 DolphinDB 下载站点的 URL，然后在“安装包”页重新添加该版本。',
     },
   });
 }

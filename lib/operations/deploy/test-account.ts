@@ -21,7 +21,7 @@ async function requireOwnPassword(id: string, user: string): Promise<void> {
   if ((await rejectedLogins(id)).some(({ kind }) => kind === 'dolphindb')) return;
   throw new AppError('ACCOUNT-DEFAULT-PASSWORD', {
     en: `Deck uses the DolphinDB account ${user}, which still has the default password. You must change that password before Deck can switch to another account.`,
-    zh: `${user} 仍在使用默认密码，暂时不能改用其他账户。`,
+    zh: `Deck 当前使用的 DolphinDB 账户 ${user} 仍是默认密码。须先修改该密码，才能改用其他账户。`,
     remedy: {
       en: 'Click “Set a new password…” in the warning at the top of the cluster’s pages, then try again.',
       zh: '请先在集群页面顶部的警告中点击“设置新密码…”，然后重试。',

@@ -21,7 +21,7 @@ import { testNewAccount } from './test-account';
 const stale = () =>
   new AppError('CLUSTER-CHANGED', {
     en: 'Another user changed this cluster while you were editing.',
-    zh: '在此期间其他人修改了该集群。',
+    zh: '在您编辑期间，其他用户修改了该集群。',
     remedy: {
       en: 'Reload the page to see the other user’s change, then make your change again.',
       zh: '请刷新页面查看对方的修改，再重新提交。',
@@ -31,7 +31,7 @@ const stale = () =>
 const busy = () =>
   new AppError('CLUSTER-BUSY', {
     en: 'A run is in progress on this cluster. You can change the cluster’s settings when the run has finished.',
-    zh: '该集群有正在执行的任务，结束之前不能修改。',
+    zh: '该集群有正在执行的任务，任务结束后才能修改集群设置。',
   });
 
 const deployed = () =>

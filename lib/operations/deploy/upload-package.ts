@@ -14,7 +14,7 @@ import { pipeHostToHost } from '@/lib/ssh/host-to-host-copy';
 function changedPackage(fileName: string, expected: string, seen: string): AppError {
   return new AppError('DEPLOY-PACKAGE-CHANGED', {
     en: `The package ${fileName} stored in Deck has changed since you selected it for this operation.`,
-    zh: `已存储的安装包 ${fileName} 与计划中的不一致。`,
+    zh: `Deck 中保存的安装包 ${fileName} 在您选定之后发生了变化。`,
     seen: `expected ${expected}, seen ${seen}`,
     remedy: {
       en: 'Upload the package again, then start the operation again.',

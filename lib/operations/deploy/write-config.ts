@@ -32,7 +32,7 @@ function groupOwns(address: string, path: string, now: string, planned: string):
     .filter((line) => !lines.has(line));
   return new AppError('DEPLOY-GROUP-OWNS', {
     en: `Deck cannot write your changes from the deployment wizard to ${path} on ${address}, because the cluster has already been started. After the first start, the controllers ignore this file and read the configuration from their Raft log.`,
-    zh: `${address} 上的 ${path} 与计划不同，但集群首次启动后其内容由 Raft 组管理，直接修改文件不会生效。`,
+    zh: `集群已启动过，Deck 无法将部署向导中的修改写入 ${address} 上的 ${path}。首次启动后，控制节点从 Raft 日志读取配置，不再读取该文件。`,
     seen:
       added.length > 0
         ? `not on the host: ${added.slice(0, 10).join(' | ')}`

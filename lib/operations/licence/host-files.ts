@@ -86,7 +86,7 @@ async function keptLicence(at: ResolvedInstallation, name: string): Promise<Buff
   if (found) return found.bytes;
   throw new AppError('LICENCE-MISSING', {
     en: 'When Deck replaced the licence, it saved the old licence file on the host. That file is now missing.',
-    zh: '主机上已找不到保留的授权许可文件。',
+    zh: 'Deck 更换授权许可时在主机上保留了旧的授权许可文件，但现在找不到该文件。',
   });
 }
 

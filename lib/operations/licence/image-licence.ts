@@ -41,7 +41,7 @@ export function oneByOneFindings(
   return [
     finding.error('LICENCE-IMAGE', {
       en: 'A rolling restart will not apply the new licence to these nodes. They would keep using the licence built into their container image.',
-      zh: '这些节点使用镜像自带的授权许可，逐个重启后仍会沿用。',
+      zh: '滚动重启无法让这些节点使用新的授权许可，它们仍会沿用容器镜像自带的授权许可。',
       alias: waiting.map(({ alias }) => alias).join(', '),
       remedy: { en: 'Choose to restart the whole cluster.', zh: '请选择重启整个集群。' },
     }),

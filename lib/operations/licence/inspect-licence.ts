@@ -18,7 +18,7 @@ function refused(text: Text, seen: string): AppError {
     seen,
     remedy: {
       en: 'No licence file was replaced. Ask DolphinDB support to check the new licence file, then try again.',
-      zh: '尚未替换任何文件。请与 DolphinDB 官方确认该文件后重新更换。',
+      zh: '尚未替换任何授权许可文件。请联系 DolphinDB 技术支持检查新的授权许可文件，然后重试。',
     },
   });
 }
@@ -93,7 +93,7 @@ export const inspectLicence = hostAction<InspectLicenceArgs>({
       compare(args, found);
       ctx.log({
         en: `${args.node.alias} read the new licence: issued to ${found.client}, licence type ${found.authorization}, valid until ${found.expiration}`,
-        zh: `${args.node.alias} 读取到：${found.client}，${found.authorization}，有效期至 ${found.expiration}`,
+        zh: `${args.node.alias} 已读取新的授权许可：客户 ${found.client}，授权类型 ${found.authorization}，有效期至 ${found.expiration}`,
       });
     } finally {
       await ctx.conn.exec(`rm -f ${quote(path)}`, { timeoutMs: CHECK_MS });

@@ -70,7 +70,7 @@ export function licenceLines(answers: LicenceAnswer[], terms: LicenceTerms): Tex
     const { client, expiration, maxNodes } = loaded;
     return {
       en: `${node.alias}: uses ${isNew ? 'the new licence' : 'a licence other than the new one'} (issued to ${client}, valid until ${expiration}, up to ${maxNodes} nodes)`,
-      zh: `${node.alias}：${isNew ? '新' : '其他'}授权许可（${client}，${expiration}，${maxNodes} 个节点）`,
+      zh: `${node.alias}：使用${isNew ? '新' : '其他'}授权许可（客户 ${client}，有效期至 ${expiration}，最多 ${maxNodes} 个节点）`,
     };
   });
 }

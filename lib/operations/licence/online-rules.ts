@@ -37,13 +37,13 @@ export function onlineObstacles(loaded: LicenceTerms, candidate: LicenceTerms): 
     if (limitOf(after) < limitOf(before))
       found.push({
         en: `The new licence lowers the limit on ${what.en} from ${before ?? '∞'} to ${after}`,
-        zh: `${what.zh}变小：${before ?? '∞'} → ${after}`,
+        zh: `新的授权许可降低了${what.zh}上限：${before ?? '∞'} → ${after}`,
       });
   }
   if (loaded.bindCpu !== null && candidate.bindCpu !== null && loaded.bindCpu !== candidate.bindCpu)
     found.push({
       en: 'The new licence changes the CPU binding (bindCPU), which takes effect only at startup',
-      zh: 'CPU 绑定（bindCPU）仅在进程启动时生效',
+      zh: '新的授权许可更改了 CPU 绑定（bindCPU），该项仅在节点启动时生效',
     });
   return found;
 }

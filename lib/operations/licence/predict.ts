@@ -46,7 +46,7 @@ function expired(candidate: LicenceTerms, now: Date): Finding[] {
   if ((licenceDaysLeft(last, now) ?? 0) >= 0) return [];
   const text = {
     en: `The licence expired on ${last}. Nodes will not load it or start with it.`,
-    zh: `该授权许可已于 ${last} 过期：节点拒绝加载，也无法启动。`,
+    zh: `该授权许可已于 ${last} 过期，节点不会加载它，也无法用它启动。`,
   };
   return [finding.error('LICENCE-EXPIRED', { ...text, remedy: other })];
 }
@@ -120,7 +120,7 @@ function warningsOf(candidate: LicenceTerms, nodes: PredictedNode[], now: Date):
     found.push(
       finding.warning('LICENCE-SHORTER', {
         en: `The new licence expires earlier than the current licence, which is valid until ${earlier.expiration}.`,
-        zh: `当前运行的授权许可到期更晚（${earlier.expiration}）。`,
+        zh: `新的授权许可比当前的更早到期（当前授权许可有效期至 ${earlier.expiration}）。`,
       }),
     );
   return found;
@@ -132,7 +132,7 @@ function predictNode(node: PredictedNode, candidate: LicenceTerms, fatal: Text[]
   if (!loaded) {
     const reason = {
       en: 'The node is not responding. It will load the new licence file at its next start.',
-      zh: '节点未应答，启动时将读取新文件。',
+      zh: '该节点无响应，将在下次启动时加载新的授权许可文件。',
     };
     return { alias, way: 'start', reasons: [reason] };
   }

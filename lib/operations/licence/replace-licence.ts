@@ -55,7 +55,7 @@ export const replaceLicence: Action<ReplaceLicenceArgs> = {
     if (found !== args.sha256) throw notThere(path, found);
     ctx.log({
       en: `wrote ${path} (SHA-256 ${args.sha256}) and saved the old file as ${args.kept}`,
-      zh: `${path}：SHA-256 ${args.sha256}；旧文件保存为 ${args.kept}`,
+      zh: `已写入 ${path}（SHA-256 ${args.sha256}），旧文件保存为 ${args.kept}`,
     });
   },
 };

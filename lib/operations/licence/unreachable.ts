@@ -33,7 +33,7 @@ export function unreachableFindings(
   if (needed) {
     const remedy = {
       en: 'Make the host reachable over SSH first. You cannot skip this host, because its nodes need the new licence file now.',
-      zh: '请先恢复到该主机的 SSH 连接：其上的节点现在就需要新文件。',
+      zh: '请先恢复与该主机的 SSH 连接。该主机上的节点现在就需要新的授权许可文件，因此不能跳过该主机。',
     };
     return [{ ...item, remedy }];
   }

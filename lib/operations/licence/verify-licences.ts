@@ -56,13 +56,13 @@ export const verifyLicences: Action<VerifyLicenceArgs> = {
       const [nodes, copies] = [args.nodes.length, args.installations.length];
       ctx.log({
         en: `The new licence is loaded on ${nodes} nodes and saved in ${copies} licence files. It is valid until ${args.terms.expiration}`,
-        zh: `${nodes} 个节点、${copies} 个文件：授权许可有效期至 ${args.terms.expiration}`,
+        zh: `${nodes} 个节点已加载新的授权许可，${copies} 个授权许可文件已更新，有效期至 ${args.terms.expiration}`,
       });
       return;
     }
     throw new AppError('LICENCE-VERIFY', {
       en: `The licence was not replaced everywhere: ${counted(odd.length, 'node')} and ${counted(files.length, 'licence file')} do not have the new licence.`,
-      zh: `${odd.length} 个节点、${files.length} 个文件不是新的授权许可。`,
+      zh: `授权许可未全部更换：还有 ${odd.length} 个节点、${files.length} 个授权许可文件未更新。`,
       seen: [...files, ...licenceLines(odd, args.terms).map(({ en }) => en)].join('\n'),
       remedy: {
         en: 'To finish replacing the licence, resume the run or apply the same licence again on the Licence tab. Deck skips completed steps. You can also restore the old licence on the Licence tab.',

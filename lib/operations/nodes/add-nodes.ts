@@ -58,7 +58,7 @@ export const addNodes: Action<AddNodesArgs> = {
         zh: 'leader 的节点列表中缺少部分新节点。',
         remedy: {
           en: 'Resume the run. Deck skips the nodes that it has already added.',
-          zh: '请继续执行，不会重复添加。',
+          zh: '请继续执行，Deck 会跳过已添加的节点。',
         },
       });
     });

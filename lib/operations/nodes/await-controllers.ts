@@ -35,7 +35,7 @@ export async function awaitEveryController(ctx: ActionContext, args: ChangingArg
   if (complete) return;
   throw new AppError('SETUP-CONTROLLER-DOWN', {
     en: `No response from ${names(down)}. A controller that is down does not receive the updated node list. If that controller later became the Raft leader, the new nodes would drop out of the cluster.`,
-    zh: `${names(down)} 无响应：它会保留旧的节点列表，一旦成为 leader，新节点就会丢失。`,
+    zh: `${names(down)} 无响应。离线的控制节点收不到新的节点列表，若它之后成为 leader，新节点将从集群中消失。`,
     remedy: {
       en: 'Start the cluster to bring up the stopped controllers, then resume this run. Starting the cluster does not affect nodes that are already running.',
       zh: '请启动集群（已在运行的节点不受影响），然后继续执行此任务。',
@@ -76,11 +76,11 @@ export async function behindWith(
       failure
         ? {
             en: `Deck could not read the node list of controller ${alias} (${failure}). The list may be out of date, so Deck will mark this controller as needing a restart`,
-            zh: `无法读取 ${alias} 的节点列表（${failure}），已标记为需要重启`,
+            zh: `Deck 无法读取控制节点 ${alias} 的节点列表（${failure}）。该列表可能已过时，因此已将该控制节点标记为需要重启`,
           }
         : {
             en: `controller ${alias} has not added ${missing.join(', ')} to its node list yet, so Deck will mark this controller as needing a restart`,
-            zh: `${alias} 尚未列出 ${missing.join('、')}，已标记为需要重启`,
+            zh: `控制节点 ${alias} 的节点列表中还没有 ${missing.join('、')}，已将该控制节点标记为需要重启`,
           },
       'err',
     );

@@ -14,7 +14,7 @@ function stopped(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
   return [
     {
       en: 'The whole cluster is unavailable until the data nodes are running again. Clients cannot read, write or sign in. Running jobs and stream subscriptions are interrupted.',
-      zh: '期间整个集群不可用：从停止数据节点到其重新启动，无法读写和登录，作业与流订阅会中断。',
+      zh: '在数据节点重新启动之前，整个集群不可用：客户端无法读写或登录，正在运行的作业和流订阅会中断。',
     },
     {
       en: 'At the end of this change, Deck starts every node in the cluster, including nodes that are currently stopped.',
@@ -29,7 +29,7 @@ function tolerance(after: number): Text[] {
   return [
     {
       en: `With ${after} controllers, the cluster keeps running if ${Math.floor((after - 1) / 2)} of them ${after < 5 ? 'fails' : 'fail'}.`,
-      zh: `${after} 个控制节点最多可容忍 ${Math.floor((after - 1) / 2)} 个故障。`,
+      zh: `集群有 ${after} 个控制节点时，其中 ${Math.floor((after - 1) / 2)} 个发生故障仍可继续运行。`,
     },
   ];
 }
@@ -47,7 +47,7 @@ function left(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
   if (of('datanode').length > 0)
     messages.push({
       en: 'Before Deck removes a running data node, it moves the node’s replicas to other data nodes. If a partition has too few replicas after the removal, Deck creates the missing replicas by copying an existing one.',
-      zh: '运行中的数据节点先迁出副本再停止；最后仍缺少的副本从其他数据节点补齐。',
+      zh: '移除运行中的数据节点之前，Deck 会先将其副本迁移到其他数据节点。移除后若有分区副本数不足，Deck 会复制现有副本来补齐。',
     });
   if (removed.length > 0)
     messages.push({
@@ -97,7 +97,7 @@ export function returnConsequences({ add }: NodeChange): Text[] {
   return [
     {
       en: `This change adds ${namesOf(data)} back to the cluster. Each node will reuse its old data if the data is still on its host.`,
-      zh: `${namesOf(data, 'zh')} 将沿用其遗留在主机上的数据（如仍存在）。`,
+      zh: `本次变更会将 ${namesOf(data, 'zh')} 重新加入集群。若主机上仍有旧数据，节点将沿用这些数据。`,
     },
   ];
 }
@@ -105,13 +105,13 @@ export function returnConsequences({ add }: NodeChange): Text[] {
 /** Returns what happens to removed compute nodes on a server without `removeNode`. */
 export const stillListed = (aliases: string[]): Text => ({
   en: `Until the controllers restart, the node list will still show the removed nodes (${aliases.join(', ')}) as stopped. This DolphinDB version cannot remove nodes from the list without a controller restart.`,
-  zh: `该版本的 DolphinDB 在控制节点重启前仍会将 ${aliases.join('、')} 显示为已停止。`,
+  zh: `控制节点重启之前，已移除的节点（${aliases.join('、')}）仍会留在节点列表中，显示为已停止。这是此版本 DolphinDB 的限制。`,
 });
 
 /** Returns a notice of the addresses that will receive the cluster account's password for the first time. */
 export const passwordConsequence = ({ user, addresses }: { user: string; addresses: string[] }): Text => ({
   en: `Deck will sign in to DolphinDB at ${addresses.join(', ')} for the first time. This sends the password of the DolphinDB user ${user} to each address.`,
-  zh: `Deck 将首次使用 ${user} 的密码登录 ${addresses.join('、')}。`,
+  zh: `Deck 将首次登录 ${addresses.join('、')} 上的 DolphinDB，登录时会将账户 ${user} 的密码发送到上述地址。`,
 });
 
 /** Returns the impact of a change: downtime, leftovers and manual follow-up. */

@@ -35,7 +35,7 @@ function inOldContainers(cluster: ResolvedCluster, at: ResolvedInstallation): Re
 const shared = ({ address, project = '' }: ResolvedInstallation) =>
   finding.error('CONTAINER-SHARED', {
     en: `Deck cannot add a container on ${address}, because several DolphinDB installations there share one Docker Compose project (${project}).`,
-    zh: `${address} 上 ${project} 的 Compose 项目包含多个安装，Deck 无法为其添加服务。`,
+    zh: `${address} 上有多套 DolphinDB 共用同一个 Docker Compose 项目（${project}），Deck 无法在该主机上添加容器。`,
     host: address,
     remedy: { en: 'Choose a different host for the node.', zh: '请为该节点选择其他主机。' },
   });

@@ -71,7 +71,7 @@ export const deleteMoved: Action<CarryNodeArgs> = {
     if (!remote || found?.kind !== 'marked' || found.marker.cluster.id !== ctx.clusterId)
       return ctx.log({
         en: `Deck did not delete the old data (${location}), because the DolphinDB installation that holds it is unreachable or no longer belongs to this cluster`,
-        zh: `${location}：未删除，该安装无法访问或已不属于本集群`,
+        zh: `未删除旧数据（${location}）：其所在的 DolphinDB 安装目录无法访问，或已不属于本集群`,
       });
     const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `old copy of ${move.alias}` };
     for (const path of pathsLeft(move))
@@ -105,7 +105,7 @@ const doubtful = (alias: string) =>
 const incomplete = (count: number) =>
   finding.error('MOVE-INCOMPLETE', {
     en: `DolphinDB is still recovering ${counted(count, 'chunk')}. Until recovery has finished, keep the data that the moved nodes left on their old hosts`,
-    zh: `当前有 ${count} 个 chunk 正在恢复，恢复完成前请保留旧数据`,
+    zh: `当前有 ${count} 个 chunk 正在恢复。恢复完成前，请保留已迁移节点留在原主机上的旧数据`,
     accept: 'read',
   });
 
@@ -138,7 +138,7 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
       return [
         finding.error('SETUP-NOTHING', {
           en: 'There is nothing to finalize. Finalizing deletes the data that moved nodes left on their old hosts, and no such data is waiting to be deleted.',
-          zh: '没有待确认的迁移。',
+          zh: '没有需要确认完成的迁移：原主机上没有待删除的旧数据。',
         }),
       ];
     const locations = moves.flatMap((move) =>
@@ -150,7 +150,7 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
     );
     const harm = finding.warning('MOVE-FINALIZE', {
       en: 'Deck will permanently delete the copies of data that the moved nodes left on their old hosts. The binaries, licence, configuration, logs and backups on those hosts are kept.',
-      zh: '以下旧数据将被永久删除。程序、授权许可、配置、日志和备份仍保留在原主机上。',
+      zh: 'Deck 将永久删除已迁移节点留在原主机上的旧数据。这些主机上的程序、授权许可、配置、日志和备份会保留。',
       accept: 'word',
       seen: locations.join('\n'),
       remedy: typeName(cluster.name),

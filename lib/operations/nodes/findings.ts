@@ -30,7 +30,7 @@ export function controllerFindings(
     if (controllers[at]?.reachable || nodeChange.remove.includes(alias) || gone.includes(address)) return [];
     return finding.error('SETUP-CONTROLLER-DOWN', {
       en: `Controller ${alias} is not responding, so it would not receive the new node list. If this controller later became the Raft leader, the cluster would lose the new nodes. Start the controller first: click Start on the Overview tab`,
-      zh: `${alias} 无响应。它会保留旧的节点列表，一旦成为 leader，新节点就会丢失。请先在集群概览页执行“启动”`,
+      zh: `控制节点 ${alias} 无响应，收不到新的节点列表。若它之后成为 leader，新节点将从集群中消失。请先在“概览”页点击“启动”，启动该控制节点`,
       alias,
       host: address,
     });

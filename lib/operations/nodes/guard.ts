@@ -45,7 +45,7 @@ export async function requireOwnFiles(clusterId: string, kind: RunKind, plan?: P
   if (isAllowed || (plan && takesBack(plan)) || !(await isSwitched(clusterId))) return;
   throw new AppError('SETUP-SWITCHED', {
     en: 'A node move or controller change was interrupted. Do not start nodes now: they could start with empty metadata directories, and the cluster could lose its record of databases and partitions.',
-    zh: '节点迁移或控制节点变更已中断：此时启动的节点可能缺少元数据，进而导致集群元数据丢失。',
+    zh: '节点迁移或控制节点变更已中断。此时请勿启动节点：节点的元数据目录可能为空，启动后集群可能丢失数据库和分区的元数据。',
     remedy: {
       en: 'Resume or revert the interrupted change on this cluster’s Nodes Setup page.',
       zh: '请在该集群的“节点管理”中继续执行或撤回该变更。',

@@ -95,11 +95,11 @@ export function canGather(version: string): boolean {
 function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean): Finding[] {
   const risk = finding.warning('SETUP-HA-RISK', {
     en: 'DolphinDB warns that switching to high availability is high-risk: partitions may go missing, become inconsistent, or reappear after deletion. After the switch, Deck checks that no databases, tables, rows or users are missing. Deck also keeps the current controller’s files, so you can return to a single controller',
-    zh: 'DolphinDB 将此变更列为高风险操作：变更后可能出现分区丢失、不一致或垃圾分区。Deck 会逐项核对，并保留原控制节点以便回退',
+    zh: 'DolphinDB 官方将切换到高可用列为高风险操作：分区可能丢失、不一致，或在删除后重新出现。切换后，Deck 会核对数据库、表、行数和用户有无缺失，并保留原控制节点的文件，以便恢复为单控制节点',
     accept: 'read',
     remedy: {
       en: 'First stop all applications that write to the cluster. The backup that Deck takes during this change contains metadata and configuration, not table data.',
-      zh: '请先停止写入。备份包含元数据和配置，不包含数据。',
+      zh: '请先停止所有向集群写入的应用。Deck 在本次变更中创建的备份只含元数据和配置，不含表数据。',
     },
   });
   const old = version !== undefined && !canGather(version);
@@ -172,7 +172,7 @@ export function offlineFindings({ spec }: ResolvedCluster, online: readonly stri
     .map(({ alias, host }) =>
       finding.error('SETUP-HA-OFFLINE', {
         en: `${alias} is not running. Start the cluster first. All data nodes must be running, because the new controllers rebuild the cluster’s metadata from them`,
-        zh: `${alias} 未运行。新控制节点的元数据来自全部数据节点，请先启动集群`,
+        zh: `${alias} 未运行，请先启动集群。新控制节点要从数据节点重建元数据，因此所有数据节点都必须在运行`,
         alias,
         host,
       }),

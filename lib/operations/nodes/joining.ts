@@ -14,7 +14,8 @@ import { nodesOn } from '@/lib/topology/nodes';
 import type { JoiningHost } from './schemas';
 
 function problemOf(host: Host): Text | undefined {
-  if (!host.hostKey) return { en: 'its SSH host key has not been accepted in Deck', zh: '主机密钥尚未确认' };
+  if (!host.hostKey)
+    return { en: 'its SSH host key has not been accepted in Deck', zh: 'SSH 主机密钥尚未在 Deck 中确认' };
   if (host.lastError) return { en: 'the last connection failed', zh: '最近一次连接失败' };
   if (!host.facts) return { en: 'it has not been checked yet', zh: '尚未检查' };
   const findings = (host.findings ?? []) as unknown as Finding[];

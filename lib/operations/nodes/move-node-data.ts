@@ -69,7 +69,7 @@ async function carry(ctx: ActionContext, { source, target }: Ends, handed: Hande
     const aside = asideOf(handed, 'moved');
     ctx.log({
       en: `copied ${path} (${bytes} bytes) from ${source.conn.address}, then renamed the original directory to ${aside}`,
-      zh: `${path}：从 ${source.conn.address} 复制 ${bytes} 字节，原目录现为 ${aside}`,
+      zh: `已从 ${source.conn.address} 复制 ${path}（${bytes} 字节），并将原目录重命名为 ${aside}`,
     });
   } else if (here.here) return ctx.log({ en: `${path}: already on this host`, zh: `${path}：已在本机` });
   else if (!(there.moved && here.half))

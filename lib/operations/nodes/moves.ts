@@ -219,7 +219,7 @@ export function moveConsequences(moves: Move[]): Text[] {
       ? [
           {
             en: `Deck moves the files under these mount points, but the mount points themselves stay on the old host: ${mounts.join(', ')}.`,
-            zh: `挂载点保持不变，仅迁移其中的内容：${mounts.join('、')}。`,
+            zh: `Deck 只迁移以下挂载点中的文件，挂载点本身仍留在原主机上：${mounts.join('、')}。`,
           },
         ]
       : []),

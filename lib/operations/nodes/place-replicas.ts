@@ -33,7 +33,7 @@ const isFull = ({ diskFreeSpaceRatio, diskFreeSpace }: ClusterNode) =>
 function stuck(seen: string[]): AppError {
   return new AppError('SETUP-REPLICAS-STUCK', {
     en: 'Some replicas cannot be moved or copied to another data node.',
-    zh: '部分副本无法放置到其他数据节点。',
+    zh: '部分副本无法迁移或复制到其他数据节点。',
     seen: seen.join('\n'),
     remedy: {
       en: 'No data was lost. Stop all applications that write to the cluster. Check that the remaining data nodes are running, have free disk space and hold no faulty replicas. Then resume the run.',

@@ -20,11 +20,11 @@ import { accountsIn } from './saved-config';
 function accountsGone(address: string, file: string): AppError {
   return new AppError('SETUP-HA-ACCOUNTS', {
     en: `Deck cannot copy the user accounts to the new controllers. The accounts were exported to a file on ${address}, but that file is missing.`,
-    zh: `${address} 上找不到原控制节点导出的账户文件。`,
+    zh: `Deck 无法将账户复制到新控制节点：此前导出到 ${address} 上的账户文件已不存在。`,
     seen: file,
     remedy: {
       en: 'Open the Nodes Setup page and revert the unfinished change to the controllers. Then make that change again from the beginning.',
-      zh: '请在“节点管理”中撤回变更后重新执行。',
+      zh: '请在“节点管理”中撤回未完成的控制节点变更，然后重新发起该变更。',
     },
   });
 }
@@ -78,7 +78,7 @@ export const restoreAccounts: Action<RestoreAccountsArgs> = {
     await onLeader(ctx, clusterId, controllers, async (_, { alias = '' }) =>
       ctx.log({
         en: `restored users, permissions and stored functions (function views) on ${alias}, and confirmed that ${account.user} can sign in`,
-        zh: `${alias} 已具备用户、权限和函数视图；${account.user} 可照常登录`,
+        zh: `已在 ${alias} 上恢复用户、权限和函数视图，并确认 ${account.user} 可以登录`,
       }),
     );
   },
@@ -116,7 +116,7 @@ export const rebuildMetadata: Action<RebuildMetadataArgs> = {
         ? { en: 'metadata rebuilt from the data nodes', zh: '已从数据节点重建元数据' }
         : {
             en: 'no rebuild needed: the leader controller already has the cluster’s metadata',
-            zh: 'leader 已有元数据',
+            zh: 'leader 已有集群的元数据，无需重建',
           },
     );
   },

@@ -31,7 +31,7 @@ export const recordSetup: Action<RecordSetupArgs> = {
     if (args.rehearsal)
       return ctx.log({
         en: 'no nodes were changed, so Deck’s record of the cluster does not need updating',
-        zh: '节点保持原状，无需登记',
+        zh: '节点没有变化，无需更新 Deck 中的集群记录',
       });
     const rows = await onLeaderAgain(ctx, args, (session) => getClusterNodesCfg(session));
     const sites = new Set(rows.map((row) => row.split(',', 1)[0]?.trim()));

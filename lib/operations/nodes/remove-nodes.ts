@@ -34,7 +34,7 @@ async function requireCopies(session: DdbSession, { nodes, staying, lost }: Remo
   if (count > 0)
     throw new AppError('SETUP-LAST-REPLICA', {
       en: `Removing the node would lose data. For ${counted(count, 'chunk')}, there is no good replica on any running data node that would stay in the cluster.`,
-      zh: `有 ${count} 个 chunk 在保留且运行中的数据节点上没有最新且完好的副本，移除会造成数据丢失。`,
+      zh: `移除该节点会丢失数据：有 ${count} 个 chunk 在其余运行中的数据节点上没有完好的副本。`,
       seen: examples.join('\n'),
       remedy: {
         en: 'On the Overview tab, start the node that you want to remove, then resume the run. Deck will move the node’s replicas to other data nodes before removing the node.',
@@ -64,7 +64,7 @@ async function waitUntilOffline(ctx: ActionContext, args: RemoveNodesArgs): Prom
     zh: `leader 仍检测到以下节点在线：${left.join('、')}。`,
     remedy: {
       en: 'Stop the nodes that you are removing. Make sure that neither systemd nor the datanodeRestartInterval setting restarts them, then resume the run.',
-      zh: '请停止这些节点，确认没有自动拉起（datanodeRestartInterval、systemd）后继续执行。',
+      zh: '请停止要移除的节点，确认它们不会被 systemd 或 datanodeRestartInterval 参数自动拉起，然后继续执行。',
     },
   });
 }
@@ -130,7 +130,7 @@ export const removeNodes: Action<RemoveNodesArgs> = {
     if (!out)
       throw new AppError('SETUP-STILL-LISTED', {
         en: 'The leader controller still lists a node that Deck asked it to remove.',
-        zh: 'leader 仍列出已要求移除的节点。',
+        zh: 'Deck 已请求移除节点，但该节点仍在 leader 的节点列表中。',
       });
   },
 };

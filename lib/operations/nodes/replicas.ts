@@ -45,7 +45,7 @@ export const busy = finding.warning('SETUP-REPLICAS-BUSY', {
   zh: '正在写入的 chunk 无法迁移或复制；迁移期间，耗时较长的查询可能报错',
   remedy: {
     en: 'Stop writes and long queries first. If a chunk is being written to, Deck keeps trying to move or copy that chunk. The run fails after ten minutes without progress.',
-    zh: '请先停止写入和耗时较长的查询。否则 Deck 会持续重试，十分钟内无进展则失败。',
+    zh: '请先停止写入和耗时较长的查询。对于正在写入的 chunk，Deck 会不断重试迁移或复制；若 10 分钟内没有进展，任务将失败。',
   },
 });
 
@@ -85,7 +85,7 @@ export async function replicaFindings(
       return [
         finding.error('SETUP-LAST-REPLICA', {
           en: `Deck cannot remove ${mute.join(', ')}, because the only good replica of ${counted(lone.count, 'chunk')} would be lost. Deck can move a replica only if the node that holds it is running and another running data node stays in the cluster`,
-          zh: `${lone.count} 个 chunk 的最后一个完好副本位于 ${mute.join('、')}，须在该节点和另一个数据节点均运行时才能迁出`,
+          zh: `无法移除 ${mute.join('、')}，否则 ${lone.count} 个 chunk 将丢失唯一完好的副本。要迁出副本，副本所在节点必须在运行，且集群中须保留另一个运行中的数据节点`,
           seen: lone.examples.join(', '),
         }),
       ];

@@ -34,7 +34,7 @@ export async function nodesOfRevision(clusterId: string, number: number, about?:
   if (status !== 'applied')
     throw new AppError('CONFIG-NOT-APPLIED', {
       en: `Revision ${number} of the configuration was never applied, so you cannot revert to it.`,
-      zh: `修订 ${number} 从未生效。`,
+      zh: `配置修订 ${number} 从未应用过，因此无法恢复到该修订。`,
     });
   const { cluster, documents, candidates } = about ?? (await known(clusterId));
   const inventory = candidates.map(({ address }) => address);

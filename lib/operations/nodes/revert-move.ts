@@ -29,7 +29,7 @@ export function revertMoveFindings({ started }: WayHome): Finding[] {
       accept: 'read',
       remedy: {
         en: 'If all hosts are healthy, resume the interrupted move instead of reverting it. When it has finished, you can move the nodes back to their old hosts.',
-        zh: '若所有主机均正常，请继续执行该变更，完成后再将节点迁回。',
+        zh: '若所有主机均正常，请继续执行中断的迁移，不要撤回。迁移完成后，可再将节点迁回原主机。',
       },
     }),
   ];
@@ -38,11 +38,11 @@ export function revertMoveFindings({ started }: WayHome): Finding[] {
 /** Describes the effects of reverting a node move. */
 export const homeConsequence: Text = {
   en: 'Reverting the move returns all nodes to their original hosts and directories, and restores their previous metadata and configuration. You can revert even if the new hosts are down.',
-  zh: '所有节点恢复到原主机和原目录，元数据和配置恢复到变更之前。即使新主机已宕机，也可以撤回。',
+  zh: '撤回迁移后，所有节点将回到原主机和原目录，元数据和配置也恢复到变更之前。即使新主机已宕机，也可以撤回。',
 };
 
 /** Describes the effects of reverting a change that had only prepared hosts. */
 export const untouchedConsequence: Text = {
   en: 'The interrupted run only prepared hosts and did not change any nodes, so the cluster keeps running unchanged. The DolphinDB binaries that the run installed stay on those hosts for your next attempt.',
-  zh: '该变更仅完成了主机准备，集群保持原状运行。已安装的程序会保留，可供再次变更时使用。',
+  zh: '中断的任务只做了主机准备，未改动任何节点，集群仍照常运行。已安装的 DolphinDB 程序会留在这些主机上，供下次变更使用。',
 };

@@ -24,7 +24,7 @@ function undocumented({ cluster: { spec }, nodeChange }: SetupFacts): Finding[] 
         }
       : {
           en: 'Deck’s procedure for switching between a single controller and high availability has been tested only on a simulator. DolphinDB’s manual gives few details about this switch. The procedure relies on undocumented behaviour: it assumes that a restart writes the controller’s metadata to disk',
-          zh: '单控制节点与高可用之间的切换依赖官方文档未说明的行为：官方仅给出概要，其中的 master checkpoint 步骤由重启集群代替。Deck 仅在模拟器上测试过该流程',
+          zh: 'Deck 在单控制节点与高可用之间切换的流程仅在模拟器上测试过。DolphinDB 官方文档对此切换只有简要说明，该流程依赖一项文档未说明的行为：假定重启会将控制节点的元数据写入磁盘',
         };
   return [finding.warning('SETUP-UNDOCUMENTED', { ...message, remedy })];
 }
@@ -36,7 +36,7 @@ export function moveDefects(ha: boolean, version: string): Finding[] {
     zh: `在 ${MOVE_FIXED} 之前的版本中，高可用集群迁移副本可能导致查询结果不一致。本集群版本为 ${version}`,
     remedy: {
       en: 'Upgrade the cluster first. Alternatively, stop all writes before this change and compare row counts afterwards.',
-      zh: '请先升级，或停止写入并在完成后核对行数。',
+      zh: '请先升级集群；或在变更前停止所有写入，并在变更后核对行数。',
     },
   });
   return ha && !hasArrived(version, [MOVE_FIXED]) ? [defect] : [];

@@ -47,13 +47,13 @@ export const uploadCopy: Action<z.infer<typeof UploadArgs>> = {
     const [sent, size] = [formatBytes(sentBytes), formatBytes(row.sizeBytes)];
     ctx.log({
       en: `Deck verified the off-site copy in ${target.name}. Total size: ${size}. Uploaded in this run: ${sent}.`,
-      zh: `${target.name} 中的副本已通过校验。共 ${size}，本次发送 ${sent}。`,
+      zh: `${target.name} 中的异地副本已通过校验。共 ${size}，本次上传 ${sent}。`,
     });
     if (repairedFiles > 0)
       ctx.log(
         {
           en: `Deck replaced ${repairedFiles} damaged ${repairedFiles === 1 ? 'file' : 'files'} in the off-site storage.`,
-          zh: `已替换目标中 ${repairedFiles} 个损坏的文件。`,
+          zh: `已替换异地存储中 ${repairedFiles} 个损坏的文件。`,
         },
         'err',
       );
@@ -88,7 +88,7 @@ export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
       });
       ctx.log({
         en: `Off-site copies kept: ${kept.length}. Off-site copies deleted: ${removed.length}. Space freed: ${formatBytes(freedBytes)}.`,
-        zh: `保留 ${kept.length} 个副本，删除 ${removed.length} 个，释放 ${formatBytes(freedBytes)}。`,
+        zh: `已保留 ${kept.length} 个异地副本，删除 ${removed.length} 个，释放空间 ${formatBytes(freedBytes)}。`,
       });
       if (unreadable) {
         const en = `Deck freed no off-site space, because the backup copy ${unreadable} is unreadable. Copies share files, so Deck cannot tell which files are safe to delete. Verify that copy, or delete its manifest file from the off-site storage.`;
@@ -106,7 +106,7 @@ export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
       ctx.log(
         {
           en: 'Deck did not remove expired off-site copies, because its access key for the off-site storage has no permission to delete files.',
-          zh: '该密钥没有删除权限，过期副本未被删除。',
+          zh: 'Deck 访问异地存储所用的 Access Key 没有删除权限，因此未删除过期的异地副本。',
         },
         'err',
       );

@@ -31,11 +31,11 @@ function validate({ cluster, facts: { point, target, isCopied } }: Case<Input, F
   const { hostId } = targetArgs(target);
   const near = finding.warning('OFFSITE-SAME-HOSTS', {
     en: 'The off-site target is on a host of this cluster. If you lose that host, you also lose the backup copy stored there.',
-    zh: '该目标位于本集群的主机上。该主机损毁时，副本也会丢失。',
+    zh: '该异地存储目标位于本集群的主机上。该主机一旦损毁，其上的备份副本也会丢失。',
   });
   const again = finding.info('OFFSITE-AGAIN', {
     en: 'This restore point is already in the off-site storage. Deck will check the files stored there and replace any that are damaged.',
-    zh: '目标中已有该恢复点。Deck 将读取其全部文件，并替换损坏的文件。',
+    zh: '异地存储中已有该恢复点。Deck 将校验已存储的文件，并替换其中损坏的文件。',
   });
   return [...(cluster.hosts.some(({ id }) => id === hostId) ? [near] : []), ...(isCopied ? [again] : [])];
 }

@@ -81,7 +81,7 @@ export const downloadCopy: Action<Args> = {
     });
     ctx.log({
       en: `The downloaded off-site copy is now restore point ${id}. To restore from it, open Backups → Restore points.`,
-      zh: `该副本已成为恢复点 ${id}。请打开“备份 → 恢复点”从中恢复。`,
+      zh: `下载的异地副本已保存为恢复点 ${id}。如需从中恢复，请打开“备份 → 恢复点”。`,
     });
   },
 };

@@ -141,7 +141,7 @@ export const moveBatch: Action<MoveBatchArgs> = {
       const [count, size] = [own.flatMap(({ ids }) => ids).length, formatBytes(bytesOf(own))];
       ctx.log({
         en: `Verified that ${counted(count, 'chunk')} (${size}) moved to node ${to}.`,
-        zh: `已核验计划迁往 ${to} 的 ${count} 个 chunk，共 ${size}。`,
+        zh: `已确认 ${count} 个 chunk（${size}）已迁移到节点 ${to}。`,
       });
     }
   },

@@ -83,7 +83,7 @@ function outcomeFindings(facts: Planned): Finding[] {
   });
   const details = {
     en: `Deck found no safe way to spread the data evenly. Even after a rebalance, the fullest node would hold more than ${BALANCED} times as much data as the emptiest node`,
-    zh: `Deck 未找到能使数据均衡的安全迁移方案：数据最多的节点，数据量仍会超过最少节点的 ${BALANCED} 倍`,
+    zh: `Deck 未找到能使数据均衡的安全迁移方案。即使完成迁移，节点间最大数据量仍会超过最小数据量的 ${BALANCED} 倍`,
     why: {
       en: 'When rebalancing, Deck never splits a partition or fills up a disk. Deck also keeps the replicas of each chunk on different hosts and in different zones.',
       zh: 'Deck 不会拆分分区、写满磁盘，也不会把同一 chunk 的两个副本迁到同一主机或同一区域。',

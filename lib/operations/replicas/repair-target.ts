@@ -122,7 +122,7 @@ export async function pendingTargets(
   if (changed.length === 0 && snapshot.offline.length === 0) return pending;
   throw new AppError('REPAIR-CHANGED', {
     en: 'The replicas have changed since you reviewed the repair, so Deck stopped the repair without overwriting them.',
-    zh: '副本状态在审阅之后发生了变化，Deck 已在覆盖之前停止。',
+    zh: '副本状态在您审阅之后发生了变化，Deck 已停止修复，未覆盖这些副本。',
     seen: [
       ...snapshot.offline.map((alias) => `${alias}: offline`),
       ...changed.slice(0, 5).map(({ problem }) => describeProblem(problem)),

@@ -84,7 +84,7 @@ function lossFindings(it: Repair, targets: Target[]): Finding[] {
         zh: '此修复可能丢失数据，须先备份受影响的副本。但节点运行在容器中或 volumes 使用相对路径时，Deck 无法定位副本文件，因此不能代为备份',
         remedy: {
           en: 'Back up the replicas’ files yourself. Then repair the replicas with the DolphinDB functions listed on the Replicas page of Deck’s manual.',
-          zh: '请自行备份副本文件，再执行手册“副本”页列出的函数。',
+          zh: '请自行备份副本文件，再使用 Deck 手册“副本”页列出的 DolphinDB 函数修复副本。',
         },
       }),
     ];
@@ -97,7 +97,7 @@ function lossFindings(it: Repair, targets: Target[]): Finding[] {
   ];
   const saved = finding.info('REPAIR-SAVED', {
     en: 'Before the repair, Deck saves a copy of every affected replica on the host that stores the replica. Deck never deletes these copies, so delete them when you no longer need them',
-    zh: 'Deck 会先在各主机上保存这些 chunk 的所有副本。保存的文件需由您自行删除',
+    zh: '修复前，Deck 会在副本所在主机上备份所有受影响的副本。这些备份不会自动删除，不再需要时请自行删除',
     seen: dirs.join('\n'),
   });
   return [
@@ -136,10 +136,10 @@ function validate(it: Repair): Finding[] {
     return [
       finding.error('REPAIR-UNSUITABLE', {
         en: 'Deck cannot apply this repair to the selected chunks. Possible reasons: the chunks’ state has changed since the last check, the chunks have no good replica, or no data node can store another replica',
-        zh: '此修复不适用于这些 chunk：其问题已发生变化，或没有可保留的副本、可用的目标节点',
+        zh: '无法对所选 chunk 执行此修复。可能的原因：chunk 状态在上次检查后已变化、没有完好的副本，或没有数据节点可存放新副本',
         remedy: {
           en: 'Click “Check now” on the Replicas page to refresh the state of the chunks. Also make sure that the data nodes have enough free disk space.',
-          zh: '请在“副本”页选择“立即检查”，并确认数据节点的磁盘空间。',
+          zh: '请在“副本”页点击“立即检查”刷新 chunk 状态，并确认数据节点的磁盘空间充足。',
         },
       }),
     ];

@@ -33,7 +33,7 @@ function copying(dir: string, { id, chunk, path }: z.infer<typeof Saved>): strin
 const notSaved = (host: string, path: string, seen: string): AppError =>
   new AppError('REPAIR-NOT-SAVED', {
     en: `Deck could not back up the replica ${path} on ${host}. The repair has changed nothing.`,
-    zh: `无法保存 ${host} 上的副本 ${path}。本次修复未做任何更改。`,
+    zh: `无法备份 ${host} 上的副本 ${path}。本次修复未做任何更改。`,
     seen,
     remedy: {
       en: 'Stop all clients that write to the affected partitions. Check that the disk has free space and that the replica’s files exist and are readable. Then resume the run.',
@@ -59,7 +59,7 @@ export const saveReplicas = hostAction<SaveReplicasArgs>({
       if (!isKept && (await succeeds(ctx, isGone))) {
         ctx.log({
           en: `${path} does not exist, so there is nothing to back up.`,
-          zh: `${path} 不存在，无需保存。`,
+          zh: `${path} 不存在，无需备份。`,
         });
         continue;
       }

@@ -128,7 +128,7 @@ function validate(name: string, { point, hostKnown, inUse, isOnlyOne }: Facts): 
   });
   const gone = finding.info('RESTORE-POINT-NO-HOST', {
     en: `The host that holds this restore point has been removed from Deck. Delete ${point.path} on that host yourself.`,
-    zh: `其所在主机已从 Deck 移除，请自行删除该主机上的 ${point.path}。`,
+    zh: `存放该恢复点的主机已从 Deck 移除，请自行删除该主机上的 ${point.path}。`,
   });
   const typed = finding.warning('RESTORE-POINT-DELETE', {
     en: 'The restore point is deleted permanently. Other restore points and off-site copies are not affected.',

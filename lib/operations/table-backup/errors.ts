@@ -21,7 +21,7 @@ export function diskFull(address: string, dir: string, seen: string): AppError {
 export function superseded(): AppError {
   return new AppError('TABLE-BACKUP-SUPERSEDED', {
     en: 'This backup cannot continue because the files it already wrote no longer exist. A later backup may have replaced them.',
-    zh: '该备份未完成的文件已不存在，可能已被之后的备份替换，因此无法继续。',
+    zh: '本次备份此前写入的文件已不存在（可能已被之后的备份替换），因此无法继续。',
     remedy: backUpAgain,
   });
 }
@@ -41,10 +41,10 @@ export function incomplete(database: string, problems: string[]): AppError {
 export function keepsChanging(database: string): AppError {
   return new AppError('TABLE-BACKUP-CHANGING', {
     en: `Deck tried three times to back up ${database}. Each time, tables were created, dropped or altered during the backup.`,
-    zh: `连续三次备份期间，${database} 中都有表被创建、删除或修改结构。`,
+    zh: `Deck 已三次尝试备份 ${database}，但每次备份期间都有表被创建、删除或修改结构。`,
     remedy: {
       en: 'Resume the run when tables are no longer being created, dropped or altered. You can also edit the backup policy to leave out short-lived tables.',
-      zh: '请在表结构不再变动时继续执行该任务，或将策略限定为长期存在的表。',
+      zh: '请在不再建表、删表或修改表结构时继续执行该任务，或编辑备份策略，排除临时使用的表。',
     },
   });
 }

@@ -26,7 +26,7 @@ export function settingsObstacle(cluster: ResolvedCluster, { version }: ServerFa
     return undefined;
   return {
     en: 'This backup will contain only the tables. To back up users and permissions too, Deck needs SSH access to every controller.',
-    zh: '备份用户与权限需要能通过 SSH 登录所有控制节点所在主机，恢复点将仅包含库表。',
+    zh: '本次备份将仅包含库表。如需同时备份用户与权限，Deck 须能通过 SSH 登录所有控制节点所在的主机。',
   };
 }
 
@@ -97,7 +97,7 @@ function diskFindings({ policy, node, disk, previous }: BackupFacts, server: Ser
   }
   const shared = finding.info('TABLE-BACKUP-SAME-DISK', {
     en: `${dir} is on the same disk as node ${node.alias}, so one disk failure can destroy both the node’s data and the backups. Use another disk or an off-site copy.`,
-    zh: `${dir} 与 ${node.alias} 位于同一块磁盘，磁盘故障时两者会同时丢失。建议改用其他磁盘或配置异地副本。`,
+    zh: `${dir} 与节点 ${node.alias} 位于同一块磁盘，磁盘故障时节点数据和备份可能同时丢失。建议改用其他磁盘或配置异地副本。`,
   });
   return disk.holdsNode && !policy.offsiteTargetId ? [shared] : [];
 }

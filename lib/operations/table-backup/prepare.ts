@@ -34,7 +34,7 @@ export const prepareBackup: Action<PrepareArgs> = {
       zh: `${args.node.address} 上 ${args.root} 所在的文件系统不支持硬链接。`,
       remedy: {
         en: 'Restore points share unchanged files through hard links. Edit the backup policy and choose a directory on a file system that supports hard links, such as ext4, XFS or NFS.',
-        zh: '恢复点通过硬链接共享未变化的文件。请编辑策略，改用 ext4、XFS 或 NFS 上的目录。',
+        zh: '恢复点通过硬链接共享未变化的文件。请编辑策略，改用支持硬链接的文件系统（如 ext4、XFS 或 NFS）上的目录。',
       },
     });
   },

@@ -62,7 +62,7 @@ export const restoreTableRights: Action<RightsArgs> = {
 const settingsMissing = (file: string) =>
   new AppError('RESTORE-SETTINGS-MISSING', {
     en: 'Deck cannot restore users and permissions, because its temporary copy of the backup’s users and permissions file is missing.',
-    zh: '用户和权限文件的临时副本已丢失。',
+    zh: '无法恢复用户和权限：Deck 从备份中复制的用户和权限临时文件已丢失。',
     seen: file,
     remedy: { en: 'Start a new restore from the same restore point.', zh: '请从该恢复点重新发起恢复。' },
   });

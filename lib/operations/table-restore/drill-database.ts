@@ -69,7 +69,7 @@ async function cleanUp(step: ActionContext, args: DrillArgs): Promise<void> {
     });
   ctx.log({
     en: `Deck could not remove the temporary database ${args.scratch} or the temporary directory ${args.workspace}. The next restore drill removes them.`,
-    zh: `Deck 未能删除 ${args.scratch} 或 ${args.workspace}，下一次演练会将其删除。`,
+    zh: `Deck 未能删除临时库 ${args.scratch} 或临时目录 ${args.workspace}，下一次演练会将其删除。`,
   });
 }
 

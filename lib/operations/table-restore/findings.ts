@@ -136,11 +136,11 @@ function settingsFinding({ input, facts }: RestoreCase): Finding | undefined {
   if (!facts.manifest.settingsFile || !hasArrived(facts.serverVersion, capabilities.restoreSettings.since))
     return finding.error('RESTORE-NO-SETTINGS', {
       en: 'Deck cannot restore users and permissions: either this restore point does not contain them, or DolphinDB is too old. Restoring them needs at least version 2.00.12.2 (for 2.x) or 3.00.0.2 (for 3.x).',
-      zh: '无法恢复用户和权限。恢复点中须包含这些内容，且集群版本须为 DolphinDB 2.00.12.2、3.00.0.2 或更高。',
+      zh: '无法恢复用户和权限：该恢复点不包含这些内容，或 DolphinDB 版本过低（2.x 至少需要 2.00.12.2，3.x 至少需要 3.00.0.2）。',
     });
   return finding.info('RESTORE-SETTINGS', {
     en: 'Deck recreates each user that is in the backup but not in the cluster, including users deleted after the backup. These users get the permissions and passwords saved in the backup. Existing users stay unchanged. Deck also adds any missing stored functions (function views).',
-    zh: 'Deck 将添加缺少的用户及其权限，密码为备份时的密码，其中包括备份后已删除的用户。缺少的函数视图也会一并添加。已有用户保持不变。',
+    zh: 'Deck 将重建备份中有而集群中没有的用户（包括备份后被删除的用户），其权限和密码与备份时相同。已有用户保持不变。缺少的函数视图也会一并添加。',
   });
 }
 

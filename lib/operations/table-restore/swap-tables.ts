@@ -27,7 +27,7 @@ function nameTaken(database: string, { name, staging }: Swap): AppError {
 function stagingMissing(database: string, { staging }: Swap): AppError {
   return new AppError('RESTORE-STAGING-MISSING', {
     en: `Deck restored the data into the temporary table ${database}/${staging}, but that table was dropped before Deck could give it its final name.`,
-    zh: `恢复的表 ${database}/${staging} 在 Deck 重命名之前已被删除。`,
+    zh: `数据已恢复到临时表 ${database}/${staging}，但 Deck 还未将其改为正式表名，该表就被删除了。`,
     remedy: { en: 'Start a new restore from the same restore point.', zh: '请从该恢复点重新发起恢复。' },
   });
 }

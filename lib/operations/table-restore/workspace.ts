@@ -65,7 +65,7 @@ function diskFull({ node, workspace }: WorkspaceArgs, seen: string): AppError {
     seen,
     remedy: {
       en: 'Free up disk space and resume the run, or start the restore again with another temporary directory.',
-      zh: '请释放磁盘空间后继续执行该任务，或改用其他临时目录重新发起。',
+      zh: '请释放磁盘空间后继续执行该任务，或改用其他临时目录重新发起恢复。',
     },
   });
 }
@@ -73,7 +73,7 @@ function diskFull({ node, workspace }: WorkspaceArgs, seen: string): AppError {
 function badCopy({ node }: WorkspaceArgs, seen: string): AppError {
   return new AppError('RESTORE-COPY', {
     en: `The backup files copied to ${node.address} do not match the original files in the restore point. No table was changed.`,
-    zh: `${node.address} 上的备份文件副本与恢复点不一致。未改动任何表。`,
+    zh: `复制到 ${node.address} 的备份文件与恢复点中的原文件不一致。未改动任何表。`,
     seen,
     remedy: {
       en: 'The backup files may have been damaged when they were copied. Check the disk of the host that received the backup files, then resume the run.',

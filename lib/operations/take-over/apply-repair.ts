@@ -23,7 +23,7 @@ async function chooseRoute(id: string, ports: number[], actor: Actor): Promise<b
 const noRoute = () =>
   new AppError('TAKE-UNREACHABLE', {
     en: 'Deck tried to reach the nodes in three ways: at their configured addresses, at their host’s SSH address and through an SSH tunnel. All three attempts failed.',
-    zh: '直接连接、连接主机的 SSH 地址以及经 SSH 转发均无法访问节点。',
+    zh: 'Deck 尝试了三种方式，均无法连接节点：使用节点配置的地址、使用主机的 SSH 地址、经 SSH 转发。',
     remedy: {
       en: 'Open the nodes’ ports to Deck in the firewall. Alternatively, allow SSH tunnels by setting “AllowTcpForwarding yes” in sshd_config.',
       zh: '请在防火墙中对 Deck 开放节点端口，或在 sshd_config 中设置 AllowTcpForwarding yes。',

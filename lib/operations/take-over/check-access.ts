@@ -55,7 +55,7 @@ function wrongUser(host: SeenHost, members: Member[]): TakeOverFinding[] {
     return [
       finding.error('TAKE-USER', {
         en: 'The nodes on this host run under different Linux accounts. Deck requires all nodes on a host to run under the same account.',
-        zh: '同一主机上的节点以不同用户运行，而 Deck 在每台主机上只使用一个用户。',
+        zh: '该主机上的节点以不同的 Linux 用户运行，而 Deck 要求同一主机上的所有节点以同一用户运行。',
         ...subjectOf(members),
         seen: `${host.name}: ${members.map(({ site, started }) => `${site.alias} (${started.user})`).join(', ')}`,
         remedy: {
@@ -67,7 +67,7 @@ function wrongUser(host: SeenHost, members: Member[]): TakeOverFinding[] {
   if (user === host.user) return [];
   const item = finding.error('TAKE-USER', {
     en: `The nodes run as the Linux user ${user}, but Deck runs commands on their host as the user ${host.user}.`,
-    zh: `节点以用户 ${user} 运行，而 Deck 使用的用户是 ${host.user}。`,
+    zh: `节点以 Linux 用户 ${user} 运行，而 Deck 在该主机上以用户 ${host.user} 执行命令。`,
     ...subjectOf(members),
     seen: `${host.name}: ${aliasesOf(members)}`,
   });
@@ -80,7 +80,7 @@ function wrongAddress(host: HostAt, nodes: Addressed[]): TakeOverFinding[] {
     return [
       finding.error('TAKE-ADDRESS', {
         en: 'The nodes on one host are configured with different host addresses. Deck needs all nodes on a host to use the same address.',
-        zh: '配置中同一台主机使用了多个地址，Deck 要求只使用一个。',
+        zh: '同一主机上的节点配置了不同的主机地址，而 Deck 要求它们使用同一地址。',
         ...subjectOf(nodes),
         seen: `${host.name}: ${nodes.map(({ site }) => `${site.alias} (${site.host})`).join(', ')}`,
         remedy: {
@@ -101,7 +101,7 @@ function wrongAddress(host: HostAt, nodes: Addressed[]): TakeOverFinding[] {
         ...about,
         remedy: {
           en: `Enter ${address} in the host’s “Address for nodes” field. Deck will then reach the nodes through its SSH connection to that host.`,
-          zh: `请将该主机的节点地址设为 ${address}，Deck 将经 SSH 访问这些节点。`,
+          zh: `请将该主机的“节点地址”设为 ${address}，Deck 将经 SSH 访问这些节点。`,
         },
       })
     : finding.error('TAKE-ADDRESS', {
@@ -130,7 +130,7 @@ function unreachable({ id, closedPorts = {} }: SeenHost, members: Member[]): Tak
     seen: members.map(({ site }) => `${site.host}:${site.port}: ${closedPorts[site.port]}`).join('\n'),
     remedy: {
       en: 'Make sure that the machine that runs Deck can resolve the nodes’ host names and reach their ports. Alternatively, an administrator can have Deck connect to the nodes at each host’s SSH address, or through an SSH tunnel.',
-      zh: '管理员可以让 Deck 改连主机的 SSH 地址或经 SSH 转发；也可以在 Deck 所在机器上配置主机名解析，并对其开放这些端口。',
+      zh: '请确保 Deck 所在机器能解析节点的主机名并访问节点端口。也可由管理员将 Deck 改为通过主机的 SSH 地址或 SSH 转发连接节点。',
     },
   });
   return [{ ...item, repair: { kind: 'route', hosts: [{ id, ports: portsOf(members) }] } }];

@@ -25,7 +25,7 @@ function unreadable(
       seen: `${name}: ${unread[path]}`,
       remedy: {
         en: `Make sure that the config file is a regular file of at most 1 MiB and that ${user} can read the file, then scan again.`,
-        zh: `请确认它是不超过 1 MiB 且用户 ${user} 可读的文件，然后重新扫描。`,
+        zh: `请确认该配置文件是不超过 1 MiB 的普通文件，且用户 ${user} 可读，然后重新扫描。`,
       },
     }),
   ];

@@ -32,7 +32,7 @@ function installationsOf({ id: hostId }: HostAt, nodes: Told[]): StoredInstallat
 const muteNode = ({ alias, host }: NodeSpec) =>
   finding.error('TAKE-MUTE', {
     en: `Deck cannot find the installation directory of node ${alias}, because it cannot sign in to ${host} and the node does not report the directory.`,
-    zh: `Deck 无法登录 ${host}，也无法从 ${alias} 得知其安装位置。`,
+    zh: `Deck 无法确定节点 ${alias} 的安装目录：无法登录 ${host}，该节点也未返回目录信息。`,
     host,
     alias,
     remedy: {

@@ -87,7 +87,7 @@ function renamedExecutables({ name, renamed = [] }: SeenHost): TakeOverFinding[]
       seen: `${name}: PID ${pid}, ${executable} (${mode})`,
       remedy: {
         en: 'Rename the executable file to dolphindb. A symbolic link with that name is not enough. Then restart the nodes so that they run the renamed file, and scan again.',
-        zh: '请将该文件本身命名为 dolphindb（仅建立链接无效），用它重启节点后重新扫描。',
+        zh: '请将可执行文件重命名为 dolphindb（仅创建符号链接无效），用重命名后的文件重启节点，然后重新扫描。',
       },
     }),
   );

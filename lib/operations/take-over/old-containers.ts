@@ -95,7 +95,7 @@ function goesOn(address: string, processes: ScannedProcess[]): AppError {
   const pids = processes.map(({ pid }) => pid).join(', ');
   const message = {
     en: `Deck told a container on ${address} to stop, but the DolphinDB node in that container is still running.`,
-    zh: `已通知 ${address} 上的容器停止，但其中的节点仍在运行。`,
+    zh: `Deck 已向 ${address} 上的容器发出停止命令，但其中的节点仍在运行。`,
   };
   const remedy = {
     en: 'Nodes flush their caches before they exit, which can take minutes. Check the node’s log, then resume.',
@@ -139,7 +139,10 @@ export const endContainers = hostAction<EndContainersArgs>({
     if (!gone) throw goesOn(ctx.conn.address, left);
     await ctx.conn.exec(shell`docker stop ${containers}`, options);
     const ids = containers.map((id) => id.slice(0, 12)).join(', ');
-    ctx.log({ en: `stopped these containers without deleting them: ${ids}`, zh: `已停止并原样保留：${ids}` });
+    ctx.log({
+      en: `stopped these containers without deleting them: ${ids}`,
+      zh: `已停止以下容器（未删除）：${ids}`,
+    });
   },
 });
 

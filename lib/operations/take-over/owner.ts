@@ -39,14 +39,14 @@ function replaces(names: string[]): Finding {
   const name = [...new Set(names)].join(', ');
   return finding.warning('TAKE-DECK', {
     en: `A Deck server previously managed this cluster under the name ${name}. I confirm that no other Deck server still manages the cluster, and I want this Deck server to take it over.`,
-    zh: `该集群曾由某个 Deck 以名称 ${name} 管理。我确认该 Deck 已不再管理此集群，现由本 Deck 接替。`,
+    zh: `该集群曾由某个 Deck 管理，当时的名称为 ${name}。我确认已没有其他 Deck 在管理此集群，现由本 Deck 接管。`,
     accept: 'answer',
   });
 }
 
 const lost = finding.info('TAKE-LOST', {
   en: 'Deck will list the backups that it finds on the hosts. The run history, configuration history, metrics and stored passwords of the previous Deck installation cannot be recovered.',
-  zh: '主机上的备份会重新列出。原 Deck 自身保存的任务、配置修订、监控数据和密码无法恢复。',
+  zh: 'Deck 会列出在主机上找到的备份。原 Deck 中的任务历史、配置历史、监控数据和保存的密码无法恢复。',
 });
 
 /** A damaged record may have been another Deck's, and take-over overwrites it. */
@@ -59,7 +59,7 @@ function damagedMarkers({ installations }: FoundCluster): Finding[] {
   return [
     finding.warning('TAKE-RECORD', {
       en: 'The file .deck.json, which records the Deck server that manages this cluster, is damaged. Deck cannot tell whether another Deck server still manages the cluster. Taking over the cluster replaces the file.',
-      zh: '此处的 Deck 记录文件已损坏，无法确定是否有其他 Deck 在管理该集群。接管将覆盖该文件。',
+      zh: '文件 .deck.json（记录集群由哪个 Deck 管理）已损坏，无法确定是否仍有其他 Deck 在管理该集群。接管将覆盖该文件。',
       seen: damaged.map(({ host, at }) => `${host.name}: ${markerOf(at)}`).join('\n'),
       accept: 'read',
     }),

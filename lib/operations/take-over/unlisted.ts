@@ -19,7 +19,7 @@ export function unlistedNodes(cluster: FoundCluster): Finding[] {
   return [
     finding.warning('TAKE-UNLISTED', {
       en: 'Some running data or compute nodes are missing from the cluster.nodes file.',
-      zh: '有数据节点或计算节点正在运行，但集群的节点文件中没有这些节点。',
+      zh: '部分运行中的数据节点或计算节点未列在 cluster.nodes 中。',
       seen: lines.join('\n'),
       accept: 'read',
       why: {
@@ -28,7 +28,7 @@ export function unlistedNodes(cluster: FoundCluster): Finding[] {
       },
       remedy: {
         en: 'Some running nodes are missing from cluster.nodes. Add them to the cluster or stop them, then scan again.',
-        zh: '请将其加入集群或将其停止，然后重新扫描。',
+        zh: '请将 cluster.nodes 中未列出的节点加入集群，或停止这些节点，然后重新扫描。',
       },
     }),
   ];
@@ -51,7 +51,7 @@ export function orphanedNodes(host: SeenHost, clusters: readonly FoundCluster[])
       seen: `${host.name}: ${aliases.join(', ')} (${at.programs})`,
       remedy: {
         en: 'Deck needs the controller of these nodes to identify their cluster. Start their controller and agent, select the controller’s host, then scan again.',
-        zh: '请启动其代理节点和控制节点，勾选控制节点所在主机，然后重新扫描。',
+        zh: 'Deck 需要通过控制节点确定这些节点所属的集群。请启动其控制节点和代理节点，勾选控制节点所在主机，然后重新扫描。',
       },
     });
   });

@@ -75,7 +75,7 @@ function oneAddress({ installations }: FoundCluster): Finding[] {
     return [
       finding.info('TAKE-AGENTS', {
         en: `After the take-over, all nodes on ${host.name} will share one address, so they will need only one agent. Deck will keep the agent ${agent} and remove ${spare.join(', ')}. Several replicas of the same partition may still be stored on ${host.name}.`,
-        zh: `${host.name} 上的节点将共用一个地址：由 ${agent} 启动全部节点，${spare.join('、')} 将移除。同一分区的多个副本仍可能位于该主机。`,
+        zh: `接管后，${host.name} 上的所有节点将共用一个地址，因此只需一个代理节点。Deck 将保留 ${agent}，移除 ${spare.join('、')}。同一分区的多个副本仍可能位于该主机。`,
         host: host.address,
       }),
     ];
@@ -92,7 +92,7 @@ function amongPrograms({ spec, documents }: FoundCluster, { host, at }: NamedIns
   return locations.map((location) => {
     const message = {
       en: `Deck must recreate the containers to manage this cluster, but it cannot copy the data in ${location} (set in cluster.cfg). That directory is not on a Docker volume, and it also contains the container image’s binaries.`,
-      zh: `cluster.cfg 让数据节点写入 ${location}，该路径包含镜像内的程序，且不在任何卷上。Deck 须重建容器才能管理，但无法复制此类目录中的数据。`,
+      zh: `Deck 须重建容器才能管理该集群，但无法复制 ${location}（在 cluster.cfg 中设置）中的数据：该目录不在 Docker 卷上，且包含镜像自带的程序。`,
     };
     const remedy = {
       en: `In cluster.cfg, make the data nodes write to a directory under ${at.programs}/data. Then restart the data nodes and scan again.`,
@@ -112,16 +112,16 @@ function remade(apart: NamedInstallation[]): Finding[] {
   return [
     finding.warning('TAKE-REMADE', {
       en: 'This cluster uses paths that exist only inside its containers. To take it over, Deck will stop the cluster and copy its files. Deck will then recreate the containers from the same image and start the cluster again.',
-      zh: '该集群使用的路径仅存在于容器内部，因此 Deck 将以相同镜像重建容器：先停止集群，复制文件后再重新启动。',
+      zh: '该集群使用的路径仅存在于容器内部。接管时，Deck 将停止集群并复制其文件，然后用相同的镜像重建容器，再启动集群。',
       accept: 'read',
       seen: locations.join('\n'),
       why: {
         en: 'Recreating the containers also fixes the Docker Compose problems below whose codes start with V-CMP.',
-        zh: '下方以 V-CMP 标识的问题会随原容器一并消除。',
+        zh: '重建容器也会解决下方代码以 V-CMP 开头的 Docker Compose 问题。',
       },
       remedy: {
         en: 'Deck stops the original containers but keeps them and their files, so you can return to those containers later.',
-        zh: '原容器及其文件保持原样（已停止），可用于回退。',
+        zh: 'Deck 会停止原容器，但保留容器及其文件，以便您日后切换回原容器。',
       },
     }),
   ];

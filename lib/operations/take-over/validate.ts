@@ -108,7 +108,7 @@ function absent(cluster: FoundCluster, host: SeenHost, node: NodeSpec): Finding[
   };
   const remedy = {
     en: 'Deck can find a node’s installation directory only while the node is running. Start the stopped controllers and agents the way you normally do, then scan again. If they are already running, see “Hosts and other processes” below.',
-    zh: '请按原有方式启动后重新扫描：Deck 根据进程确定安装位置。若节点已在运行，请查看下方的“主机与其他进程”。',
+    zh: 'Deck 只能在节点运行时确定其安装目录。请按平时的方式启动已停止的控制节点和代理节点，然后重新扫描。若节点已在运行，请查看下方的“主机与其他进程”。',
   };
   return [finding.error('TAKE-DOWN', { ...message, ...subject, remedy })];
 }
@@ -123,11 +123,11 @@ function wrongProject({ host, at, started, site }: Member): Finding[] {
     return [];
   const message = {
     en: `The container of ${site.alias} mounts files from ${project ?? 'an unknown location'}, but Deck needs the files to be in the host directory ${at.programs}.`,
-    zh: `${site.alias} 的容器使用的文件位于 ${project ?? '未知位置'}，而不是 ${at.programs}。`,
+    zh: `${site.alias} 的容器挂载的文件位于 ${project ?? '未知位置'}，但 Deck 要求这些文件位于主机目录 ${at.programs}。`,
   };
   const remedy = {
     en: 'Stop the containers. Move the Compose project directory so that its path on the host is the same as its path inside the containers. Then run docker compose up -d in that directory.',
-    zh: `请停止容器，将项目移至与容器内一致的路径，并在该处执行 docker compose up -d。`,
+    zh: `请停止容器，移动 Compose 项目目录，使其在主机上的路径与容器内的路径一致，然后在该目录执行 docker compose up -d。`,
   };
   return [finding.error('TAKE-PROJECT', { ...message, host: site.host, alias: site.alias, remedy })];
 }
@@ -169,7 +169,7 @@ function unusable({ spec }: FoundCluster): Finding[] {
   return specProblems(spec).map(({ path, text }) =>
     finding.error('TAKE-SPEC', {
       en: `Deck cannot manage this cluster’s config files: ${text.en}`,
-      zh: `配置文件无法管理：${text.zh}`,
+      zh: `Deck 无法管理该集群的配置文件：${text.zh}`,
       seen: path,
     }),
   );

@@ -73,10 +73,10 @@ function stopFinding(name: string, { method, replaced }: Rest): Finding {
   const note = (message: Text, why: Text) => finding.info('UPGRADE-REST', { ...message, why });
   if (method === 'rolling')
     return note(
-      { en: 'The upgrade continues one host at a time', zh: '与之前一样逐台主机执行' },
+      { en: 'The upgrade continues one host at a time', zh: '将继续逐台升级主机' },
       {
         en: 'Deck will not stop the nodes again on hosts that are already upgraded.',
-        zh: '已完成的主机不会再次停止。',
+        zh: '已升级主机上的节点不会再次停止。',
       },
     );
   if (replaced)
@@ -84,7 +84,7 @@ function stopFinding(name: string, { method, replaced }: Rest): Finding {
       { en: 'Nothing will be stopped', zh: '不会停止任何节点' },
       {
         en: 'All hosts have the new binaries. Deck will start any stopped nodes and verify the cluster.',
-        zh: '所有主机均已是新程序且集群可用：仅启动未运行的节点，并进行验证。',
+        zh: '所有主机的程序均已替换为新版本。Deck 将启动未运行的节点并验证集群。',
       },
     );
   return wantsName(

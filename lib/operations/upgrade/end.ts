@@ -62,7 +62,7 @@ function validate({ cluster: { name }, facts: { view, hosts } }: It): Finding[] 
       name,
       {
         en: 'Deck leaves the hosts as they are now. You will no longer be able to resume or roll back this upgrade.',
-        zh: '各主机保持现状，Deck 不再提供继续或回退。',
+        zh: '各主机保持现状。此后您将无法继续或回退本次升级。',
       },
       {
         en: 'Close the upgrade only if you can neither resume it nor roll it back, for example because a host is permanently lost. Closing unblocks other operations on the cluster. It does not restore files or start nodes. You must then bring all nodes to the same version, for example by removing the lost host and upgrading again. The backups and the old version’s files remain on the hosts.',
@@ -72,7 +72,7 @@ function validate({ cluster: { name }, facts: { view, hosts } }: It): Finding[] 
     ...held.map(({ host, dir }) =>
       finding.warning('UPGRADE-HELD', {
         en: 'Deck created a file on this host to block systemd from starting DolphinDB during the upgrade. The host is unreachable, so Deck cannot remove the file. If the host comes back online, run this command there to remove the file:',
-        zh: '该主机没有响应，Deck 无法删除升级期间阻止 systemd 启动 DolphinDB 的文件。若其恢复，请在其上执行以下命令删除该文件：',
+        zh: '为防止 systemd 在升级期间启动 DolphinDB，Deck 在该主机上创建了一个文件。该主机现在没有响应，Deck 无法删除此文件。主机恢复后，请在该主机上执行以下命令将其删除：',
         host,
         seen: releasing(dir),
       }),
@@ -100,10 +100,10 @@ export const end: Operation<OfUpgrade, Facts, EndHost[]> = {
   input: OfUpgrade,
   title: ({ cluster: { name }, facts: { view } }) =>
     view.untouched
-      ? { en: `Abandon the upgrade of ${name} to ${view.to}`, zh: `放弃 ${name} 到 ${view.to} 的升级` }
+      ? { en: `Abandon the upgrade of ${name} to ${view.to}`, zh: `放弃将 ${name} 升级到 ${view.to}` }
       : {
           en: `Close the upgrade of ${name} to ${view.to} without rollback`,
-          zh: `强制结束 ${name} 到 ${view.to} 的升级`,
+          zh: `强制结束 ${name} 的升级（目标版本 ${view.to}）`,
         },
   async gatherFacts({ installations }, input) {
     const known = await getUpgrade(input, 'end');

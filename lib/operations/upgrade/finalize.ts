@@ -14,13 +14,13 @@ export const finalize: Operation<OfUpgrade, Awaited<ReturnType<typeof getUpgrade
   input: OfUpgrade,
   title: ({ cluster: { name }, facts: { view } }) => ({
     en: `Finalize the upgrade of ${name} to ${view.to}`,
-    zh: `确认完成 ${name} 到 ${view.to} 的升级`,
+    zh: `确认完成 ${name} 的升级（目标版本 ${view.to}）`,
   }),
   gatherFacts: (_, input) => getUpgrade(input, 'finalize'),
   validate: ({ facts: { view } }) => [
     finding.info('UPGRADE-FINALIZE', {
       en: `You will no longer be able to roll back to ${view.from}.`,
-      zh: `此后 Deck 不再提供回退到 ${view.from} 的操作。`,
+      zh: `此后将无法回退到 ${view.from}。`,
       why: { en: 'The backup is kept until you delete it.', zh: '备份会保留，直到手动删除。' },
     }),
   ],

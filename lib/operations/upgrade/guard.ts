@@ -80,7 +80,7 @@ export const upgradeGuard: RunGuard = {
 function over(): AppError {
   return new AppError('UPGRADE-OVER', {
     en: 'This run belongs to an upgrade that has already ended. The upgrade was finalized, rolled back, abandoned, or closed without a rollback.',
-    zh: '该任务所属的升级已结束（已确认完成、已回退或已强制结束）。',
+    zh: '该任务所属的升级已结束（已确认完成、已回退、已放弃或已强制结束）。',
     remedy: {
       en: 'You can no longer resume this run. To change the DolphinDB version, start a new upgrade on the Upgrade tab.',
       zh: '该任务无法再继续。如需再次更改版本，请在“升级”页发起新的升级。',
@@ -102,10 +102,10 @@ function startRollbackAgain(): AppError {
 function unfinished(to: string): AppError {
   return new AppError('UPGRADE-UNFINISHED', {
     en: `The upgrade to ${to} is unfinished. Deck will not start any nodes, because some hosts may have the new binaries while others have the old ones.`,
-    zh: `到 ${to} 的升级尚未完成也未回退：各主机上的程序可能不一致，不能启动节点。`,
+    zh: `升级到 ${to} 的过程尚未完成，各主机上的程序版本可能不一致，因此 Deck 不会启动任何节点。`,
     remedy: {
       en: 'On the Upgrade tab, resume the upgrade or roll it back. Until then, you can stop nodes but not start them.',
-      zh: '请在该集群的“升级”页面继续升级或回退。仍可执行停止操作。',
+      zh: '请在“升级”页继续升级或回退。在此之前，只能停止节点，不能启动节点。',
     },
   });
 }
@@ -113,10 +113,10 @@ function unfinished(to: string): AppError {
 function notFinalized(to: string): AppError {
   return new AppError('UPGRADE-OPEN', {
     en: `Deck blocks this operation until you finalize or roll back the upgrade to ${to}. A rollback needs the backup made for the upgrade, and after this operation the cluster would no longer match that backup.`,
-    zh: `到 ${to} 的升级确认完成或回退之前，不能执行此操作，否则集群将与回退所用的备份不一致。`,
+    zh: `本次升级（目标版本 ${to}）尚未确认完成或回退，不能执行此操作，否则集群将与回退所需的备份不一致。`,
     remedy: {
       en: 'First finalize the upgrade to make it permanent, or roll it back.',
-      zh: '请先确认完成或回退。',
+      zh: '请先确认完成升级，或回退升级。',
     },
   });
 }

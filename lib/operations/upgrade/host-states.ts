@@ -56,8 +56,8 @@ export function hostStates(runs: StageView[][]): HostState[] {
     return {
       ...state,
       text: {
-        en: `${en}, ${state.backup ? 'backed up' : 'no backup yet'}`,
-        zh: `${zh}，${state.backup ? '已备份' : '尚未备份'}`,
+        en: `${en}, ${state.backup ? 'old version backed up' : 'no backup yet'}`,
+        zh: `${zh}，${state.backup ? '旧版本已备份' : '尚未备份'}`,
       },
     };
   });

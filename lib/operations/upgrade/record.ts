@@ -30,7 +30,7 @@ export async function changeUpgrade(
   if (count === 1) return;
   throw new AppError('UPGRADE-CHANGED', {
     en: 'Another user has just acted on this upgrade, so Deck did not carry out your request.',
-    zh: '其他人已对该升级执行了操作。未做任何改动。',
+    zh: '其他用户刚刚对该升级执行了操作，因此 Deck 未执行您的请求。',
     remedy: { en: 'Reload the page.', zh: '请刷新页面后再操作。' },
   });
 }

@@ -1,6 +1,6 @@
 import { AppError } from '@/lib/errors';
 import type { NewData } from '@/lib/operations/backup/data-state';
-import type { Text } from '@/lib/text';
+import { counted, type Text } from '@/lib/text';
 
 /** Returns the error for a rollback that would lose new data. */
 export function losesData(text: Text, seen: string): AppError {
@@ -9,19 +9,22 @@ export function losesData(text: Text, seen: string): AppError {
     seen,
     remedy: {
       en: 'To roll back anyway and lose the data written since the upgrade, click “Roll back…” on the Upgrade tab again. The dialog then asks you to confirm the loss by typing the cluster name.',
-      zh: '如可以放弃新数据，请在“升级”页再次点击“回退…”，并在对话框中输入集群名称确认。',
+      zh: '如仍要回退并放弃升级后写入的数据，请在“升级”页再次点击“回退…”，并在对话框中输入集群名称确认。',
     },
   });
 }
 
+function changeOf({ chunksBefore, chunksNow, writes }: NewData): string {
+  const changes = [
+    ...(writes > 0 ? [counted(writes, 'chunk write')] : []),
+    ...(chunksBefore === chunksNow ? [] : [`${chunksBefore} → ${chunksNow} chunks`]),
+  ];
+  return changes.join(', ') || 'chunks replaced';
+}
+
 /** One line per database with new data. */
 export const linesOf = (written: NewData[]) =>
-  written
-    .map(
-      ({ database, chunksBefore, chunksNow, writes }) =>
-        `${database}: ${chunksBefore} → ${chunksNow} chunks, ${writes} writes`,
-    )
-    .join('\n');
+  written.map((each) => `${each.database}: ${changeOf(each)}`).join('\n');
 
 /** Like `losesData`, for the new writes that the leader reports. */
 export function losesWritten(written: NewData[]): AppError {

@@ -39,7 +39,7 @@ type Input = z.infer<typeof Input>;
 const messages = {
   none: {
     en: 'The leader controller reports no writes since the upgrade started. During the rollback, Deck checks for writes again just before it stops the nodes. Before you roll back, stop all clients that write data.',
-    zh: 'leader 确认自升级开始以来没有新数据写入。停机前会再次检查，请先停止写入。',
+    zh: 'leader 确认自升级开始以来没有新数据写入。Deck 会在停止节点前再次检查。回退前，请先停止所有写入数据的客户端。',
   },
   written: {
     en: 'Data has been written since the upgrade started. A rollback loses everything written after the pre-upgrade backup.',
@@ -47,15 +47,15 @@ const messages = {
   },
   asked: {
     en: 'No data has been written since the upgrade started. The leader controller reported no writes before the nodes were stopped, and no node has been started since.',
-    zh: '停止节点之前，leader 确认没有新数据写入；此后未启动过任何节点。',
+    zh: '自升级开始以来没有新数据写入：节点停止前 leader 已确认没有写入，此后也未启动过任何节点。',
   },
   unknown: {
     en: 'Deck cannot find out from the cluster whether data has been written since the upgrade started. Instead, Deck will compare each host’s metadata with the pre-upgrade backup. If the comparison shows any writes, the rollback stops without changing anything.',
-    zh: '当前无法向集群查询新数据。任务会先将各主机的元数据与备份比对，若有写入则停止且不做任何改动。',
+    zh: 'Deck 无法从集群查询升级开始后是否有数据写入，将改为比对各主机的元数据与升级前的备份。若发现有写入，回退将中止，不做任何改动。',
   },
   'not-replaced': {
     en: 'No binaries were replaced, so there is nothing to restore and no data is lost. Deck will start any stopped nodes on the old version.',
-    zh: '尚未替换任何程序：无需恢复，也不会丢失数据。仅以旧版本启动未运行的节点。',
+    zh: '尚未替换任何程序，因此无需恢复，也不会丢失数据。Deck 将以旧版本启动未运行的节点。',
   },
   'never-started': {
     en: 'No node has been started on the new version. If a pre-upgrade backup exists, Deck checks before rolling back that no data has been written since that backup.',
@@ -153,7 +153,7 @@ async function checkWrittenData(cluster: ResolvedCluster, input: Input): Promise
 const mixes = (name: string) =>
   finding.warning('UPGRADE-CONFIRM', {
     en: 'After this rollback, the metadata will be inconsistent across hosts, because each host’s metadata will date from a different time',
-    zh: '将混合不同时刻的元数据',
+    zh: '回退后，各主机的元数据将来自不同的时间点，彼此不一致',
     accept: 'word',
     why: {
       en: 'Restore the metadata backups only if the old DolphinDB version cannot read the current metadata. Each upgraded host gets back the metadata that it had just before its own upgrade. The other hosts keep their current metadata. As a result, Raft logs and chunk metadata become inconsistent across hosts. If a majority of the controllers go back to older Raft logs, the other controllers may lose their newer log entries. Chunks written during the upgrade may be lost.',
@@ -172,15 +172,15 @@ function timeAway(awayMs: number | undefined): Finding {
   const message = told
     ? {
         en: `The cluster is unavailable during the rollback. Expect about as much downtime as the upgrade caused: ${told}.`,
-        zh: `期间无法读写。升级时集群停机 ${told}，回退所需时间大致相同。`,
+        zh: `回退期间集群不可用。预计停机时间与升级时相近，约 ${told}。`,
       }
     : {
         en: 'The cluster is unavailable while it is stopped, restored and restarted. This usually takes minutes.',
-        zh: '停止、恢复并重新启动集群期间无法读写，通常为数分钟。',
+        zh: '回退需要停止、恢复并重新启动集群，期间集群不可用，通常持续数分钟。',
       };
   const why = {
     en: 'The rollback also restores the plugins, modules and scripts from before the upgrade. Deck moves the files that it replaces to the .deck/aside directory.',
-    zh: '安装目录中的插件、模块和脚本也将恢复到升级前的状态，较新的文件会移至 .deck/aside。',
+    zh: '回退还会将插件、模块和脚本恢复到升级前的状态，被替换的文件会移至 .deck/aside 目录。',
   };
   return finding.info('ROLLBACK-AWAY', { ...message, why });
 }

@@ -123,7 +123,10 @@ function noteStage(context: UpgradeContext, when: NoteDataArgs['when']): PlanSta
     optional: when === 'before',
     ...(when === 'before' && { probe: probeOf(context, context.upgradeId) }),
   };
-  const title = { en: 'Record the state of the databases', zh: '记录数据状态' };
+  const title =
+    when === 'before'
+      ? { en: 'Record the state of the databases before the upgrade', zh: '记录升级前的数据状态' }
+      : { en: 'Record the state of the databases after the upgrade', zh: '记录升级后的数据状态' };
   const step = clusterStep('note-data', title, args, 3 * MINUTE);
   return stage(`note-${when}`, title, [{ ...step, key: `note-data-${when}` }], 1);
 }

@@ -45,7 +45,7 @@ async function testUser(connection: Connection, typed: string, report: TestRepor
       other
         ? finding.error('LDAP-USER', {
             en: `More than one user is named ${name}, so none of them can sign in. Narrow the user base DN or the user filter.`,
-            zh: `有多个用户名为 ${name}，他们都无法登录。请缩小用户 Base DN 或用户过滤器的范围。`,
+            zh: `有多个用户都名为 ${name}，因此他们均无法登录。请缩小用户 Base DN 或用户过滤器的范围。`,
             seen: `${person?.dn}\n${other.dn}`,
           })
         : finding.error('LDAP-USER', {

@@ -25,7 +25,7 @@ async function testRedirect(provider: Provider, report: TestReport): Promise<voi
   if (!query) {
     const text = {
       en: `The identity provider did not confirm Deck’s redirect URI. In the provider’s client settings for Deck, enter exactly ${redirectUri()} as the redirect URI.`,
-      zh: `身份提供方未确认回调地址。请为该客户端准确登记 ${redirectUri()}。`,
+      zh: `身份提供方未确认 Deck 的回调地址。请在身份提供方的客户端设置中，将回调地址设为 ${redirectUri()}（须完全一致）。`,
       seen: `HTTP ${status}`,
     };
     report.findings.push(
@@ -57,10 +57,10 @@ function testOffers(provider: Provider, { findings }: TestReport): void {
     findings.push(
       finding.warning('OIDC-REFRESH', {
         en: 'Deck needs a long-lived refresh token to recheck a user’s account, and the sign-in provider might not issue one. Without that token, a user who is removed from the provider can keep using Deck until their session ends.',
-        zh: '身份提供方可能不会签发长期有效的刷新令牌。没有刷新令牌时，已在身份提供方被移除的用户在会话结束前仍可访问 Deck。',
+        zh: 'Deck 需要长期有效的刷新令牌来复查用户账户，但身份提供方可能不会签发。没有该令牌时，用户即使已从身份提供方删除，在会话结束前仍可使用 Deck。',
         remedy: {
           en: 'In the identity provider’s settings for Deck’s client, allow the offline_access scope and the refresh token grant.',
-          zh: '请为该客户端开放 offline_access 和刷新令牌模式。',
+          zh: '请在身份提供方的设置中，允许 Deck 的客户端使用 offline_access Scope 和刷新令牌模式。',
         },
       }),
     );

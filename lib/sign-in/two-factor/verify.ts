@@ -20,7 +20,7 @@ export const wrongCode = (): AppError =>
     zh: '验证码不正确或已被使用。',
     remedy: {
       en: 'Wait for your authenticator app to show a new code, then enter it. If that code fails too, check the clocks of your phone and of Deck’s server.',
-      zh: '请等待应用显示下一个验证码。如仍失败，请检查手机和 Deck 服务器的时间。',
+      zh: '请等身份验证器显示新的验证码后再输入。如仍失败，请检查手机和 Deck 服务器的时间是否准确。',
     },
   });
 

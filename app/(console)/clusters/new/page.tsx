@@ -18,7 +18,7 @@ export default async function NewClusterPage() {
         title={t({ en: 'Deploy a cluster', zh: '部署集群' })}
         lead={t({
           en: 'Name the cluster and choose its hosts. Deck shows you the plan before it changes anything on the hosts. Deck saves your choices as a draft, so you can leave at any step and return later.',
-          zh: '为集群命名并选择服务器。在您查看计划之前不会对主机做任何操作；草稿可随时离开，之后从任一步骤继续。',
+          zh: '为集群命名并选择主机。Deck 会先展示计划，再改动主机。您的选择会保存为草稿，可随时离开，稍后继续。',
         })}
       />
       <QueriesProvider>

@@ -18,7 +18,7 @@ export default async function TakeOverPage() {
         title={t({ en: 'Take over a running cluster', zh: '接管运行中的集群' })}
         lead={t({
           en: 'Bring a running cluster under Deck’s management. The cluster may have been set up by hand, or by a Deck installation that no longer exists. Deck scans the hosts and changes nothing until you confirm the take-over.',
-          zh: '适用于手工部署的集群，以及原 Deck 已不存在的集群。Deck 仅查看主机上运行的内容，在您确认接管之前不做任何改动。',
+          zh: '将运行中的集群交由 Deck 管理，适用于手工部署的集群，或由另一套已不存在的 Deck 部署的集群。在您确认接管之前，Deck 只扫描主机，不做任何改动。',
         })}
       />
       <QueriesProvider>

@@ -25,7 +25,7 @@ async function requireOpenImage(ctx: HostContext, project: string): Promise<void
   if (await succeeds(ctx, command)) return;
   throw new AppError('UPGRADE-IMAGE-FIXED', {
     en: `The Compose project in ${project} on ${ctx.conn.address} does not take its container image from the IMAGE variable in the .env file.`,
-    zh: `${ctx.conn.address} 上 ${project} 的项目未使用 .env 中的镜像。`,
+    zh: `${ctx.conn.address} 上的 Compose 项目 ${project} 未通过 .env 文件中的 IMAGE 变量指定镜像。`,
     remedy: {
       en: 'In the Compose project’s .env file, set IMAGE to the container image that the nodes use now. In each service of the Compose file, use “image: $IMAGE”.',
       zh: '请在 .env 中以 IMAGE=… 写明当前镜像，并在各服务中使用 image: $IMAGE。',
@@ -69,7 +69,7 @@ async function inspect(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text
   const [free, needed] = [formatBytes(facts.freeBytes), formatBytes(needBytes)];
   return {
     en: `Disk space in ${dir}: ${free} free, ${needed} needed for the upgrade. The installed package is ${fileName}`,
-    zh: `${dir}：${fileName}；剩余 ${free}，需要 ${needed}`,
+    zh: `${dir} 剩余空间 ${free}，升级需要 ${needed}。当前安装包为 ${fileName}`,
   };
 }
 

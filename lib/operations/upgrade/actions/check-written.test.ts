@@ -18,6 +18,6 @@ test('the check before a rollback fails if clients have written in the meantime,
   now.state = stored(3);
   await expect(checkWritten.apply(localContext(), args)).rejects.toMatchObject({
     code: 'ROLLBACK-NEW-DATA',
-    detail: { seen: 'dfs://a: 1 → 1 chunks, 2 writes' },
+    detail: { seen: 'dfs://a: 2 chunk writes' },
   });
 });

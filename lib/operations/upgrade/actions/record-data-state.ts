@@ -66,7 +66,7 @@ export const noteData: Action<NoteDataArgs> = {
 const meanings: Record<RecordUpgradeArgs['state'], Text> = {
   'verify-needed': {
     en: 'you now need to either finalize the upgrade (make it permanent) or roll it back',
-    zh: '升级等待确认完成或回退',
+    zh: '请确认完成本次升级，或将其回退',
   },
   finalized: {
     en: 'the upgrade is finalized and can no longer be rolled back',
@@ -74,7 +74,7 @@ const meanings: Record<RecordUpgradeArgs['state'], Text> = {
   },
   'rolling-back': {
     en: 'the rollback is about to start changing files on the hosts',
-    zh: '回退从此处开始更改主机',
+    zh: '回退即将开始更改主机上的文件',
   },
   'rolled-back': {
     en: 'the cluster is back on its previous version',
@@ -82,7 +82,7 @@ const meanings: Record<RecordUpgradeArgs['state'], Text> = {
   },
   ended: {
     en: 'the upgrade was closed without a rollback, so any changes that it made on the hosts remain',
-    zh: '升级已结束，主机保持现状',
+    zh: '升级已结束且未回退，对主机已做的改动仍然保留',
   },
 };
 

@@ -74,7 +74,7 @@ function uncompared(all: EditedFiles[]): Finding[] {
   const message = url
     ? {
         en: `To preserve your edits to dolphindb.dos, modules and trading calendars, Deck compares these files with the originals. The hosts will download the package of the current version (${from}) for this comparison. If the download fails, the upgrade overwrites your edited files`,
-        zh: `各主机将下载 ${from} 版本，以识别并保留对 dolphindb.dos、模块和交易日历的修改。若下载失败，这些文件将被新版本替换`,
+        zh: `各主机将下载当前版本（${from}）的安装包用于比对，以保留您对 dolphindb.dos、模块和交易日历的修改。若下载失败，升级将覆盖您修改过的文件`,
       }
     : {
         en: `Deck does not have the package of version ${from}, so it cannot tell whether you have edited dolphindb.dos or the bundled modules. The upgrade overwrites these files with those of the new version`,
@@ -82,12 +82,12 @@ function uncompared(all: EditedFiles[]): Finding[] {
       };
   const details = {
     why: {
-      en: `Modules that you added yourself are not affected, and no dates are removed from your trading calendars. Before Deck replaces a file, it saves a copy to ${saved} in each installation directory.`,
-      zh: `您自行添加的模块不受影响，交易日历中的日期也不会被删除。被替换的现有文件将保存到各安装目录的 ${saved} 中。`,
+      en: `The upgrade replaces only files that came with DolphinDB, so modules that you added yourself are not affected. No dates are removed from your trading calendars. Before Deck replaces a file, it saves a copy to ${saved} in each installation directory.`,
+      zh: `升级只替换 DolphinDB 自带的文件，您自行添加的模块不受影响，交易日历中的日期也不会被删除。被替换的现有文件将保存到各安装目录的 ${saved} 中。`,
     },
     remedy: {
       en: `If you have edited files that came with DolphinDB, upload the DolphinDB ${from} package to Deck before you upgrade. Deck can then compare your files with the originals and keep your edits.`,
-      zh: `如需确保保留修改，请先上传 ${from} 版本的安装包。`,
+      zh: `若您修改过 DolphinDB 自带的文件，请在升级前将 ${from} 版本的安装包上传到 Deck，以便比对并保留您的修改。`,
     },
   };
   const rule = 'UPGRADE-EDITS-UNKNOWN';

@@ -26,7 +26,7 @@ const shellIsOff = (version: string) =>
 
 const stays: Text = {
   en: 'Deck waits for every DolphinDB process to exit before it replaces any files. If Deck reports that a controller is still running, stop that controller yourself, then resume the upgrade.',
-  zh: 'Deck 会等待所有进程退出后才替换程序。若有控制节点未退出，任务会给出提示，处理后可继续。',
+  zh: 'Deck 会等所有 DolphinDB 进程退出后再替换程序。若 Deck 提示某个控制节点仍在运行，请手动停止该节点，然后继续升级。',
 };
 
 /** Known bugs and changed defaults, from DolphinDB's release notes. */
@@ -36,7 +36,7 @@ const HAZARDS: Hazard[] = [
     severity: 'warning',
     message: {
       en: 'In versions 3.00.4 and 3.00.4.1, nodes may fail to start if a scheduled job or stored function (function view) uses a DolphinDB catalog',
-      zh: '若函数视图或定时作业中使用了 catalog，升级到 3.00.4.2 之前的 3.00.4 后节点可能无法启动',
+      zh: '在 3.00.4 和 3.00.4.1 版本中，若函数视图或定时作业使用了 catalog，节点可能无法启动',
     },
     remedy: { en: 'Choose 3.00.4.2 or later.', zh: '请选择 3.00.4.2 或更高版本。' },
     question: ask(
@@ -50,7 +50,7 @@ const HAZARDS: Hazard[] = [
     severity: 'warning',
     message: {
       en: 'A known DolphinDB bug affects upgrades from 2.00.16 or 2.00.17 to any version from 3.00.3 to 3.00.4.2',
-      zh: '从 2.00.16 或 2.00.17 升级到 3.00.3 至 3.00.4.2 存在已知故障',
+      zh: '从 2.00.16 或 2.00.17 升级到 3.00.3 至 3.00.4.2 之间的任一版本，会受 DolphinDB 一个已知缺陷的影响',
     },
     remedy: { en: 'Choose 3.00.4.3 or later.', zh: '请选择 3.00.4.3 或更高版本。' },
   },

@@ -23,7 +23,7 @@ function ownership({ clusterId }: UpgradeFacts, { host, dir, recorded }: Install
   return [
     finding.error('UPGRADE-NOT-OURS', {
       en: `Deck has no record that the installation directory ${dir} on ${host} belongs to this cluster`,
-      zh: `Deck 没有 ${host} 上的 ${dir} 属于本集群的记录`,
+      zh: `Deck 中没有记录表明 ${host} 上的安装目录 ${dir} 属于本集群`,
       host,
     }),
   ];
@@ -37,7 +37,7 @@ function program({ from }: UpgradeFacts, at: InstallationFacts): Finding[] {
     return [
       finding.warning('V-UPG-01', {
         en: `${host} has version ${seen}, but the cluster’s version is ${versionName(from)}`,
-        zh: `${host} 上为 ${seen}，与集群版本 ${versionName(from)} 不一致`,
+        zh: `${host} 上的版本为 ${seen}，与集群版本 ${versionName(from)} 不一致`,
         host,
       }),
     ];
@@ -45,7 +45,7 @@ function program({ from }: UpgradeFacts, at: InstallationFacts): Finding[] {
   return [
     finding.warning('V-UPG-01', {
       en: `The DolphinDB executable on ${host} has changed since Deck installed it`,
-      zh: `${host} 上的可执行文件不是 Deck 解压的版本`,
+      zh: `${host} 上的 DolphinDB 可执行文件在 Deck 安装后被更改过`,
       host,
       seen: `SHA-256 ${binarySha256}`,
       why: {
@@ -95,7 +95,7 @@ function plugins({ to, installations }: UpgradeFacts): Finding[] {
   return [
     finding.warning('V-UPG-07', {
       en: `These plugins are not in the new package and will not be upgraded: ${left.join(', ')}`,
-      zh: `新安装包不包含插件 ${left.join('、')}：将保持原样`,
+      zh: `以下插件不在新安装包中，不会随之升级：${left.join('、')}`,
       why: {
         en: 'DolphinDB can reject a plugin that was built for another release. A node may fail to start if a scheduled job or stored function (function view) uses such a plugin.',
         zh: 'DolphinDB 可能拒绝加载版本不匹配的插件。若定时作业或函数视图用到此类插件，节点可能无法启动。',

@@ -53,7 +53,7 @@ function different({ installations }: UpgradeFacts): Finding[] {
   return [
     finding.warning('V-LIC-03', {
       en: `The licence file on ${hosts.join(', ')} differs from the one on ${first.host}. Each node loads its own host’s file when it starts`,
-      zh: `${hosts.join('、')} 上的授权许可文件与 ${first.host} 不同：启动后各节点加载本机文件`,
+      zh: `${hosts.join('、')} 上的授权许可文件与 ${first.host} 上的不同。各节点启动时会加载所在主机上的授权许可文件`,
     }),
   ];
 }

@@ -22,7 +22,7 @@ function order({ from, to }: UpgradeFacts): Finding[] {
       zh: `${versionName(to)} 低于当前版本 ${versionName(from)}`,
       why: {
         en: 'An older DolphinDB version cannot read metadata written by a newer version. To return to the version you had before an upgrade, roll back on the Upgrade tab.',
-        zh: '旧版本程序无法读取新版本的元数据。回到旧版本请使用升级的回退功能。',
+        zh: '旧版本 DolphinDB 无法读取新版本写入的元数据。如需回到升级前的版本，请在“升级”页回退。',
       },
     }),
   ];
@@ -34,10 +34,10 @@ function variant({ from, to }: UpgradeFacts): Finding[] {
   return [
     finding.error('V-UPG-08', {
       en: `The cluster uses the ${word(from.variant)} build, but the package is the ${word(to.variant)} build`,
-      zh: `集群使用 ${from.variant || '标准'} 版，而安装包为 ${to.variant || '标准'} 版`,
+      zh: `集群的变体为“${from.variant || '标准版'}”，而安装包的变体为“${to.variant || '标准版'}”`,
       remedy: {
         en: 'Choose a package of the same build as the cluster (standard, ABI or JIT). To upgrade a JIT cluster to version 3.00.6 or later, choose the ABI build instead.',
-        zh: '请选择与集群变体（标准版、ABI 或 JIT）相同的安装包。自 3.00.6 起，JIT 版集群请选择 ABI 版。',
+        zh: '请选择与集群变体（标准版、ABI 或 JIT）相同的安装包。JIT 版集群升级到 3.00.6 或更高版本时，请改选 ABI 版。',
       },
     }),
   ];
@@ -51,7 +51,7 @@ function pluginAbi({ from, to }: UpgradeFacts): Finding[] {
   return [
     finding.warning('V-UPG-08', {
       en: `Plugins built for your current version will not work with ${to.version}, because the new package uses a newer C++ binary interface (ABI=1)`,
-      zh: `${to.version} 的该安装包改用新的 C++ 二进制接口（ABI=1），现有插件将无法使用`,
+      zh: `${to.version} 的安装包改用了新的 C++ 二进制接口（ABI=1），为当前版本编译的插件将无法使用`,
       remedy: {
         en: 'Before you upgrade, get an ABI=1 build of each plugin that the new package does not include. Recompile your own plugins with ABI=1.',
         zh: '请在升级前为新安装包未附带的插件准备好 ABI=1 版本；自行开发的插件须以 ABI=1 重新编译。',

@@ -42,8 +42,8 @@ function group({ hosts }: RollingFacts): Finding[] {
     .filter(({ controllers }) => (all - controllers) * 2 <= all)
     .map(({ host, controllers }) =>
       finding.error('V-UPG-02', {
-        en: `${host} runs ${controllers} of the ${all} controllers. More than half of the controllers must keep running, so a rolling upgrade cannot stop this host`,
-        zh: `${all} 个控制节点中有 ${controllers} 个在 ${host} 上：停止该主机后不足多数`,
+        en: `${host} runs ${controllers} of the ${all} controllers. More than half of the controllers must keep running, so a rolling upgrade cannot stop the nodes on this host`,
+        zh: `${all} 个控制节点中有 ${controllers} 个在 ${host} 上。集群须有超过半数的控制节点保持运行，因此滚动升级无法停止该主机上的节点`,
         host,
         remedy,
       }),
@@ -58,7 +58,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
     return [
       finding.error('V-UPG-02', {
         en: `Nodes on versions ${from.version} and ${to.version} cannot run in the same cluster. According to DolphinDB’s release notes, the compatibility level of this upgrade is ${found}. A rolling upgrade needs level 4 or 5`,
-        zh: `兼容性等级 ${found}：${from.version} 与 ${to.version} 的节点不能同时工作，滚动升级要求等级 4 或 5`,
+        zh: `${from.version} 与 ${to.version} 的节点不能在同一集群中运行。本次升级的兼容性等级为 ${found}，而滚动升级要求等级 4 或 5`,
         seen,
         remedy: { en: 'Upgrade the whole cluster at once.', zh: '请改用整集群升级。' },
       }),
@@ -70,7 +70,7 @@ function level({ from, to }: UpgradeFacts): Finding[] {
       seen,
       why: {
         en: 'Check the compatibility level in DolphinDB’s release notes. If it is below 4, upgraded nodes may write data that nodes on the old version cannot read. This can damage the cluster’s metadata.',
-        zh: '若版本说明中的兼容性等级低于 4，已升级节点写入的数据可能无法被其他节点读取，进而损坏集群元数据。',
+        zh: '请查阅 DolphinDB 版本说明中的兼容性等级。若低于 4，旧版本节点可能无法读取已升级节点写入的数据，进而损坏集群元数据。',
       },
     }),
     ask(
@@ -113,7 +113,7 @@ export function loneChecks({ hosts, failure }: RollingFacts): Finding[] {
   const findings = bad.map(({ host, count, examples }) =>
     finding.warning('V-UPG-03', {
       en: `${host} holds the only replica of ${counted(count, 'chunk')}. Clients cannot read or write that data while the host is being upgraded`,
-      zh: `${count} 个 chunk 仅存于 ${host}：该主机停止期间这些数据无法读写，相关客户端会报错`,
+      zh: `${count} 个 chunk 的唯一副本在 ${host} 上。升级该主机期间，客户端无法读写这些数据`,
       host,
       seen: examples.join('\n'),
     }),

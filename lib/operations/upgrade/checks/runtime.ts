@@ -22,7 +22,7 @@ export function runtimeChecks({ contained, image, method }: Runtime): Finding[] 
           })
         : finding.error('UPGRADE-RUNTIME', {
             en: 'The cluster runs directly on its hosts and needs a package, not an image',
-            zh: '该集群使用主机上的程序，需要安装包而不是镜像',
+            zh: '该集群直接在主机上运行，升级需要安装包而不是镜像',
           }),
     ];
   if (!contained || !scriptModeOf(method)) return [];

@@ -75,7 +75,7 @@ function space({ to }: UpgradeFacts, at: InstallationFacts): Finding[] {
   return [
     finding.error('V-UPG-06', {
       en: `The upgrade needs ${formatBytes(need)} of disk space in ${dir} for ${purpose.en}, but only ${formatBytes(freeBytes)} is free`,
-      zh: `${purpose.zh}需要 ${formatBytes(need)}，${dir} 仅剩 ${formatBytes(freeBytes)}`,
+      zh: `${purpose.zh}需要 ${formatBytes(need)} 磁盘空间，但 ${dir} 仅剩 ${formatBytes(freeBytes)}`,
       host,
       remedy: { en: 'Free some disk space.', zh: '请清理磁盘空间。' },
     }),
@@ -91,7 +91,7 @@ function rollbackSpace({ to }: UpgradeFacts, at: InstallationFacts): Finding[] {
   return [
     finding.warning('V-UPG-06', {
       en: `A rollback would need ${formatBytes(backupBytes)} of disk space in ${dir}, in addition to the space that the upgrade uses. Only ${formatBytes(freeBytes)} is free there now`,
-      zh: `若回退，${dir} 还需要 ${formatBytes(backupBytes)}，目前剩余 ${formatBytes(freeBytes)}`,
+      zh: `除升级占用的空间外，回退还需要 ${dir} 中有 ${formatBytes(backupBytes)} 可用空间，目前仅剩 ${formatBytes(freeBytes)}`,
       host,
       remedy: { en: 'Free some disk space before you roll back.', zh: '回退前请先清理磁盘空间。' },
     }),
@@ -104,15 +104,15 @@ function largePrograms({ host, dir, programBytes = 0 }: InstallationFacts): Find
   return [
     finding.warning('V-UPG-06', {
       en: `The upgrade’s downtime will be longer, because ${dir}/server on ${host} is large (${formatBytes(programBytes)}) and Deck backs it up while the nodes are stopped`,
-      zh: `${host} 上的 ${dir}/server 共有 ${formatBytes(programBytes)}，停机期间会全部作为程序备份`,
+      zh: `${host} 上的 ${dir}/server 较大（${formatBytes(programBytes)}），Deck 需在停机期间备份该目录，因此停机时间会延长`,
       host,
       why: {
         en: 'Deck copies the whole directory. The backup fails if the copy takes more than 30 minutes.',
-        zh: '停机时间会延长；复制超过 30 分钟则备份失败。',
+        zh: 'Deck 会复制整个目录。若复制超过 30 分钟，备份将失败。',
       },
       remedy: {
         en: 'If you keep your own files in DolphinDB’s server directory, move them elsewhere before you upgrade.',
-        zh: '请先将自己的文件移出该目录。',
+        zh: '若您在 DolphinDB 的 server 目录中存放了自己的文件，请在升级前将其移走。',
       },
     }),
   ];

@@ -29,10 +29,10 @@ export function scriptChecks({ to }: UpgradeFacts, mode: ScriptMode | undefined)
     findings.push(
       finding.warning('UPGRADE-SCRIPT', {
         en: 'The cluster will be down while each host downloads the package',
-        zh: '各主机在集群停止期间下载安装包',
+        zh: '各主机下载安装包期间，集群处于停机状态',
         why: {
           en: 'upgrade.sh downloads and installs in one step, so a slow network means longer downtime.',
-          zh: 'upgrade.sh 下载后立即替换，网络慢会延长停机时间。',
+          zh: 'upgrade.sh 在同一步中完成下载和安装，因此网络较慢时停机时间会延长。',
         },
       }),
     );

@@ -20,7 +20,7 @@ const untouched: Text = {
 };
 const perhapsTouched: Text = {
   en: 'The binaries on this host may have been only partly replaced. Resume the upgrade to clean up and run upgrade.sh again, or roll back.',
-  zh: '该主机的程序可能已部分替换。请继续执行（Deck 会清理后重新运行脚本），或回退。',
+  zh: '该主机上的程序可能只替换了一部分。请继续执行升级（Deck 会先清理，再重新运行 upgrade.sh），或回退。',
 };
 
 /** Returns why the script failed. It exits 0 after most failures, so success also requires `UpgradeSuccess`. */
@@ -88,11 +88,11 @@ export function unknownScript(address: string, seen: string): AppError {
 export function notThere(address: string, url: string, seen: string): AppError {
   return new AppError('UPGRADE-SCRIPT-NOT-THERE', {
     en: `${address} cannot download ${url}, or the file at that URL is not the expected package. Nothing was changed.`,
-    zh: `${address} 无法获取 ${url}，或其与预期的安装包不符。未做任何改动。`,
+    zh: `${address} 无法下载 ${url}，或该地址上的文件不是预期的安装包。未做任何改动。`,
     seen,
     remedy: {
       en: 'Check that the DolphinDB version number is correct and that the host has internet access. Or choose another upgrade method.',
-      zh: '请检查版本号和网络，或改用其他替换方式。',
+      zh: '请确认 DolphinDB 版本号正确，且该主机可以访问外网；或改用其他升级方式。',
     },
   });
 }

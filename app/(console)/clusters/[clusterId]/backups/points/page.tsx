@@ -47,7 +47,7 @@ export default async function RestorePointsPage({ params }: { params: Promise<{ 
         >
           {t({
             en: 'Each table backup creates a restore point, which is a copy of the tables at that time. Later backups never change an existing restore point.',
-            zh: '每次库表备份都会生成一个恢复点，之后的备份不会改动它。',
+            zh: '每次库表备份都会生成一个恢复点，即这些表在备份时刻的副本。之后的备份不会改动已有的恢复点。',
           })}
         </EmptyState>
       )}

@@ -8,7 +8,7 @@ import { WizardFrame } from '../_steps/frame';
 
 const why = {
   en: 'Check cluster.nodes and cluster.cfg now, because a high-availability cluster reads them only at its first start. Both files must be identical on all controllers. The files controller.cfg and agent.cfg are specific to each host.',
-  zh: '集群由四个文件描述：controller.cfg 与 agent.cfg 各属一台服务器；cluster.nodes 与 cluster.cfg 在所有控制节点上必须相同。高可用集群仅在首次启动时读取后两个文件，之后由 Raft 组管理，因此务必在此确认无误。',
+  zh: '请现在核对 cluster.nodes 和 cluster.cfg：高可用集群只在首次启动时读取这两个文件，且它们在所有控制节点上必须相同。controller.cfg 和 agent.cfg 则按主机分别配置。',
 };
 
 async function ConfigurationStep({ cluster, done, settled }: StepData) {

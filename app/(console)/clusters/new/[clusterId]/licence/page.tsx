@@ -12,7 +12,7 @@ const licenceRules = /^V-(LIC|RES-0[1569])/;
 
 const why = {
   en: 'The licence limits the number of nodes, the number of cores and the amount of memory. Every host must have the same licence file. The community licence included with DolphinDB allows three nodes. A high-availability cluster runs several nodes on each of three hosts, so it needs an enterprise licence.',
-  zh: '授权许可决定集群可用的节点数、CPU 核数与内存，且每台服务器上的文件必须相同。安装包自带的社区版授权许可仅支持 3 个节点，三服务器高可用集群需要企业版授权许可。',
+  zh: '授权许可决定集群可用的节点数、CPU 核数与内存，每台主机上的授权许可文件必须相同。安装包自带的社区版授权许可仅支持 3 个节点；高可用集群要在三台主机上各运行多个节点，因此需要企业版授权许可。',
 };
 
 async function LicenceStep({ cluster, done, settled, findings }: StepData) {

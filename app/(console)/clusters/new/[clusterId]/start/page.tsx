@@ -14,7 +14,7 @@ import { WizardFrame } from '../_steps/frame';
 
 const why = {
   en: 'Deck starts the controllers first, and they elect a leader. Deck then starts the agents, which manage the processes on each host. Finally, the leader controller starts the data and compute nodes. Deck verifies each node’s process, port, log and reported state.',
-  zh: '先启动控制节点，由它们选举出 leader；再启动代理节点，负责在各服务器上启停进程；最后通过 leader 启动数据节点和计算节点。每个节点都以进程、端口、日志和 leader 报告的状态共同确认。',
+  zh: 'Deck 先启动控制节点，由它们选举出 leader；再启动负责在各主机上启停进程的代理节点；最后通过 leader 启动数据节点和计算节点。Deck 会核对每个节点的进程、端口、日志和 leader 报告的状态。',
 };
 
 async function StartStep({ cluster, done, settled, findings }: StepData) {
