@@ -3,7 +3,7 @@
 import type { ComponentProps } from 'react';
 import { FindingList } from '@/components/ui/finding-list';
 import { useT } from '@/lib/i18n/client';
-import { splitRepeats } from './repeats';
+import { splitRepeats } from '@/lib/repeated-findings';
 
 /** The findings of a review. Notes that repeat for each node are folded, so that the confirmation stays in view. */
 export function ReviewFindings({ findings, ...props }: ComponentProps<typeof FindingList>) {

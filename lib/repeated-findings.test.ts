@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Finding } from '@/lib/finding';
-import { splitRepeats } from './repeats';
+import type { Finding } from './finding';
+import { splitRepeats } from './repeated-findings';
 
 const forNodes = (rule: string, more: Partial<Finding> = {}): Finding[] =>
   ['a', 'b', 'c'].map((alias) => ({ rule, alias, severity: 'info', message: { en: '', zh: '' }, ...more }));

@@ -1,4 +1,4 @@
-import type { Finding } from '@/lib/finding';
+import type { Finding } from './finding';
 
 /** Separates findings that repeat an earlier one for another node. Findings that block or need a response are always shown. */
 export function splitRepeats(findings: Finding[]): { shown: Finding[]; repeats: Finding[] } {
