@@ -122,11 +122,16 @@ function validate(verb: Verb, it: It): Finding[] {
   if (missing.length > 0 || nodes.length === 0) return [goneRefusal(missing)];
   if (isWhole(verb, it.input)) return verb === 'start' ? [] : [wholeRefusal(it.cluster.name)];
   const lone = loneOf(scope);
+  const noQuorum = quorumRefusals(scope);
+  // Without a majority there is no election to announce.
+  const notices = operateNotices(verb, verb === 'start' ? [] : nodes, it.facts).filter(
+    ({ rule }) => noQuorum.length === 0 || rule !== 'OPERATE-LEADER',
+  );
   return [
-    ...quorumRefusals(scope),
+    ...noQuorum,
     ...(lone ? [loneRefusal(ofRole(nodes, 'datanode'), lone)] : []),
     ...startRefusals(scope),
-    ...operateNotices(verb, verb === 'start' ? [] : nodes, it.facts),
+    ...notices,
   ];
 }
 
