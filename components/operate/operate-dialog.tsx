@@ -22,11 +22,14 @@ export function OperateDialog({ clusterId, operation, aliases, onClose }: Props)
   // When nodes restart one at a time, the replicas on the nodes that are back up stay available.
   const away =
     operation === 'stop' || operation === 'restart' || (operation !== 'start' && aliases?.length === 1);
-  const what = aliases ? namesOf(aliases) : t({ en: 'the whole cluster', zh: '整个集群' });
+  const what = aliases
+    ? namesOf(aliases, t({ en: ', ', zh: '、' }))
+    : t({ en: 'the whole cluster', zh: '整个集群' });
+  const gap = aliases ? ' ' : '';
   const title =
     operation === 'rolling-restart'
-      ? t({ en: `Rolling restart of ${what}`, zh: `滚动重启 ${what}` })
-      : `${t(operationWords[operation])} ${what}`;
+      ? t({ en: `Rolling restart of ${what}`, zh: `滚动重启${gap}${what}` })
+      : `${t(operationWords[operation])}${t({ en: ' ', zh: gap })}${what}`;
   return (
     <OperationDialog
       kind={operation}
@@ -49,7 +52,7 @@ export function OperateDialog({ clusterId, operation, aliases, onClose }: Props)
   );
 }
 
-function namesOf(aliases: string[]): string {
-  const some = aliases.slice(0, 3).join(', ');
+function namesOf(aliases: string[], comma: string): string {
+  const some = aliases.slice(0, 3).join(comma);
   return aliases.length > 3 ? `${some} … (${aliases.length})` : some;
 }

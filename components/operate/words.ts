@@ -18,8 +18,8 @@ export const operationLeads: Record<Operation, Text> = {
     zh: 'Deck 会安全关闭各节点，可能需要数分钟。',
   },
   restart: {
-    en: 'Deck shuts down all of these nodes safely, then starts them again.',
-    zh: 'Deck 会先安全关闭所有这些节点，再重新启动它们。',
+    en: 'Deck safely shuts down every selected node before it starts any of them again.',
+    zh: 'Deck 会先安全关闭所选节点，全部关闭后再重新启动。',
   },
   'rolling-restart': {
     en: 'Deck restarts one node at a time. It stops a node only when it is safe: no data recovery is in progress, the node’s data has an up-to-date replica elsewhere, and a majority of the controllers will keep running.',

@@ -6,18 +6,19 @@ import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
 import { ErrorNotice } from '@/components/ui/error-notice';
+import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
 import { Spinner } from '@/components/ui/spinner';
 import type { ControlledReview } from '@/lib/change-control/start';
 import { forbids, keyOf } from '@/lib/finding';
 import { useT, useZone } from '@/lib/i18n/client';
 import type { InputOf, Kind, ShownOf } from '@/lib/operations/kinds';
+import { mergeRepeats } from '@/lib/repeated-findings';
 import type { Text } from '@/lib/text';
 import { ConsentFields, noConsent, whyNotYet } from './consent-fields';
 import { DryRun } from './dry-run';
 import { type Asked, useBegin, useOperations } from './operations-provider';
 import { PlanOutline } from './plan-outline';
-import { ReviewFindings } from './review-findings';
 import { StartFields } from './start-fields';
 import { checkTerms, noTerms, waitingVerb } from './start-terms';
 
@@ -115,7 +116,9 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
           <Spinner label={t({ en: 'Checking nodes and hosts…', zh: '正在查询节点和主机…' })} />
         ) : null}
         {shown ? children?.(shown) : null}
-        {notes.length > 0 ? <ReviewFindings findings={notes} onFix={fix?.onFix} fixText={fix?.text} /> : null}
+        {notes.length > 0 ? (
+          <FindingList findings={mergeRepeats(notes)} onFix={fix?.onFix} fixText={fix?.text} />
+        ) : null}
         {!forbidden && verdict ? (
           <>
             <PlanOutline stages={seen.stages} />

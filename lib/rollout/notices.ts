@@ -3,7 +3,7 @@ import type { Finding } from '@/lib/finding';
 import { finding } from '@/lib/make-finding';
 import type { Text } from '@/lib/text';
 import { isWorker, namesOf } from '@/lib/topology/nodes';
-import type { OperateFacts, Operation } from './operate-facts';
+import type { OperateFacts } from './operate-facts';
 
 const are = (nodes: NodeArgs[], role: NodeArgs['role']) => nodes.filter((node) => node.role === role);
 
@@ -39,11 +39,10 @@ function leaderNotice(away: NodeArgs[], { leader }: OperateFacts): Finding[] {
   });
 }
 
-function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
+function lossNotices(away: NodeArgs[]): Finding[] {
   const data = are(away, 'datanode');
   const compute = are(away, 'computenode');
   const agents = are(away, 'agent');
-  const long = operation === 'stop';
   return [
     ...notice(data.length > 0, 'OPERATE-AWAY', {
       en: `Clients connected to ${namesOf(data)} will be disconnected. Writes can fail while the number of online data nodes is below the replication factor (dfsReplicationFactor).`,
@@ -54,8 +53,8 @@ function lossNotices(operation: Operation, away: NodeArgs[]): Finding[] {
       zh: `正在 ${namesOf(compute, 'zh')} 上执行的查询会报错终止。`,
     }),
     ...notice(agents.length > 0, 'OPERATE-AWAY', {
-      en: `${long ? 'After you stop' : 'While you restart'} an agent, the leader controller cannot start or stop nodes on that agent’s host. Running nodes keep running. Affected agents: ${namesOf(agents)}.`,
-      zh: `代理节点 ${namesOf(agents, 'zh')} ${long ? '停止后' : '重启期间'}，leader 无法启停代理节点所在主机上的节点。运行中的节点不受影响。`,
+      en: `While an agent is down, the leader controller cannot start or stop nodes on that agent’s host. Running nodes keep running. Affected agents: ${namesOf(agents)}.`,
+      zh: `代理节点 ${namesOf(agents, 'zh')} 停止期间，leader 无法启停代理节点所在主机上的节点。运行中的节点不受影响。`,
     }),
   ];
 }
@@ -67,11 +66,11 @@ const loneUnknown: Text = {
 };
 
 /** Returns notes on what will be unavailable and what may restart the nodes. `away` are the nodes that stop. */
-export function operateNotices(operation: Operation, away: NodeArgs[], facts: OperateFacts): Finding[] {
+export function operateNotices(away: NodeArgs[], facts: OperateFacts): Finding[] {
   if (away.length === 0) return [];
   const led = away.some(isWorker);
   return [
-    ...lossNotices(operation, away),
+    ...lossNotices(away),
     ...leaderNotice(away, facts),
     ...notice(!facts.lone && are(away, 'datanode').length > 0, 'OPERATE-REPLICAS', loneUnknown),
     ...(led ? restartNotice(facts) : []),

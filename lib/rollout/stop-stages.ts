@@ -83,7 +83,10 @@ export function heldStopStages(...chosen: Parameters<typeof stopStages>): PlanSt
     en: 'Prevent Deck’s systemd services from starting nodes',
     zh: '禁止 Deck 安装的系统服务拉起节点',
   };
-  const hold = steps(context, nodes, 'hold-services', { en: 'Suspend the services on', zh: '暂停系统服务' });
+  const hold = steps(context, nodes, 'hold-services', {
+    en: 'Suspend any Deck services on',
+    zh: '暂停 Deck 的系统服务',
+  });
   return [stage('hold', title, hold), ...stopStages(...chosen), ...stillStages(...chosen)];
 }
 

@@ -134,8 +134,8 @@ export function unloadedEdits(node: NodeArgs, group: string): Finding {
     zh: `supervisord 尚未加载对 ${node.alias} 的配置所做的修改，仍会按旧配置（包括旧的 stopwaitsecs）启停该节点。`,
     ...about(node),
     remedy: {
-      en: `To load the changes, stop the node in Deck, run “supervisorctl update ${group}” on the host, then start the node.`,
-      zh: `如需加载修改，请先在 Deck 中停止该节点，在主机上执行“supervisorctl update ${group}”，然后启动节点。`,
+      en: `To load the changes, stop the node in Deck, then run “supervisorctl update ${group}” on the host. If that does not start the node, start it in Deck.`,
+      zh: `如需加载修改，请先在 Deck 中停止该节点，再在主机上执行“supervisorctl update ${group}”。若节点未随之启动，请在 Deck 中启动。`,
     },
   });
 }
@@ -143,12 +143,12 @@ export function unloadedEdits(node: NodeArgs, group: string): Finding {
 /** Returns the warning for a node that `starter` would start at boot, although the run holds Deck's own services. */
 export function notHeld(node: NodeArgs, starter: string): Finding {
   return finding.warning('LAUNCH-NOT-HELD', {
-    en: `If ${node.address} reboots during this operation, ${starter} may start ${node.alias} while its files are only partly changed. Deck can suspend only the services that it installed.`,
-    zh: `若 ${node.address} 在本次操作期间重启，${starter} 可能在文件尚未改动完毕时启动 ${node.alias}。Deck 只能暂停由它安装的系统服务。`,
+    en: `If ${node.address} reboots during this operation, ${starter} may start ${node.alias} before Deck has finished changing the node’s files. Deck cannot prevent this.`,
+    zh: `若 ${node.address} 在本次操作期间重启，${starter} 可能在节点文件尚未改动完毕时启动 ${node.alias}，Deck 无法阻止。`,
     ...about(node),
     remedy: {
-      en: 'Do not reboot the host until the operation has finished.',
-      zh: '操作完成之前请勿重启该主机。',
+      en: 'Do not reboot the cluster’s hosts until the operation has finished.',
+      zh: '操作完成之前请勿重启集群的主机。',
     },
   });
 }

@@ -124,7 +124,7 @@ function validate(verb: Verb, it: It): Finding[] {
   const lone = loneOf(scope);
   const noQuorum = quorumRefusals(scope);
   // Without a majority there is no election to announce.
-  const notices = operateNotices(verb, verb === 'start' ? [] : nodes, it.facts).filter(
+  const notices = operateNotices(verb === 'start' ? [] : nodes, it.facts).filter(
     ({ rule }) => noQuorum.length === 0 || rule !== 'OPERATE-LEADER',
   );
   return [

@@ -9,9 +9,7 @@ import { ask } from './question';
 interface Hazard {
   /** Whether it affects an upgrade between these versions. */
   when: (from: string, to: string, settings: HazardSettings | undefined) => boolean;
-  severity: 'warning' | 'info';
-  message: Text;
-  remedy: Text;
+  notice: Finding;
   /** Set if Deck cannot detect whether the cluster is affected. */
   question?: Finding;
 }
@@ -33,12 +31,11 @@ const stays: Text = {
 const HAZARDS: Hazard[] = [
   {
     when: (from, to) => within(from, '3.00.0', '3.00.3') && within(to, '3.00.4', '3.00.4.2'),
-    severity: 'warning',
-    message: {
+    notice: finding.warning('V-UPG-12', {
       en: 'In versions 3.00.4 and 3.00.4.1, nodes may fail to start if a scheduled job or stored function (function view) uses a DolphinDB catalog',
       zh: '在 3.00.4 和 3.00.4.1 版本中，若函数视图或定时作业使用了 catalog，节点可能无法启动',
-    },
-    remedy: { en: 'Choose 3.00.4.2 or later.', zh: '请选择 3.00.4.2 或更高版本。' },
+      remedy: { en: 'Choose 3.00.4.2 or later.', zh: '请选择 3.00.4.2 或更高版本。' },
+    }),
     question: ask(
       'CATALOGUES',
       'I have checked that no function view or scheduled job uses a DolphinDB catalog.',
@@ -47,58 +44,53 @@ const HAZARDS: Hazard[] = [
   },
   {
     when: (from, to) => within(from, '2.00.16', '2.00.18') && within(to, '3.00.3', '3.00.4.3'),
-    severity: 'warning',
-    message: {
+    notice: finding.warning('V-UPG-12', {
       en: 'A known DolphinDB bug affects upgrades from 2.00.16 or 2.00.17 to any version from 3.00.3 to 3.00.4.2',
       zh: '从 2.00.16 或 2.00.17 升级到 3.00.3 至 3.00.4.2 之间的任一版本，会受 DolphinDB 一个已知缺陷的影响',
-    },
-    remedy: { en: 'Choose 3.00.4.3 or later.', zh: '请选择 3.00.4.3 或更高版本。' },
+      remedy: { en: 'Choose 3.00.4.3 or later.', zh: '请选择 3.00.4.3 或更高版本。' },
+    }),
   },
   {
     when: (from, _to, set) => within(from, '3.00.0', '3.00.4.1') && set?.ha === true && !set.lanCluster,
-    severity: 'warning',
-    message: {
+    notice: finding.warning('V-UPG-12', {
       en: 'lanCluster is turned off in this cluster. In versions before 3.00.4.1, this can prevent follower controllers from shutting down safely',
       zh: '本集群未启用 lanCluster。在 3.00.4.1 之前的版本中，这可能导致 follower 控制节点无法安全关闭',
-    },
-    remedy: stays,
+      remedy: stays,
+    }),
   },
   {
     when: (from, _to, set) => within(from, '3.00.0', '3.00.4.3') && set?.ha === true && set.lanCluster,
-    severity: 'warning',
-    message: {
+    notice: finding.warning('V-UPG-12', {
       en: 'If lanCluster is true, controllers may fail to exit in versions before 3.00.4.3. stopController.sh then hangs',
       zh: '3.00.4.3 之前的版本在 lanCluster=true 时，控制节点可能无法退出，stopController.sh 会一直等待',
-    },
-    remedy: stays,
+      remedy: stays,
+    }),
   },
   {
     when: (from, to, set) =>
       !shellIsOff(from) && shellIsOff(to) && !set?.names.includes('enableShellFunction'),
-    severity: 'info',
-    message: {
+    notice: finding.info('V-UPG-12', {
       en: 'The new version disables DolphinDB’s shell() function by default, even for administrators',
       zh: '新版本默认禁用 shell 函数，管理员也不能调用',
-    },
-    remedy: {
-      en: 'If your scripts call shell(), set enableShellFunction=true.',
-      zh: '如有脚本需要调用，请设置 enableShellFunction=true。',
-    },
+      remedy: {
+        en: 'If your scripts call shell(), set enableShellFunction=true.',
+        zh: '如有脚本需要调用，请设置 enableShellFunction=true。',
+      },
+    }),
   },
   {
     when: (from, to, set) =>
       within(from, '3.00.0', '3.00.5') &&
       compareVersions(to, '3.00.5') >= 0 &&
       !set?.names.includes('enableORCA'),
-    severity: 'info',
-    message: {
+    notice: finding.info('V-UPG-12', {
       en: 'From version 3.00.5, DolphinDB’s Orca streaming platform is disabled by default, so stream graphs will not run',
       zh: '自 3.00.5 起默认关闭 Orca，流图将无法运行',
-    },
-    remedy: {
-      en: 'If the cluster uses stream graphs, set enableORCA=true.',
-      zh: '如集群使用 Orca 流图，请设置 enableORCA=true。',
-    },
+      remedy: {
+        en: 'If the cluster uses stream graphs, set enableORCA=true.',
+        zh: '如集群使用 Orca 流图，请设置 enableORCA=true。',
+      },
+    }),
   },
 ];
 
@@ -123,8 +115,5 @@ export function hazardSettings(spec: ClusterSpec): HazardSettings {
 /** Warns about known bugs and changed defaults in the versions of an upgrade. */
 export function hazardChecks({ from, to, settings }: UpgradeFacts): Finding[] {
   const met = HAZARDS.filter(({ when }) => when(from.version, to.version, settings));
-  return met.flatMap(({ severity, message, remedy, question }) => [
-    finding[severity]('V-UPG-12', { ...message, remedy }),
-    ...(question ? [question] : []),
-  ]);
+  return met.flatMap(({ notice, question }) => (question ? [notice, question] : [notice]));
 }
