@@ -254,7 +254,7 @@ test('operations on a stopped cluster never affect a running one with the same h
     });
   };
   const named =
-    /10\.0\.0\.8\d:88\d\d belongs to cluster market-data\. Deck expected node \w+ of this cluster/;
+    /Deck expected node \w+ at 10\.0\.0\.8\d:88\d\d, but found a node of a different cluster, market-data/;
   const advised = /Before you start this cluster, stop the conflicting node/;
 
   await test.step('its overview names the cluster that responds at its addresses, and shows no node as running', async () => {

@@ -111,7 +111,7 @@ export function RulesForm({ clusterId, initial, zones, save }: Props) {
       </p>
       <CheckboxField checked={rules.lockDirect} onChange={(lockDirect) => set({ lockDirect })}>
         {t({
-          en: 'Block direct changes during a change freeze or whenever changes need a second user’s approval',
+          en: 'Block direct changes (those with no plan to review) during a change freeze, and at all times if runs need a second user’s approval',
           zh: '在冻结期内或启用双人审批时阻止这些操作',
         })}
       </CheckboxField>

@@ -14,7 +14,7 @@ function confirmation({ listed, columns, unread }: FunctionResult): Text {
   const found = listed
     ? { en: 'Name and argument count', zh: '函数名、参数个数' }
     : {
-        en: 'Deck checked this function’s name but not its argument count, because DolphinDB’s defs() does not list the function',
+        en: 'This function exists. Deck could not check its number of arguments, because DolphinDB’s defs() does not list it',
         zh: 'DolphinDB 的 defs() 未列出该函数，因此只核对了函数名，未核对参数个数',
       };
   if (columns)

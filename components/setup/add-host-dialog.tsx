@@ -167,7 +167,7 @@ function HostFields({ view, free, zones, choice, choose }: HostFieldsProps) {
       {view.spec.ha ? (
         <CheckboxField checked={choice.controller} onChange={(controller) => choose({ controller })}>
           {t({
-            en: 'Also add a controller on this host. Adding a controller stops the whole cluster. The number of controllers must be odd, so add a second controller on another host in the same change',
+            en: 'Also add a controller on this host. Adding a controller stops the whole cluster. The number of controllers must be odd, so add controllers in pairs: one here and one on another host, in the same change',
             zh: '同时在该主机上添加控制节点。添加控制节点会停止整个集群；控制节点数须为奇数，因此请在本次变更中为另一台主机也添加一个',
           })}
         </CheckboxField>

@@ -59,7 +59,7 @@ export function RestorePreview({ lines, nodeAlias, directory }: Preview) {
       </div>
       <p className="text-[13px] text-muted">
         {t({
-          en: `Node ${nodeAlias} restores the tables from a temporary copy of the backup files in ${directory}. Other tables are not changed.`,
+          en: `Deck temporarily copies the backup files to ${directory}, and node ${nodeAlias} restores the tables from that copy. Other tables are not changed.`,
           zh: `节点 ${nodeAlias} 将使用临时复制到 ${directory} 的备份文件恢复这些表，其他表不受影响。`,
         })}
       </p>

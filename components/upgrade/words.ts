@@ -67,7 +67,7 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     text: { en: 'rollback failed', zh: '回退失败' },
     tone: 'failed',
     lead: {
-      en: 'The rollback did not finish. The backup is unchanged, so you can continue the rollback. If you chose “Keep the current metadata” and the nodes do not start, the old version may be unable to read that metadata. In that case, roll back again without that option. If the rollback still fails, an administrator can click “Close upgrade without rollback…”. Closing ends the upgrade in Deck and changes nothing on the hosts.',
+      en: 'The rollback did not finish. The backup is unchanged, so you can resume where the rollback stopped. If you chose “Keep the current metadata” and the nodes do not start, the old version may be unable to read that metadata. In that case, start a new rollback without that option. As a last resort, an administrator can click “Close upgrade without rollback…”. Closing ends the upgrade in Deck and changes nothing on the hosts.',
       zh: '回退未完成即中止。备份未受影响，可以继续回退。如果勾选了“保留当前元数据”且节点无法启动，可能是旧版本无法读取该元数据，请取消勾选后再次回退。若回退仍然失败，管理员可强制结束该升级；强制结束不会改动主机上的任何内容。',
     },
   },

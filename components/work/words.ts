@@ -50,7 +50,7 @@ export const endWords: Record<EndWorkInput['kind'], { verb: Text; title: Text; m
     verb: { en: 'Close session', zh: '关闭会话' },
     title: { en: 'Close this session?', zh: '关闭该会话？' },
     means: {
-      en: 'The session’s variables are lost, and any running query is stopped.',
+      en: 'Closing the session will discard its variables and stop any running query.',
       zh: '会话中的变量将丢失，正在执行的查询会被终止。',
     },
   },

@@ -175,7 +175,7 @@ const sentences = {
   'setting.status': { en: 'Change the status polling interval', zh: '修改集群状态刷新间隔' },
   'upgrade.begin': { en: 'Upgrade {name} from {from} to {to}', zh: '将 {name} 从 {from} 升级到 {to}' },
   'upgrade.end': {
-    en: 'Close the unfinished upgrade of {name} without rolling it back',
+    en: 'Give up the unfinished upgrade of {name} without rolling it back',
     zh: '强制结束 {name} 的升级',
   },
   'upgrade.ended': { en: 'The upgrade of {name} was closed', zh: '{name} 的升级已结束' },

@@ -31,7 +31,7 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
     ...(retried > 0
       ? [
           {
-            en: `Changing the key cleared Deck’s list of rejected logins (${retried} in total). The next time Deck starts, it will retry each of those logins once.`,
+            en: `Changing the key cleared Deck’s list of stored credentials that a host or cluster had rejected (${retried} in total). The next time Deck starts, it will try each of those credentials once.`,
             zh: `更换密钥后，登录被拒绝的记录已清除（共 ${retried} 条）。下次启动时，Deck 会对这些登录各重试一次。`,
           },
         ]

@@ -64,7 +64,7 @@ export const storageSignatures: Signature[] = [
       zh: '定时作业或函数视图依赖未加载的插件或模块：$1。',
     },
     {
-      en: 'Add the missing plugin or module to preloadModules. If an update renamed the function, reinstall the previous version of the plugin or module. Then start the node and delete the scheduled job or stored function that uses the old name.',
+      en: 'Add the missing plugin or module to preloadModules. If an update of the plugin or module renamed the function, temporarily reinstall the previous version so that the node can start. In that case, delete the scheduled job or stored function that uses the old name before you update again.',
       zh: '请将缺少的插件或模块加入 preloadModules。若是插件或模块更新后函数改了名，请先装回旧版本使节点能够启动，再删除使用旧函数名的定时作业或函数视图。',
     },
   ),
@@ -113,8 +113,8 @@ export const storageSignatures: Signature[] = [
     /Failed to open public key file/,
     { en: 'The node cannot open the public key file of the cluster.', zh: '节点无法打开集群的公钥文件。' },
     {
-      en: 'Check the keys directory in the node’s home directory. In versions before 2.00.4, sharing one installation between several clusters can cause this error.',
-      zh: '请检查节点主目录下的 keys 目录。2.00.4 之前的版本中，多个集群共用一个安装目录也会导致该错误。',
+      en: 'Check that the public key file exists and is readable. It is in the keys directory under the node’s home directory. In versions before 2.00.4, sharing one installation between several clusters can cause this error.',
+      zh: '请确认节点主目录下 keys 目录中的公钥文件存在且可读。2.00.4 之前的版本中，多个集群共用一个安装目录也会导致该错误。',
     },
   ),
   sign(

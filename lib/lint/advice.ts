@@ -142,7 +142,7 @@ function controllerMemory(spec: ClusterSpec, facts: readonly HostFacts[]): Sugge
   const [value, gb] = [rounded(tightest.share), rounded(tightest.gb)];
   const { host, count } = tightest;
   const reason = {
-    en: `With the suggested maxMemSize, ${count === 1 ? 'the controller' : `the ${count} controllers`} on ${host} will use at most half of the ${gb} GB of memory available on that host`,
+    en: `With the suggested maxMemSize, ${count === 1 ? 'the controller' : `the ${count} controllers`} on ${host} will use a total of at most half of the ${gb} GB of memory available on that host`,
     zh: `按建议的 maxMemSize，${host} 上的 ${count} 个控制节点合计最多使用该主机 ${gb} GB 可用内存的一半`,
   };
   return value > 0 ? [{ file: 'controller.cfg', name: 'maxMemSize', value: String(value), reason }] : [];

@@ -107,7 +107,7 @@ function* sitesFindings(agent: OwnCfg, controllers: readonly Site[], ha: boolean
     .join('，');
   yield finding.error('V-AGT-04', {
     ...locationIn(location),
-    en: `The sites parameter must list all of this cluster’s controllers and no others, each as host:port:alias:controller. The current list ${en}`,
+    en: `The sites parameter must list all of this cluster’s controllers and no others, each as host:port:alias:controller. However, the current list ${en}`,
     zh: `sites 须列出本集群的所有控制节点，不能多也不能少，每项格式为“主机:端口:别名:controller”。当前${zh}`,
     ...more,
   });

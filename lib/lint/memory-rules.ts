@@ -39,7 +39,7 @@ function* shares(model: Model, node: Process): Iterable<Finding> {
     const percent = share * 100;
     yield finding[severity](rule, {
       ...locationIn(given),
-      en: `${name} is ${gb} GB, but should be ${strict ? 'less than' : 'at most'} ${percent}% of maxMemSize (${limit} GB)`,
+      en: `${name} is ${gb} GB, but should be ${strict ? 'less than' : 'at most'} ${percent}% of maxMemSize. maxMemSize is ${limit} GB`,
       zh: `${name} 为 ${gb} GB，${strict ? '应低于' : '不应超过'} maxMemSize（${limit} GB）的 ${percent}%`,
     });
   }

@@ -35,7 +35,7 @@ function userFindings(
     ];
   return [
     finding.warning('LAUNCH-OTHER-USER', {
-      en: `${node.alias} will run as user ${login.user} on ${node.address}, but DolphinDB runs as a different user (${user}) on ${record.address}.`,
+      en: `${node.alias} will run as user ${login.user} on ${node.address}. This is not the user (${user}) that runs DolphinDB on the existing host ${record.address}.`,
       zh: `${node.alias} 将在 ${node.address} 上以用户 ${login.user} 运行，而 ${record.address} 上的 DolphinDB 以 ${user} 运行。`,
       ...about(node),
       remedy,

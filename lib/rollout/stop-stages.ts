@@ -80,7 +80,7 @@ export function stillStages(
 export function heldStopStages(...chosen: Parameters<typeof stopStages>): PlanStage[] {
   const [context, nodes = allNodes(context)] = chosen;
   const title = {
-    en: 'Prevent Deck’s systemd services from starting nodes',
+    en: 'Prevent the systemd services that Deck installed from starting nodes',
     zh: '禁止 Deck 安装的系统服务拉起节点',
   };
   const hold = steps(context, nodes, 'hold-services', {

@@ -150,7 +150,7 @@ function takenAddresses({ calls }: Observed): Text[] {
   };
   return [
     {
-      en: `${first.en}${others.en} Deck does not query or change nodes that it cannot identify as part of this cluster. Before you start this cluster, stop those nodes or move this cluster’s nodes to other ports.`,
+      en: `${first.en}${others.en} Deck does not query or change unidentified nodes that use this cluster’s ports. Before you start this cluster, stop the unidentified nodes or move this cluster’s nodes to other ports.`,
       zh: `${first.zh}${others.zh}对于无法确认属于本集群的节点，Deck 不会查询或修改。启动本集群之前，请先停止这些节点，或为本集群的节点更换端口。`,
     },
   ];

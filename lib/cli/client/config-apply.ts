@@ -66,7 +66,7 @@ async function recordApplied(directory: string, context: Context, succeeded: boo
   );
   for (const { file } of masked)
     context.out.progress({
-      en: `Replaced the secrets in ${file} with ***.`,
+      en: `Deck rewrote your local file ${file}, replacing the secrets in it with ***.`,
       zh: `已将 ${file} 中的机密信息替换为 ***。`,
     });
   const hashes = Object.fromEntries(applied.map(({ file, liveHash }) => [file, liveHash]));

@@ -167,7 +167,7 @@ export function stopNotes(node: NodeArgs, { unit, supervision }: Inspection): Fi
   if (!unit?.launches || (unit.gentle && !unit.shared)) return [];
   const text = unit.shared
     ? {
-        en: `The systemd unit ${unit.unit} on ${address} runs other processes besides ${alias}. Deck stops only ${alias}, not the whole unit. After that, systemd will not restart ${alias} if it crashes. To restore automatic restarts, restart the whole unit.`,
+        en: `The systemd unit ${unit.unit} on ${address} runs other processes besides ${alias}. Deck stops only ${alias}, not the whole unit. When Deck later starts ${alias} again, systemd no longer monitors it and will not restart it after a crash. To restore automatic restarts, restart the whole unit.`,
         zh: `${address} 上的 systemd 服务 ${unit.unit} 除 ${alias} 外还运行着其他进程。Deck 只停止 ${alias}，不停止整个服务。此后 systemd 不会在 ${alias} 崩溃时自动将其拉起；如需恢复自动拉起，请重启整个服务。`,
       }
     : {

@@ -59,7 +59,7 @@ test('rejects another cluster’s node with the same address and alias, names th
   const { node, asked } = await peer('controller1', '/opt/prod/server/clusterDemo/data');
   await expect(openNode(node, 2000)).rejects.toMatchObject({
     code: 'DDB-OTHER-NODE',
-    text: { en: expect.stringContaining(`:${node.port} belongs to cluster prod`) },
+    text: { en: expect.stringContaining(`:${node.port}, but found a node of a different cluster, prod`) },
   });
   expect(asked).toEqual(['getNodeAlias', 'getHomeDir']);
 });

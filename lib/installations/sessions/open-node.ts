@@ -44,7 +44,7 @@ function stranger(node: NodeArgs, found: ReportedIdentity, cluster: string | und
   const at = `${node.address}:${node.port}`;
   const text = cluster
     ? {
-        en: `The node at ${at} belongs to cluster ${cluster}. Deck expected node ${node.alias} of this cluster at that address.`,
+        en: `Deck expected node ${node.alias} at ${at}, but found a node of a different cluster, ${cluster}.`,
         zh: `${at} 属于集群 ${cluster}，不是本集群的 ${node.alias}。`,
       }
     : {

@@ -129,7 +129,7 @@ export const verify: Operation<Verify, ListedBackup> = {
 
 const goesFor = (name: string) =>
   finding.warning('BACKUP-TYPED', {
-    en: 'The backup’s files are removed from all hosts.',
+    en: 'Deck will delete the backup’s files from all hosts.',
     zh: '将从所有主机删除备份文件。',
     accept: 'word',
     remedy: typeName(name),

@@ -30,7 +30,7 @@ async function verifyGroup(
       if (standingOf(document.key, now, document) === 'other')
         throw await editConflict(clusterId, document.key, nameOf(leader), now, document.text);
       ctx.log({
-        en: `${document.key} has not changed on ${nameOf(leader)} since you reviewed your edits`,
+        en: `checked that no one else has changed ${document.key} on ${nameOf(leader)} since you reviewed your edits`,
         zh: `自您审阅以来，${nameOf(leader)} 上的 ${document.key} 没有变化`,
       });
     }

@@ -62,7 +62,7 @@ function compare({ node, terms, online }: InspectLicenceArgs, found: LoadedLicen
   if (online && found.authorization !== terms.authorization)
     throw refused(
       {
-        en: `Deck cannot update the licence online, because the new licence’s type is ${found.authorization}, not ${terms.authorization} as expected. Changing the licence type requires restarting the nodes.`,
+        en: `Deck cannot update the licence while the nodes are running, because the new licence’s type is ${found.authorization}, not ${terms.authorization} as expected. Changing the licence type requires restarting the nodes.`,
         zh: `新授权许可的类型为 ${found.authorization}，而非预期的 ${terms.authorization}。更改授权类型需要重启节点，无法在线更新。`,
       },
       seen,

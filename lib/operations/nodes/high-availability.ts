@@ -127,8 +127,8 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
       ? []
       : [
           finding.warning('SETUP-HA-REHEARSAL', {
-            en: 'I have tested this change on a copy of the cluster. (If you have no copy, run a rehearsal on this cluster first. In a rehearsal, Deck enables high availability and then disables it again.)',
-            zh: '我已在按本集群复制出的测试集群上演练过此变更。（若没有测试集群，请先在本集群上演练：Deck 会启用高可用，随后再恢复为单控制节点。）',
+            en: 'I have tested this change on a copy of the cluster. (If you have no copy, do not tick this box. Run a rehearsal first, which enables high availability and then disables it again. After a rehearsal, you no longer need to confirm this.)',
+            zh: '我已在按本集群复制出的测试集群上演练过此变更。（若没有测试集群，请勿勾选，先在本集群上演练：Deck 会启用高可用，随后再恢复为单控制节点。演练之后无需再确认此项。）',
             accept: 'answer',
           }),
         ]),

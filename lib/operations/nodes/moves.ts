@@ -115,7 +115,7 @@ function closedDirectory({ alias, to }: Move, each: Handed, user: string, closed
   const dir = writtenFor(each);
   const command = `install -d -o ${user} ${quote(dir)}`;
   return finding.error('SETUP-MOVE-CLOSED', {
-    en: `Node ${alias} needs the directory ${each.path} on ${to.address}, but the user ${user} cannot write to ${closed}`,
+    en: `Node ${alias} needs the directory ${each.path} on ${to.address}, but the user ${user} cannot write to ${closed}, which is part of that path`,
     zh: `${alias} 需要 ${to.address} 上的目录 ${each.path}，但用户 ${user} 对 ${closed} 没有写权限`,
     alias,
     host: to.address,

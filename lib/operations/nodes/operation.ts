@@ -124,7 +124,7 @@ function titleOf(it: It): Text {
     };
   if (revertOf !== undefined)
     return {
-      en: `Revert the nodes of cluster ${name} to configuration revision ${revertOf}: ${en}`,
+      en: `Revert the node list of cluster ${name} to configuration revision ${revertOf}: ${en}`,
       zh: `将集群 ${name} 的节点恢复到配置修订 ${revertOf}：${zh}`,
     };
   return { en: `Change the nodes of ${name}: ${en}`, zh: `变更 ${name} 的节点：${zh}` };

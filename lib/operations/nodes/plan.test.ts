@@ -203,7 +203,7 @@ describe('a node change', () => {
   it('names the revision that it reverts to in the plan title and the record', () => {
     const plan = planOf({ remove: ['computenode1'] }, { input: { revertOf: 7 } });
     expect(plan.title.en).toBe(
-      'Revert the nodes of cluster demo to configuration revision 7: remove computenode1',
+      'Revert the node list of cluster demo to configuration revision 7: remove computenode1',
     );
     const record = planSteps(plan).find(({ action }) => action === 'record-setup');
     expect(record?.args).toMatchObject({ revertOf: 7, wish: { remove: ['computenode1'] } });

@@ -9,7 +9,7 @@ export function restartText(seconds: number, toRestart: string[]): Text {
     };
   if (seconds > 0)
     return {
-      en: `If a data or compute node crashes, it restarts automatically after ${seconds} s. All data and compute nodes also start automatically when the leader controller starts. Nodes that you stop in Deck stay stopped, unless datanodeRestartLevel is OFFLINE.`,
+      en: `If a data or compute node crashes, it restarts automatically after ${seconds} s. Stopping a node in Deck does not trigger this restart, unless datanodeRestartLevel is OFFLINE. When the leader controller starts, it starts all data and compute nodes.`,
       zh: `数据节点和计算节点意外退出后，会在 ${seconds} 秒后自动重启；leader 启动时也会自动启动这些节点。在 Deck 中停止的节点不会自动重启（datanodeRestartLevel 为 OFFLINE 时除外）。`,
     };
   return {

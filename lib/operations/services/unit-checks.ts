@@ -22,7 +22,7 @@ export async function installPreflight(ctx: PreflightContext, { node, unit }: Un
       zh: `主机 ${node.address} 开机时，${other} 会启动节点 ${node.alias}。Deck 安装的 systemd 服务会重复启动该节点。`,
       ...about(node),
       remedy: {
-        en: `Before the host reboots, change the configuration of ${other} so that it no longer starts node ${node.alias}.`,
+        en: `Before the host reboots, remove node ${node.alias} from the launcher that starts it now (${other}).`,
         zh: `请在主机下次重启前修改 ${other} 的配置，使其不再启动 ${node.alias}。`,
       },
       accept: 'read',

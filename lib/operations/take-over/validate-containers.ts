@@ -74,7 +74,7 @@ function oneAddress({ installations }: FoundCluster): Finding[] {
     const spare = spareSites(host).map(({ alias }) => alias);
     return [
       finding.info('TAKE-AGENTS', {
-        en: `After the take-over, all nodes on ${host.name} will share one address, so they will need only one agent. Deck will keep the agent ${agent} and remove ${spare.join(', ')}. Several replicas of the same partition may still be stored on ${host.name}.`,
+        en: `After the take-over, all nodes on ${host.name} will share one address, so they will need only one agent. Deck will keep the agent ${agent} and remove ${spare.join(', ')}. Replicas are not moved, so ${host.name} may hold several replicas of the same partition.`,
         zh: `接管后，${host.name} 上的所有节点将共用一个地址，因此只需一个代理节点。Deck 将保留 ${agent}，移除 ${spare.join('、')}。同一分区的多个副本仍可能位于该主机。`,
         host: host.address,
       }),
@@ -95,7 +95,7 @@ function amongPrograms({ spec, documents }: FoundCluster, { host, at }: NamedIns
       zh: `Deck 须重建容器才能管理该集群，但无法复制 ${location}（在 cluster.cfg 中设置）中的数据：该目录不在 Docker 卷上，且包含镜像自带的程序。`,
     };
     const remedy = {
-      en: `In cluster.cfg, make the data nodes write to a directory under ${at.programs}/data. Then restart the data nodes and scan again.`,
+      en: `In cluster.cfg, change each setting that names this directory (such as volumes) to a directory under ${at.programs}/data. Then restart the data nodes and scan again.`,
       zh: `请在 cluster.cfg 中将数据节点的写入路径改为 ${at.programs}/data 下的目录，重启数据节点后重新扫描。`,
     };
     return finding.error('TAKE-LAYER', { ...message, host: host.address, remedy });

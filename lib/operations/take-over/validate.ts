@@ -122,7 +122,7 @@ function wrongProject({ host, at, started, site }: Member): Finding[] {
   if (!at.contained || at.apart || project === at.programs || project === path.dirname(at.programs))
     return [];
   const message = {
-    en: `The container of ${site.alias} mounts files from ${project ?? 'an unknown location'}, but Deck needs the files to be in the host directory ${at.programs}.`,
+    en: `The container of ${site.alias} was started from a Docker Compose project in ${project ?? 'an unknown location'}, but Deck needs that project’s files to be in the host directory ${at.programs}.`,
     zh: `${site.alias} 的容器挂载的文件位于 ${project ?? '未知位置'}，但 Deck 要求这些文件位于主机目录 ${at.programs}。`,
   };
   const remedy = {
@@ -149,7 +149,7 @@ function differences(cluster: FoundCluster, { group }: Surroundings): Finding[] 
             zh: `控制节点 ${site.alias} 上的 ${key} 与集群正在使用的配置不一致。Deck 将以正在使用的配置为准，忽略该文件。`,
           }
         : {
-            en: `The copy of ${key} on controller ${site.alias} differs from the copies on the other controllers.`,
+            en: `The config file ${key} on controller ${site.alias} differs from the same file on the other controllers.`,
             zh: `${site.alias} 的 ${key} 与其他控制节点不一致。`,
           };
       const file = key === 'cluster.cfg' ? started.clusterConfig : started.nodesFile;

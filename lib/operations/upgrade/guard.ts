@@ -79,7 +79,7 @@ export const upgradeGuard: RunGuard = {
 
 function over(): AppError {
   return new AppError('UPGRADE-OVER', {
-    en: 'This run belongs to an upgrade that has already ended. The upgrade was finalized, rolled back, abandoned, or closed without a rollback.',
+    en: 'This run belongs to an upgrade that has already ended. For example, the upgrade may have been finalized or rolled back.',
     zh: '该任务所属的升级已结束（已确认完成、已回退、已放弃或已强制结束）。',
     remedy: {
       en: 'You can no longer resume this run. To change the DolphinDB version, start a new upgrade on the Upgrade tab.',

@@ -156,7 +156,7 @@ const mixes = (name: string) =>
     zh: '回退后，各主机的元数据将来自不同的时间点，彼此不一致',
     accept: 'word',
     why: {
-      en: 'Restore the metadata backups only if the old DolphinDB version cannot read the current metadata. Each upgraded host gets back the metadata that it had just before its own upgrade. The other hosts keep their current metadata. As a result, Raft logs and chunk metadata become inconsistent across hosts. If a majority of the controllers go back to older Raft logs, the other controllers may lose their newer log entries. Chunks written during the upgrade may be lost.',
+      en: 'Restore the metadata backups only if the old DolphinDB version cannot read the current metadata. A rolling upgrade backs up each host at a different time, and some hosts may not be upgraded yet. Each upgraded host gets back the metadata that it had just before its own upgrade. Hosts that are not upgraded keep their current metadata. As a result, Raft logs and chunk metadata become inconsistent across hosts. The controllers may lose their newest Raft log entries, and chunks written during the upgrade may be lost.',
       zh: '每台主机都在自身升级前才备份，备份时间各不相同；尚未升级的主机则保留当前元数据。因此回退后，各主机的 Raft 日志和 chunk 元数据会不一致。若多数控制节点的 Raft 日志较旧，其余控制节点可能丢失较新的日志记录。升级期间写入的 chunk 可能丢失。仅当旧版本无法读取当前元数据时，才应恢复元数据。',
     },
     remedy: typeName(name),

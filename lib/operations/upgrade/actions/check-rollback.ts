@@ -36,6 +36,6 @@ export const checkRollback: Action<CheckRollbackArgs> = {
     return 'needed';
   },
   async apply(ctx) {
-    ctx.log({ en: 'no data was written since the backup', zh: '备份之后没有写入数据' });
+    ctx.log({ en: 'checked that no data has been written since the backup', zh: '备份之后没有写入数据' });
   },
 };

@@ -68,7 +68,7 @@ async function inspect(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text
   const { fileName } = marker.package;
   const [free, needed] = [formatBytes(facts.freeBytes), formatBytes(needBytes)];
   return {
-    en: `Disk space in ${dir}: ${free} free, ${needed} needed for the upgrade. The installed package is ${fileName}`,
+    en: `Disk space in ${dir}: ${free} free, ${needed} needed for the upgrade. The host currently runs ${fileName}`,
     zh: `${dir} 剩余空间 ${free}，升级需要 ${needed}。当前安装包为 ${fileName}`,
   };
 }

@@ -81,7 +81,7 @@ const meanings: Record<RecordUpgradeArgs['state'], Text> = {
     zh: '集群已恢复到升级前的版本',
   },
   ended: {
-    en: 'the upgrade was closed without a rollback, so any changes that it made on the hosts remain',
+    en: 'the unfinished upgrade was ended without a rollback, so any changes that it made on the hosts remain',
     zh: '升级已结束且未回退，对主机已做的改动仍然保留',
   },
 };

@@ -64,7 +64,7 @@ export const unpackNew = hostAction<NewProgramsArgs>({
     const { ready, server } = newPathsOf(dir);
     await ctx.conn.writeFile(ready, `${sha256}\n`, { timeoutMs: CHECK_MS, mode: 0o644, signal: ctx.signal });
     ctx.log({
-      en: `unpacked ${pkg.fileName} to ${server}. The current installation in ${pathsOf(args).programs} has not changed`,
+      en: `unpacked ${pkg.fileName} to the temporary directory ${server}. The current installation in ${pathsOf(args).programs} has not changed`,
       zh: `${pkg.fileName} 已解压到 ${server}；${pathsOf(args).programs} 未作改动`,
     });
   },
