@@ -27,7 +27,7 @@ export function requireAllowedAddress(
   const locations = outside(credential.addresses, hosts.map(locationOf));
   if (locations.length === 0) return;
   throw new AppError('CREDENTIAL-ADDRESS', {
-    en: `The credential ${credential.name} cannot be used for ${locations.join(', ')}. Deck uses a credential only for the addresses in its list of allowed addresses.`,
+    en: `The credential ${credential.name} cannot be used for ${locations.join(', ')}. Each credential has a list of allowed addresses and cannot be used for any other address.`,
     zh: `凭据 ${credential.name} 不能用于 ${locations.join('、')}：不在该凭据“允许的地址”中。`,
     remedy: {
       en: 'Ask an administrator to add the host’s address to the credential’s allowed addresses in Settings, or enter a new credential of your own.',

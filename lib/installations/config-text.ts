@@ -33,7 +33,7 @@ function encodeChecked(original: Buffer | undefined, text: string, where: string
     en: `Deck did not save ${where}, because your change would make the file’s character encoding impossible to detect. Deck would then misread the file.`,
     zh: `未写入 ${where}：修改后将无法识别该文件的编码。`,
     remedy: {
-      en: 'Convert the file to UTF-8 on the host. Deck can detect a Chinese encoding such as GBK only if the file has enough Chinese text. To keep such an encoding instead, add a long comment in Chinese.',
+      en: 'Convert the file to UTF-8 on the host. If the file must stay in GBK, add a long comment in Chinese: Deck needs enough Chinese text to recognise GBK.',
       zh: '请先在主机上将文件转换为 UTF-8。如需保持现有编码，请在文件中保留一行较长的中文注释，供 Deck 识别编码。',
     },
   });

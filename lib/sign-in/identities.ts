@@ -67,7 +67,7 @@ const nameTaken = (name: string) =>
     en: `Deck already has a different user named ${show(name)}.`,
     zh: `Deck 中已有另一个名为 ${show(name)} 的用户。`,
     remedy: {
-      en: 'Sign in as the existing Deck user with this name. Alternatively, ask an administrator to delete that user, then sign in again.',
+      en: 'Your company account has the same name as an existing Deck user. If that user is you, sign in the way you did before. Otherwise, ask an administrator to delete the existing user, then sign in again.',
       zh: '请使用 Deck 中已有的同名用户登录，或请管理员删除该用户后再重新登录。',
     },
   });
