@@ -21,7 +21,6 @@ import { planHosts } from '@/lib/runs/plan-schema';
 import type { RunPolicy } from '@/lib/runs/policy';
 import { preflightPlan } from '@/lib/runs/preflight';
 import type { Text } from '@/lib/text';
-import { type RehearseArgs, rehearsalGate } from './rehearsal/gate';
 
 /** Fields common to every input. */
 type Asked = { clusterId: string };
@@ -40,6 +39,12 @@ export interface Case<I, F> {
   facts: F;
 }
 
+/** Further findings, and stages that run before the operation's own. */
+export interface Prerequisites {
+  findings: Finding[];
+  stages: PlanStage[];
+}
+
 /**
  * An operation on a cluster. `I` is the input, `F` the gathered facts, and `S` what is shown beside the findings
  * and plan.
@@ -56,8 +61,8 @@ export interface Operation<I extends Asked, F, S = undefined> {
   validate(it: Case<I, F>): Finding[];
   /** Returns the stages, assuming that every confirmation is given. Pure. */
   plan(it: Case<I, F>): PlanStage[];
-  /** Returns how the run relies on the rehearsal of backups and restores, which then comes first if it is due. Pure. */
-  rehearsal?(it: Case<I, F>): RehearseArgs | undefined;
+  /** Returns what must be settled before a plan that is not empty, such as the rehearsal of backups. Read-only. */
+  prerequisites?(it: Case<I, F>): Promise<Prerequisites> | undefined;
   /** Also supports clusters in containers. Without this flag, the operation is rejected for them. */
   contained?: true;
   /** Its input runs as shell commands on hosts, so it needs the Deck-wide role that adding a host needs. */
@@ -152,8 +157,8 @@ async function examine<I extends Asked, F, S>(operation: Operation<I, F, S>, inp
   const at = steadyNow().toISOString();
   const it = { id: randomUUID(), at, cluster, input, facts: await operation.gatherFacts(cluster, input) };
   const decided = decide(operation, it);
-  const need = decided.plan.stages.length > 0 ? operation.rehearsal?.(it) : undefined;
-  const gate = need ? await rehearsalGate(cluster.id, need) : { findings: [], stages: [] };
+  const first = decided.plan.stages.length > 0 ? await operation.prerequisites?.(it) : undefined;
+  const gate = first ?? { findings: [], stages: [] };
   const findings = [...decided.findings, ...gate.findings];
   const stages = gate.findings.some(forbids) ? [] : [...gate.stages, ...decided.plan.stages];
   const plan = { ...decided.plan, stages };

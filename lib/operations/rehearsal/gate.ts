@@ -8,6 +8,7 @@ import { finding } from '@/lib/make-finding';
 import type { ManifestDatabase } from '@/lib/restore-points/manifest';
 import type { PlanStage } from '@/lib/runs/plan';
 import { MINUTE, stage, stepOn } from '@/lib/runs/steps';
+import type { Prerequisites } from '../operation';
 import { failedFinding } from './errors';
 
 export const RehearseArgs = z.object({
@@ -78,10 +79,7 @@ export function restoreKinds(
 }
 
 /** Returns what the last rehearsal means for a run, and the stage to put first if this version has not been rehearsed. */
-export async function rehearsalGate(
-  clusterId: string,
-  need: RehearseArgs,
-): Promise<{ findings: Finding[]; stages: PlanStage[] }> {
+export async function rehearsalGate(clusterId: string, need: RehearseArgs): Promise<Prerequisites> {
   const rehearsal = await storedRehearsal(clusterId);
   const restores = [...new Map(need.restores.map((each) => [JSON.stringify(each), each])).values()];
   if (rehearsal?.result?.version !== need.version)

@@ -7,6 +7,7 @@ import type { PlanStage } from '@/lib/runs/plan';
 import { MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import type { Text } from '@/lib/text';
 import type { Case, Operation } from '../operation';
+import { rehearsalGate } from '../rehearsal/gate';
 import { type DatabaseEstimate, estimate, neededBytes } from './estimate';
 import { type BackupFacts, gatherBackupFacts } from './facts';
 import { backupFindings, settingsObstacle } from './findings';
@@ -98,8 +99,10 @@ export const tableBackup: Operation<z.infer<typeof Input>, BackupFacts, BackupRe
   gatherFacts: (cluster, { policyId }) => gatherBackupFacts(cluster, policyId),
   validate: ({ cluster, facts }) => backupFindings(cluster, facts),
   plan,
-  rehearsal: ({ facts: { node, policy, server } }) =>
-    node && server && { node, directory: policy.directory, version: server.version, restores: [] },
+  prerequisites: ({ cluster, facts: { node, policy, server } }) =>
+    node &&
+    server &&
+    rehearsalGate(cluster.id, { node, directory: policy.directory, version: server.version, restores: [] }),
   show({ facts: { policy, node, server, disk, previous } }) {
     const databases = estimate(server?.databases ?? [], previous);
     const destination = `${node?.address ?? policy.nodeAlias}:${policy.directory}`;

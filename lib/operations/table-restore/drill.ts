@@ -4,7 +4,7 @@ import type { ManifestDatabase } from '@/lib/restore-points/manifest';
 import { stage, stepOn } from '@/lib/runs/steps';
 import { json } from '@/lib/runs/store';
 import type { Case, Operation } from '../operation';
-import { restoreKinds } from '../rehearsal/gate';
+import { rehearsalGate, restoreKinds } from '../rehearsal/gate';
 import type { DrillArgs } from './args';
 import { defectFindings } from './defect-findings';
 import type { DrillReport } from './drill-report';
@@ -73,10 +73,13 @@ export const restoreDrill: Operation<DrillInput, Source> = {
       return stage(key, title, [{ ...stepOn(node, 'drill-database', title, args, LONG_STEP_MS), key }], 1);
     });
   },
-  rehearsal: (it) => ({
-    ...{ node: it.facts.node, directory: directoryFor(it.facts, 0).path, version: it.facts.serverVersion },
-    restores: databasesOf(it).flatMap((database) => restoreKinds(database, 'new-database')),
-  }),
+  prerequisites: (it) =>
+    rehearsalGate(it.cluster.id, {
+      node: it.facts.node,
+      directory: directoryFor(it.facts, 0).path,
+      version: it.facts.serverVersion,
+      restores: databasesOf(it).flatMap((database) => restoreKinds(database, 'new-database')),
+    }),
   async record(tx, it, run) {
     const { point, policyId, manifest, node, serverVersion } = it.facts;
     const report: DrillReport = {

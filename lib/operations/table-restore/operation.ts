@@ -1,6 +1,6 @@
 import 'server-only';
 import type { Operation } from '../operation';
-import { restoreKinds } from '../rehearsal/gate';
+import { rehearsalGate, restoreKinds } from '../rehearsal/gate';
 import { gatherRestoreFacts, objectOf, type RestoreFacts } from './facts';
 import { directoryOf, restoreFindings } from './findings';
 import { RestoreInput } from './input';
@@ -46,14 +46,20 @@ export const tableRestore: Operation<RestoreInput, RestoreFacts, RestorePreview>
   gatherFacts: gatherRestoreFacts,
   validate: restoreFindings,
   plan: planRestore,
-  rehearsal: ({ facts, facts: { node, serverVersion, manifest, targets, databases, part } }) => ({
-    ...{ node, directory: directoryOf(facts), version: serverVersion },
-    restores: targets.flatMap(({ from, table, to, exists }) => {
-      const existing = part.partitions ? 'partitions' : exists ? 'table' : 'new-table';
-      const scheme = manifest.databases.find(({ path }) => path === from)?.scheme;
-      return restoreKinds({ tables: [table], scheme }, to.database in databases ? existing : 'new-database');
+  prerequisites: ({ cluster, facts, facts: { node, serverVersion, manifest, targets, databases, part } }) =>
+    rehearsalGate(cluster.id, {
+      node,
+      directory: directoryOf(facts),
+      version: serverVersion,
+      restores: targets.flatMap(({ from, table, to, exists }) => {
+        const existing = part.partitions ? 'partitions' : exists ? 'table' : 'new-table';
+        const scheme = manifest.databases.find(({ path }) => path === from)?.scheme;
+        return restoreKinds(
+          { tables: [table], scheme },
+          to.database in databases ? existing : 'new-database',
+        );
+      }),
     }),
-  }),
   show: (it) => ({
     nodeAlias: it.facts.node.alias,
     directory: directoryOf(it.facts),
